@@ -50,7 +50,7 @@ pub struct RecipientEvent {
 /// The result for one recipient.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RecipientResult<'a> {
-    /// The recipient.
+    /// The hash of the recipient's address. It is empty in a result for the whole mail.
     pub hash: &'a str,
     /// Whether the mail went without them.
     pub is_left_out: bool,
@@ -67,27 +67,32 @@ pub struct RecipientResult<'a> {
 impl RecipientResults {
     /// Returns each recipient's result, in order.
     pub fn each(&self) -> impl Iterator<Item = RecipientResult<'_>> {
-        let sent_to = (0..self.hashes.len())
-            .filter(|position| !self.left_out.contains(position))
-            .count();
         let unattributed = self.unattributed_delivery();
-        // `failed` always concerns the whole mail, so it is the one failure that everybody inherits.
-        let is_unclear = sent_to > 1 && unattributed.is_some_and(|kind| kind.is_failure() && kind != EventKind::Failed);
-        let inherited = if is_unclear { None } else { unattributed };
+        let failed_for_somebody = unattributed.is_some_and(|kind| self.may_have_failed_for_only_some(kind));
         self.hashes.iter().enumerate().map(move |(position, hash)| {
-            let is_left_out = self.left_out.contains(&position);
-            let reported = self.delivery_to(hash);
-            // A left-out recipient with a bounce was refused by the server. Without one, Sealpost withheld the mail.
-            let is_withheld = is_left_out && reported != Some(EventKind::Bounced);
-            RecipientResult {
+            let mut result = RecipientResult {
                 hash,
-                is_left_out,
+                is_left_out: self.left_out.contains(&position),
                 is_limited: self.limited.contains(hash),
-                status: if is_withheld { Status::Suppressed } else { self.status },
-                delivery: if is_withheld { None } else { reported.or(inherited) },
-                is_unclear: is_unclear && reported.is_none() && !is_left_out,
+                status: self.status,
+                delivery: None,
+                is_unclear: false,
+            };
+            match self.delivery_to(hash) {
+                // Sealpost itself left them out. Had the mail server refused them, they would have a bounce.
+                own if result.is_left_out && own != Some(EventKind::Bounced) => result.status = Status::Suppressed,
+                Some(own) => result.delivery = Some(own),
+                None if failed_for_somebody => result.is_unclear = true,
+                None => result.delivery = unattributed,
             }
+            result
         })
+    }
+
+    /// Whether this is a failure that need not concern every recipient. `Failed` always concerns the whole mail.
+    fn may_have_failed_for_only_some(&self, kind: EventKind) -> bool {
+        let sent_to = (0..self.hashes.len()).filter(|position| !self.left_out.contains(position));
+        sent_to.count() > 1 && kind.is_failure() && kind != EventKind::Failed
     }
 
     /// Returns the mail's overall result, unless it is known to belong to particular recipients: those whom an SMTP
@@ -102,16 +107,15 @@ impl RecipientResults {
 
     /// Returns the result for this recipient, or the whole mail's result if `hash` is not a recipient.
     pub fn of(&self, hash: Option<&str>) -> RecipientResult<'_> {
-        self.each()
-            .find(|one| Some(one.hash) == hash)
-            .unwrap_or(RecipientResult {
-                hash: "",
-                is_left_out: false,
-                is_limited: false,
-                status: self.status,
-                delivery: self.delivery,
-                is_unclear: false,
-            })
+        let whole_mail = RecipientResult {
+            hash: "",
+            is_left_out: false,
+            is_limited: false,
+            status: self.status,
+            delivery: self.delivery,
+            is_unclear: false,
+        };
+        self.each().find(|one| Some(one.hash) == hash).unwrap_or(whole_mail)
     }
 
     /// Whether a recipient's result can differ from the mail's.
@@ -143,11 +147,11 @@ impl RecipientResults {
 
     /// Whether this is a non-permanent bounce, and other events show that the mail arrived after all.
     fn is_disproved_bounce(&self, event: &RecipientEvent) -> bool {
-        let may_be_out_of_office_reply = match event.detail.as_deref().and_then(BounceKind::of) {
-            Some(BounceKind::Transient) => event.is_refusal == 0,
-            Some(BounceKind::Undetermined) => false,
-            Some(BounceKind::Permanent) | None => return false,
-        };
+        let bounce = event.detail.as_deref().and_then(BounceKind::of);
+        if matches!(bounce, None | Some(BounceKind::Permanent)) {
+            return false;
+        }
+        let may_be_out_of_office_reply = bounce == Some(BounceKind::Transient) && event.is_refusal == 0;
         let recipient_has = |kind: EventKind| {
             self.provider_events
                 .iter()

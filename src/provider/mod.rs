@@ -172,9 +172,8 @@ pub trait Provider: Debug + Sync {
         else {
             return None;
         };
-        // `details_in` takes pairs of a name and a JSON pointer, and returns the texts found, by name. Both pointers
-        // have the name "", so either spelling of the field is returned.
-        details_in(body, &[("", "/message"), ("", "/Message")]).remove("")
+        let either_spelling = [("message", "/message"), ("message", "/Message")];
+        details_in(body, &either_spelling).remove("message")
     }
 
     /// The recipients of a single mail who were rejected permanently, or were left out when the mail was sent.

@@ -70,13 +70,15 @@ pub const SOME_LIMITED: &str = "Some of its recipients had reached the family's 
 impl Explanation<'_> {
     /// Returns advice if the mail waits because of a high bounce or complaint rate, or an unexplained refusal.
     pub fn advice(&self, mail: &Mail) -> Option<&'static str> {
-        let (code, advice) = match self.pause {
-            Some(pause) if is_bounce_or_complaint_reason(&pause.reason) => return Some(PAUSED_FOR_RATE),
-            Some(pause) => (&pause.reason, REFUSES_ALL),
-            None if mail.status == Status::Retry => (mail.last_error.as_ref()?, REFUSES_ONE),
-            None => return None,
-        };
-        (code == "refusal_unexplained").then_some(advice)
+        let unexplained = "refusal_unexplained";
+        match self.pause {
+            Some(pause) if is_bounce_or_complaint_reason(&pause.reason) => Some(PAUSED_FOR_RATE),
+            Some(pause) if pause.reason == unexplained => Some(REFUSES_ALL),
+            None if mail.status == Status::Retry && mail.last_error.as_deref() == Some(unexplained) => {
+                Some(REFUSES_ONE)
+            }
+            _ => None,
+        }
     }
 }
 
@@ -148,7 +150,7 @@ fn explain_delivery(mail: &Mail, conditions: &Conditions<'_>) -> Why {
 /// Explains an unfinished mail by its next step.
 fn explain_unfinished<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> Explanation<'a> {
     let (mut stop, mut pause) = (None, None);
-    let (why, until) = match upcoming_step(mail, conditions, now) {
+    let (mut why, mut until) = match upcoming_step(mail, conditions, now) {
         NextStep::Stop(_, cause) => {
             stop = Some(cause);
             (Why::Stopped, None)
@@ -179,10 +181,13 @@ fn explain_unfinished<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Mill
         may.push(Remedy::Cancel);
     }
     // If the wait outlasts the mail's deadline, report that the mail will expire.
-    let (why, until) = match if_future(mail.not_after, now) {
-        Some(end) if why != Why::BeingSent && until.is_some_and(|until| until >= end) => (Why::WillExpire, Some(end)),
-        _ => (why, until),
-    };
+    if let Some(deadline) = if_future(mail.not_after, now)
+        && why != Why::BeingSent
+        && until >= Some(deadline)
+    {
+        why = Why::WillExpire;
+        until = Some(deadline);
+    }
     Explanation {
         why,
         until,

@@ -74,20 +74,19 @@ impl<'a> Checks<'a> {
     /// Returns a valid intent, or one with deferred errors. Otherwise adds the errors to `problems`.
     pub(super) fn check(self, sent: &Member<'_, IntentRequest<'_>>, problems: &mut Problems) -> Option<Intent> {
         let mut current_errors = Problems::default();
-        // `open` splits the JSON object into its fields. Its errors, such as an unknown field, are never deferred.
-        let json_fields = sent.open(&mut current_errors, IntentRequest::take);
+        let request = sent.fields(&mut current_errors, IntentRequest::take);
+        // An error in the object's shape, such as an unknown field, is never deferred.
         let is_well_formed = current_errors.found() == 0;
-        // The Resend-compatible API has no JSON in this format, and supplies the fields in `ready` instead.
-        let request = sent.ready.as_ref().or(json_fields.as_ref());
-        let intent = request.and_then(|request| self.check_fields(request, &sent.path, &mut current_errors));
+        let intent = request
+            .as_ref()
+            .and_then(|request| self.check_fields(request, &sent.path, &mut current_errors));
         let Err(refusal) = current_errors.into_result(RefusalCode::IntentsInvalid) else {
             return intent;
         };
         if is_well_formed
-            && let Some(request) = request
+            && let Some(request) = &request
             && let Some(mut intent) = self.check_permissively(request, &sent.path)
         {
-            // `mention` lists these errors if the request fails for another reason, but does not fail it.
             for error in &refusal.errors {
                 problems.list_without_failing(error.clone());
             }
@@ -109,56 +108,35 @@ impl<'a> Checks<'a> {
     /// Validates every field against `self.families`. `problems` must not hold errors of other intents.
     fn check_fields(self, request: &IntentRequest<'_>, path: &Pointer, problems: &mut Problems) -> Option<Intent> {
         let families = self.families;
-        let is_resend_api = self.emails_request_hash.is_some();
-
-        // 1. The fields that identify the mail (`mail_key`), and its recipients.
         let (family, identity, revision) = request.mail_key.check(families, problems);
-        // An unsubscribe link belongs to one person, so such a mail may have only one recipient.
         let has_unsubscribe_link = family.is_some_and(|family| family.has_unsubscribe_link);
-        let limit = if has_unsubscribe_link {
-            recipients::ONE
-        } else {
-            recipients::MANY
-        };
-        let recipients = request.recipients.check(limit, problems);
+        let recipients = request
+            .recipients
+            .check(recipient_limit(has_unsubscribe_link), problems);
 
-        // 2. The body, which is template data or finished `content`, with its sender, headers and subject.
-        let parsed_content = match request.content.get() {
-            Some(_) => request.content.open(problems, ContentRequest::take),
-            None => None,
+        let content_fields = if request.content.is_sent() {
+            request.content.fields(problems, ContentRequest::take)
+        } else {
+            None
         };
-        let content_fields = request.content.ready.as_ref().or(parsed_content.as_ref());
-        let body = check_body(request, content_fields, family, problems);
-        let allowed_headers = match (is_resend_api, has_unsubscribe_link) {
-            (true, _) => headers::FOR_RESEND_API,
-            (false, false) => headers::WITHOUT_UNSUBSCRIBE_LINK,
-            (false, true) => headers::WITH_UNSUBSCRIBE_LINK,
-        };
+        let body = check_body(request, content_fields.as_deref(), family, problems);
         // The head (`from`, `replyTo` and `headers`) may be at the top level or inside `content`.
-        let head_in_content = content_fields.map(|content_fields| &content_fields.head);
-        let head = request.head.check(head_in_content, allowed_headers, problems);
+        let head_in_content = content_fields.as_ref().map(|content| &content.head);
+        let head = request
+            .head
+            .check(head_in_content, self.allowed_headers(has_unsubscribe_link), problems);
         let subject = request.subject.optional(problems, |value| match family {
             Some(family) if !family.has_template => Err(SUBJECT_MISPLACED),
             _ => ready_content::subject(value),
         });
 
-        // 3. The options: tags, times, language, one-time codes and attachments.
-        let mut tag_spelling = if is_resend_api {
-            Spelling::Plain
-        } else {
-            Spelling::Escaped
-        };
-        let tags = tags::check(&request.tags, tag_spelling, problems);
-        if tags.is_empty() {
-            // The default spelling adds nothing to the stored content.
-            tag_spelling = Spelling::Escaped;
-        }
+        let tags = tags::check(&request.tags, self.tag_spelling(), problems);
         let schedule = schedule::check(&request.schedule, family, families, problems);
         let locale = request.locale.optional(problems, |value| {
             locale::parse(fields::text(value)?).ok_or(LOCALE_INVALID)
         });
-        let send_id = request.send.id.optional(problems, send::id);
-        let secret = if is_resend_api {
+        let send_id = request.send.id.optional(problems, send::collapse_key);
+        let secret = if self.is_resend_api() {
             send::secrets_of_any_shape(request.send.secret.get().unwrap_or(&Value::Null))
         } else {
             send::check_secret(request, family, families, problems)
@@ -170,7 +148,7 @@ impl<'a> Checks<'a> {
         };
         let attachments = attachment::check::check(&request.attachments, file_rules, problems);
 
-        // 4. The mail as a whole: its sender and its size. These checks run only if all fields are valid.
+        // The sender and the size are checked only if all fields are valid.
         let family = family?;
         if problems.found() == 0 && !families.allows_sender(family, &head) {
             let head_with_sender = head_in_content
@@ -183,7 +161,12 @@ impl<'a> Checks<'a> {
             head,
             subject,
             body: body?,
-            tag_spelling,
+            // The default spelling adds nothing to the stored content.
+            tag_spelling: if tags.is_empty() {
+                Spelling::Escaped
+            } else {
+                self.tag_spelling()
+            },
             tags,
             time_zone: schedule.time_zone,
             locale,
@@ -198,7 +181,7 @@ impl<'a> Checks<'a> {
             return None;
         }
 
-        // 5. Whether the template can render the data, and the provider can send the mail. An error is deferred.
+        // If the template cannot render the data, or the provider cannot send the mail, the error is deferred.
         let refusal = families
             .invalid_data(family, &content, &attachments)
             // Errors about one-time codes (`secret`) count only for revision 0. A later revision sends the mail again,
@@ -223,6 +206,37 @@ impl<'a> Checks<'a> {
             send_id,
             refusal,
         })
+    }
+
+    fn is_resend_api(self) -> bool {
+        self.emails_request_hash.is_some()
+    }
+
+    fn allowed_headers(self, has_unsubscribe_link: bool) -> headers::Allowance {
+        if self.is_resend_api() {
+            headers::FOR_RESEND_API
+        } else if has_unsubscribe_link {
+            headers::WITH_UNSUBSCRIBE_LINK
+        } else {
+            headers::WITHOUT_UNSUBSCRIBE_LINK
+        }
+    }
+
+    fn tag_spelling(self) -> Spelling {
+        if self.is_resend_api() {
+            Spelling::Plain
+        } else {
+            Spelling::Escaped
+        }
+    }
+}
+
+/// An unsubscribe link belongs to one person, so a mail with one may have only one recipient.
+fn recipient_limit(has_unsubscribe_link: bool) -> recipients::Limit {
+    if has_unsubscribe_link {
+        recipients::ONE
+    } else {
+        recipients::MANY
     }
 }
 

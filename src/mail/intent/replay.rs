@@ -104,7 +104,7 @@ pub struct ReplayRequest {
 pub fn parse_replay(body: &[u8], uploads: &[Upload], families: &dyn FamilyLookup) -> Result<ReplayRequest, Problem> {
     let document = read_document(body, BODY_BYTES_MAX)?;
     let mut problems = Problems::default();
-    let request = check(&Member::root(&document), Checks::new(families, uploads), &mut problems);
+    let request = check_request(&Member::root(&document), Checks::new(families, uploads), &mut problems);
     let mut request = problems.into_value(request, RefusalCode::IntentsInvalid)?;
     if let Replayed::Intents(intents) = &mut request.replayed {
         refuse_too_many_files(intents, families);
@@ -113,9 +113,9 @@ pub fn parse_replay(body: &[u8], uploads: &[Upload], families: &dyn FamilyLookup
 }
 
 /// Validates the body. `open` reads the JSON object into the struct, and every step adds its errors to `problems`.
-fn check(root: &Member<'_>, checks: Checks<'_>, problems: &mut Problems) -> Option<ReplayRequest> {
+fn check_request(root: &Member<'_>, checks: Checks<'_>, problems: &mut Problems) -> Option<ReplayRequest> {
     let request = root.open(problems, ReplayBody::take)?;
-    let batch = request.batch.required(problems, batch);
+    let batch = request.batch.required(problems, replay_name);
     let mode = request.mode.optional(problems, |value| {
         ReplayMode::of(fields::text(value)?).ok_or(MODE_INVALID)
     });
@@ -128,7 +128,7 @@ fn check(root: &Member<'_>, checks: Checks<'_>, problems: &mut Problems) -> Opti
             checks.check(entry, problems)
         })),
         ReplayMode::Backfill => Replayed::Facts(validate_entries(entries, problems, |entry, problems| {
-            backfilled_mail(entry, checks.families, problems)
+            check_backfill_entry(entry, checks.families, problems)
         })),
     };
     Some(ReplayRequest {
@@ -139,20 +139,19 @@ fn check(root: &Member<'_>, checks: Checks<'_>, problems: &mut Problems) -> Opti
 }
 
 /// Checks a replay's name, which must be safe in a log, an event and a path.
-fn batch(value: &Value) -> Result<String, Fault> {
+fn replay_name(value: &Value) -> Result<String, Fault> {
     fields::valid_text(value, BATCH_INVALID, |name| {
         name.len() <= BATCH_CHARS_MAX && is_ascii_word(name, b"_-.")
     })
 }
 
 /// Checks an entry of a backfill. Its content is not checked, because it is not stored.
-fn backfilled_mail(
+fn check_backfill_entry(
     entry: &Member<'_, IntentRequest<'_>>,
     families: &dyn FamilyLookup,
     problems: &mut Problems,
 ) -> Option<BackfilledMail> {
     let request = entry.open(problems, IntentRequest::take)?;
-    // `request.mail_key` groups the fields that identify a mail. `MANY` is the usual limit of 50 recipients.
     let (family, identity, revision) = request.mail_key.check(families, problems);
     let recipients = request.recipients.check(recipients::MANY, problems);
     let family = family?;

@@ -110,12 +110,12 @@ pub(crate) fn revision(value: &Value) -> Result<u32, Fault> {
 /// Requires data for a family with a template, and content for one without. Whatever was sent is checked either way.
 pub(super) fn check_body(
     intent: &IntentRequest<'_>,
-    content: Option<&ContentRequest<'_>>,
+    content_fields: Option<&ContentRequest<'_>>,
     family: Option<&FamilyShape>,
     problems: &mut Problems,
 ) -> Option<Body> {
     let data = intent.data.optional(problems, |value| fields::object(value).cloned());
-    let content = content.and_then(|content| content.check(&intent.content.path, problems));
+    let content = content_fields.and_then(|content| content.check(&intent.content.path, problems));
     let mut refuse_if = |is_wrong, path, fault| {
         if is_wrong {
             problems.refuse(path, fault);

@@ -59,8 +59,7 @@ request! {
     }
 }
 
-/// Validates the collapse key.
-pub(super) fn id(value: &Value) -> Result<String, Fault> {
+pub(super) fn collapse_key(value: &Value) -> Result<String, Fault> {
     fields::valid_text(value, SEND_ID_INVALID, |id| fields::is_printable(id, SEND_ID_BYTES_MAX))
 }
 
@@ -84,19 +83,16 @@ pub(super) fn check_secret(
         problems.refuse(&intent.data.path.field(SECRET), SECRET_IN_DATA);
     }
     for (name, value) in members {
-        let checked = fields::text(value).and_then(|text| {
-            let fits = (1..=SECRET_BYTES_MAX).contains(&text.len()) && !text.contains(char::is_control);
-            if !is_camel_case(name) {
-                return Err(SECRET_NAME_INVALID);
+        // The family (the kind of mail) determines the template. An unknown family is reported elsewhere.
+        let is_unused = || family.is_some_and(|family| family.has_template && !families.prints_secret(family, name));
+        let checked = match fields::text(value) {
+            Ok(_) if !is_camel_case(name) => Err(SECRET_NAME_INVALID),
+            Ok(text) if !(1..=SECRET_BYTES_MAX).contains(&text.len()) || text.contains(char::is_control) => {
+                Err(SECRET_INVALID)
             }
-            if !fits {
-                return Err(SECRET_INVALID);
-            }
-            // The family (the kind of mail) determines the template. An unknown family is reported elsewhere.
-            let is_used = family.is_none_or(|family| !family.has_template || families.prints_secret(family, name));
-            is_used.then_some(text).ok_or(SECRET_NOT_PRINTED)
-        });
-        // An invalid secret is reported at its path, and skipped.
+            Ok(_) if is_unused() => Err(SECRET_NOT_PRINTED),
+            other => other,
+        };
         if let Some(text) = problems.ok_or_record(&path.field(name), checked) {
             secrets.insert(name.clone(), text.to_owned());
         }

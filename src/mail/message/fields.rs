@@ -43,87 +43,8 @@ pub(crate) const TIME_OUT_OF_RANGE: Fault = Fault::new(
     "Send a time between the years 1970 and 9999.",
 );
 
-/// Declares structs of [`Member`]s, each with a function `take` that fills it from a JSON object.
-///
-/// The declared types, comments and `schemars` attributes only go into the OpenAPI document. A field that no validator
-/// reads is reported as dead code.
-///
-/// Syntax:
-///
-/// - `..name: Type` flattens another such struct into this one.
-/// - `=> Type` after a field sets the type of [`Member::ready`].
-/// - A leading `foreign` marks another service's format, which allows any spelling of names, and unknown members.
-///   Otherwise names must be in camel case.
-macro_rules! request {
-    (foreign $($structs:tt)*) => {
-        request!(@ (rename_all = "snake_case") take_in_any_spelling, $($structs)*);
-    };
-    // The internal rule, which the other two call with the schema's attributes and the `Object` method that reads a
-    // field.
-    (@ $schema_attributes:tt $take_method:ident, $(
-        $(#[$meta:meta])*
-        struct $name:ident<$life:lifetime> {
-            $(..$flattened:ident: $flattened_type:ident,)*
-            $($(#[$member_meta:meta])* $member:ident: $type:ty $(=> $ready:ty)?,)*
-        }
-    )*) => {$(
-        pub(crate) struct $name<$life> {
-            $(pub(crate) $flattened: $flattened_type<$life>,)*
-            $(pub(crate) $member: $crate::mail::message::fields::Member<$life $(, $ready)?>,)*
-        }
-
-        impl<$life> $name<$life> {
-            pub(crate) fn take(object: &mut $crate::mail::message::fields::Object<$life>) -> Self {
-                Self {
-                    $($flattened: $flattened_type::take(object),)*
-                    $($member: object.$take_method(stringify!($member)),)*
-                }
-            }
-        }
-
-        $crate::mail::message::fields::documented!(self::$name<'_> as #[schemars $schema_attributes] $(#[$meta])* struct $name {
-            $(#[schemars(flatten)] $flattened: $flattened_type<'static>,)*
-            $($(#[$member_meta])* $member: $type,)*
-        });
-    )*};
-    ($($structs:tt)*) => {
-        request!(@ (rename_all = "camelCase", deny_unknown_fields) take_in_camel_case, $($structs)*);
-    };
-}
-pub(crate) use request;
-
-/// Implements `JsonSchema` for a type by copying the schema of the stand-in struct or enum after `as`. It is compiled
-/// only for generating the OpenAPI document.
-macro_rules! documented {
-    ($type:ty as $(#[$meta:meta])* $keyword:ident $name:ident $($body:tt)*) => {
-        #[cfg(feature = "schemas")]
-        const _: () = {
-            #[derive(schemars::JsonSchema)]
-            #[allow(dead_code, reason = "only its schema is used")]
-            $(#[$meta])*
-            $keyword $name $($body)*
-
-            impl schemars::JsonSchema for $type {
-                fn inline_schema() -> bool {
-                    $name::inline_schema()
-                }
-                fn schema_name() -> std::borrow::Cow<'static, str> {
-                    $name::schema_name()
-                }
-                fn schema_id() -> std::borrow::Cow<'static, str> {
-                    $name::schema_id()
-                }
-                fn json_schema(generator: &mut schemars::SchemaGenerator) -> schemars::Schema {
-                    $name::json_schema(generator)
-                }
-            }
-        };
-    };
-}
-pub(crate) use documented;
-
 /// An unvalidated field of a request, which may be absent.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Member<'a, T = ()> {
     /// The field's path, for error messages.
     pub(crate) path: Pointer,
@@ -206,6 +127,17 @@ impl<'a, T> Member<'a, T> {
         let taken = take(&mut object);
         object.report_unknown_members(problems);
         Some(taken)
+    }
+
+    /// Returns this object's fields: those that were supplied already parsed, or else those that `open` reads.
+    pub(crate) fn fields(&'a self, problems: &mut Problems, take: fn(&mut Object<'a>) -> T) -> Option<Cow<'a, T>>
+    where
+        T: Clone,
+    {
+        match &self.ready {
+            Some(fields) => Some(Cow::Borrowed(fields)),
+            None => self.open(problems, take).map(Cow::Owned),
+        }
     }
 
     /// Returns a reader for this object's members. A value that is not an object has none.
@@ -319,3 +251,83 @@ pub(crate) fn time(value: &Value) -> Result<Millis, Fault> {
         TimeError::OutOfRange => TIME_OUT_OF_RANGE,
     })
 }
+
+/// Declares structs of [`Member`]s, each with a function `take` that fills it from a JSON object.
+///
+/// The declared types, comments and `schemars` attributes only go into the OpenAPI document. A field that no validator
+/// reads is reported as dead code.
+///
+/// Syntax:
+///
+/// - `..name: Type` flattens another such struct into this one.
+/// - `=> Type` after a field sets the type of [`Member::ready`].
+/// - A leading `foreign` marks another service's format, which allows any spelling of names, and unknown members.
+///   Otherwise names must be in camel case.
+macro_rules! request {
+    (foreign $($structs:tt)*) => {
+        request!(@ (rename_all = "snake_case") take_in_any_spelling, $($structs)*);
+    };
+    // The internal rule, which the other two call with the schema's attributes and the `Object` method that reads a
+    // field.
+    (@ $schema_attributes:tt $take_method:ident, $(
+        $(#[$meta:meta])*
+        struct $name:ident<$life:lifetime> {
+            $(..$flattened:ident: $flattened_type:ident,)*
+            $($(#[$member_meta:meta])* $member:ident: $type:ty $(=> $ready:ty)?,)*
+        }
+    )*) => {$(
+        #[derive(Clone)]
+        pub(crate) struct $name<$life> {
+            $(pub(crate) $flattened: $flattened_type<$life>,)*
+            $(pub(crate) $member: $crate::mail::message::fields::Member<$life $(, $ready)?>,)*
+        }
+
+        impl<$life> $name<$life> {
+            pub(crate) fn take(object: &mut $crate::mail::message::fields::Object<$life>) -> Self {
+                Self {
+                    $($flattened: $flattened_type::take(object),)*
+                    $($member: object.$take_method(stringify!($member)),)*
+                }
+            }
+        }
+
+        $crate::mail::message::fields::documented!(self::$name<'_> as #[schemars $schema_attributes] $(#[$meta])* struct $name {
+            $(#[schemars(flatten)] $flattened: $flattened_type<'static>,)*
+            $($(#[$member_meta])* $member: $type,)*
+        });
+    )*};
+    ($($structs:tt)*) => {
+        request!(@ (rename_all = "camelCase", deny_unknown_fields) take_in_camel_case, $($structs)*);
+    };
+}
+pub(crate) use request;
+
+/// Implements `JsonSchema` for a type by copying the schema of the stand-in struct or enum after `as`. It is compiled
+/// only for generating the OpenAPI document.
+macro_rules! documented {
+    ($type:ty as $(#[$meta:meta])* $keyword:ident $name:ident $($body:tt)*) => {
+        #[cfg(feature = "schemas")]
+        const _: () = {
+            #[derive(schemars::JsonSchema)]
+            #[allow(dead_code, reason = "only its schema is used")]
+            $(#[$meta])*
+            $keyword $name $($body)*
+
+            impl schemars::JsonSchema for $type {
+                fn inline_schema() -> bool {
+                    $name::inline_schema()
+                }
+                fn schema_name() -> std::borrow::Cow<'static, str> {
+                    $name::schema_name()
+                }
+                fn schema_id() -> std::borrow::Cow<'static, str> {
+                    $name::schema_id()
+                }
+                fn json_schema(generator: &mut schemars::SchemaGenerator) -> schemars::Schema {
+                    $name::json_schema(generator)
+                }
+            }
+        };
+    };
+}
+pub(crate) use documented;

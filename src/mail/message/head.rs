@@ -132,7 +132,6 @@ fn check_headers(headers: &Member<'_>, allowance: Allowance, problems: &mut Prob
     let mut checked_headers = BTreeMap::new();
     for (name, value) in members {
         let place = headers.path.field(name);
-        // `ok_or_record` adds a result's error to `problems`, or else returns its value.
         problems.ok_or_record(&place, headers::check_name(name, allowance.exempt));
         if !seen_names.insert(name.to_ascii_lowercase()) {
             problems.refuse(&place, HEADER_TWICE);

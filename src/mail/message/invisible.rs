@@ -96,11 +96,11 @@ const REGION_CHARS_MAX: usize = 7;
 /// Splits a region's flag emoji from the start of the text: a black flag, the code as tag characters, and the closing
 /// tag.
 fn region_flag(text: &str) -> Option<(&str, &str)> {
-    let tags = text.strip_prefix('\u{1f3f4}')?;
-    // Skip the tag characters for 0-9 and a-z.
-    let closing = tags.trim_start_matches(|tag| matches!(tag, '\u{e0030}'..='\u{e0039}' | '\u{e0061}'..='\u{e007a}'));
-    let code = tags.strip_suffix(closing)?;
-    let after = closing.strip_prefix('\u{e007f}')?;
+    let (black_flag, closing_tag) = ('\u{1f3f4}', '\u{e007f}');
+    let is_digit_or_letter_tag = |tag| matches!(tag, '\u{e0030}'..='\u{e0039}' | '\u{e0061}'..='\u{e007a}');
+    let tags = text.strip_prefix(black_flag)?;
+    let (code, rest) = tags.split_at_checked(tags.find(|tag| !is_digit_or_letter_tag(tag))?)?;
+    let after = rest.strip_prefix(closing_tag)?;
     let is_code = (1..=REGION_CHARS_MAX).contains(&code.chars().count());
     is_code.then_some((text.strip_suffix(after)?, after))
 }

@@ -112,14 +112,16 @@ fn reason_to_stop(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> Opti
     // `copied_recipients` counts the recipients to whom an operator has resent this mail. `recipients` is empty if
     // there is only one, so any copy then covers them all.
     let was_resent = mail.copied_recipients > 0 && !mail.may_have_been_accepted();
+    let was_resent_to_all = was_resent && mail.copied_recipients >= mail.recipients.len();
+    let has_key_expired = settings.deduplicated_until(mail).is_some_and(|end| end <= now);
 
-    if settings.deduplicated_until(mail).is_some_and(|end| end <= now) && !settings.may_go_twice(mail) {
+    if has_key_expired && !settings.may_go_twice(mail) {
         // The provider may have accepted the mail and forgotten its idempotency key, so a retry could send it twice.
         Some((Status::Unknown, Cause::ProviderWindowClosed))
     } else if mail.earlier_was_sent && !mail.may_have_been_accepted() {
         // The mail is an operator's resend, and the original turned out to have been sent.
         Some((Status::Canceled, Cause::FirstWasSent))
-    } else if was_resent && mail.copied_recipients >= mail.recipients.len() {
+    } else if was_resent_to_all {
         Some((Status::Canceled, Cause::ReplacedByCopy))
     } else if can_be_stopped && mail.called_off_at.is_some() {
         // The app canceled the mail while a consumer was processing it.
@@ -156,10 +158,11 @@ fn needs_second_copy(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> b
         mail.provider.as_deref().is_some_and(is_paused)
             && !settings.providers.candidates_for(&mail.family).all(is_paused)
     };
-    settings
-        .deduplicated_until(mail)
-        .is_some_and(|end| end <= now || should_switch())
-        && settings.may_go_twice(mail)
+    let Some(key_expires_at) = settings.deduplicated_until(mail) else {
+        // No provider can have accepted the current request.
+        return false;
+    };
+    (key_expires_at <= now || should_switch()) && settings.may_go_twice(mail)
 }
 
 /// Returns `at` if it is in the future.

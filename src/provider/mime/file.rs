@@ -171,9 +171,9 @@ fn parse_parameters(mut rest: &str) -> Vec<(String, String)> {
             .trim()
             .to_ascii_lowercase();
         let quoted = after.trim_start().strip_prefix('"').and_then(unquote);
-        let (bare, after) = after.split_once(';').unwrap_or((after, ""));
-        let (value, after) = quoted.unwrap_or((bare.trim_matches([' ', '"']).to_owned(), after));
-        rest = after;
+        let (bare, after_bare) = after.split_once(';').unwrap_or((after, ""));
+        let (value, after_value) = quoted.unwrap_or((bare.trim_matches([' ', '"']).to_owned(), after_bare));
+        rest = after_value;
         if is_ascii_word(&key, b"-_.")
             && !value.is_empty()
             && key != "name"

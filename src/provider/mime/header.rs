@@ -180,8 +180,8 @@ fn after_encoded_word(opened: &str) -> Option<&str> {
 
 /// Encodes a free-text value. Leading and trailing spaces are preserved, unless the app has already encoded the text.
 fn encode_unstructured(name: &str, text: &str) -> String {
-    let is_encoded = text.contains("=?") && needs_no_encoding(text);
-    let words = words(if is_encoded { text.trim() } else { text });
+    let is_encoded_by_app = text.contains("=?") && needs_no_encoding(text);
+    let words = words(if is_encoded_by_app { text.trim() } else { text });
     let is_plain_ascii = |word: &str| word.is_ascii() && word.len() <= word_bytes_max(name) && word.trim() == word;
     // A client would try to decode whatever lies between `=?` and `?=`, so such text must itself be encoded.
     let resembles_encoded_word = !needs_no_encoding(text) && text.contains("?=");
@@ -208,7 +208,7 @@ fn encode_structured(name: &str, text: &str) -> String {
         let (token, after) = rest.split_at_checked(first_token_length(rest)).unwrap_or((rest, ""));
         rest = after;
         let within = |open, close| token.strip_prefix(open)?.strip_suffix(close);
-        ascii += &if token.is_ascii() {
+        let encoded = if token.is_ascii() {
             token.to_owned()
         } else if let Some(id) = within('<', '>') {
             format!("<{}>", ascii_id(id))
@@ -224,6 +224,7 @@ fn encode_structured(name: &str, text: &str) -> String {
             let gap = if ascii.ends_with(' ') { "" } else { " " };
             format!("{gap}{} ", encode_words(name, phrase))
         };
+        ascii += &encoded;
     }
     ascii.trim().to_owned()
 }

@@ -200,7 +200,7 @@ impl<'a> Mime<'a> {
             } else {
                 None
             };
-            if let Some(Some(metadata)) = file_metadata.next() {
+            if let Some(metadata) = file_metadata.next().and_then(Option::as_ref) {
                 let bytes = stored_bytes.or_else(|| from_base64(&content).map(Cow::Owned))?;
                 // Drop the file's frozen headers. `to_segments` writes new ones, followed by the content.
                 segments.pop();

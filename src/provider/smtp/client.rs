@@ -19,7 +19,8 @@ use futures_util::future::{Either, select};
 use super::Server;
 use super::connection::{Connection, Stop};
 use super::pool::{Pool, Slot};
-use super::refusal::limits_connections;
+use super::refusal::{CLOSING, limits_connections};
+use super::reply::Reply;
 use super::responses::{Report, Step};
 use crate::ports::handover::{Handover, RetryStage};
 use crate::ports::socket::Sockets;
@@ -86,35 +87,24 @@ impl<S: Sockets> Client<S> {
             ..Report::default()
         };
         let mut lease = None;
-        let dialogue = async {
-            let send_message = async {
-                let (_, connection) = lease.insert(self.start_mail(server, mail, clock, &mut report).await?);
-                // `waited` is how long the mail has been retried, which decides whether refused recipients are skipped.
-                connection
-                    .send_until_final_dot(mail, handover.retry_stage(), &mut report)
-                    .await
-            };
-            let Some(sent) = run_until(clock.sleep(timeout), send_message).await else {
+        let writing = self.write_message(server, mail, clock, handover, &mut lease, &mut report);
+        let written = run_until(clock.sleep(timeout), writing).await;
+        let outcome = match written {
+            Some(Ok((connection, last_chunk))) => {
+                Self::hand_over(connection, &last_chunk, clock, handover, &mut report).await
+            }
+            Some(Err(stop)) => Err(stop),
+            None => {
                 // A new connection that hangs while others work counts as waiting: the server is busy, not down.
-                report.has_waited |= report.step == Step::Greeting && self.has_connected.get() && self.pool.size() > 0;
-                return Err(Stop::TimedOut);
-            };
-            let last_chunk = sent?;
-
-            // If the handover cancels the mail, the connection is dropped below, and the server discards the message.
-            let reply_timeout = handover.before_last_step().await.ok_or(Stop::Broken)?;
-
-            let (_, connection) = lease.as_mut().ok_or(Stop::Broken)?;
-            report.step = Step::End;
-            run_until(clock.sleep(reply_timeout), connection.finish(&last_chunk))
-                .await
-                .ok_or(Stop::TimedOut)?
+                let others_work = self.has_connected.get() && self.pool.size() > 0;
+                report.has_waited |= report.step == Step::Greeting && others_work;
+                Err(Stop::TimedOut)
+            }
         };
-        let outcome = dialogue.await;
         match outcome {
             Ok(reply) | Err(Stop::Reply(reply)) => report.reply = reply,
             Err(Stop::Insecure) => report.step = Step::Tls,
-            Err(Stop::Broken) => {}
+            Err(Stop::Broken | Stop::Abandoned) => {}
             Err(Stop::TimedOut) => report.has_timed_out = true,
         }
         // After "too many connections", lower the pool's limit. Otherwise reuse the connection, or drop it.
@@ -124,6 +114,38 @@ impl<S: Sockets> Client<S> {
             _ => {}
         }
         report.into_response()
+    }
+
+    /// Step 1. Returns the connection and the unwritten last chunk, which has the final dot. The connection is kept in
+    /// `lease`, so that the caller can release it even if this step fails or times out.
+    async fn write_message<'pool, 'lease>(
+        &'pool self,
+        server: &Server,
+        mail: &Mime<'_>,
+        clock: &impl Clock,
+        handover: &impl Handover,
+        lease: &'lease mut Option<Lease<'pool, S::Socket>>,
+        report: &mut Report,
+    ) -> Result<(&'lease mut Connection<S::Socket>, String), Stop> {
+        let (_, connection) = lease.insert(self.start_mail(server, mail, clock, report).await?);
+        let retry_stage = handover.retry_stage();
+        let last_chunk = connection.send_until_final_dot(mail, retry_stage, report).await?;
+        Ok((connection, last_chunk))
+    }
+
+    /// Steps 2 and 3. If `handover` cancels the mail, the server discards the message when the connection is dropped.
+    async fn hand_over(
+        connection: &mut Connection<S::Socket>,
+        last_chunk: &str,
+        clock: &impl Clock,
+        handover: &impl Handover,
+        report: &mut Report,
+    ) -> Result<Reply, Stop> {
+        let reply_timeout = handover.before_last_step().await.ok_or(Stop::Abandoned)?;
+        report.step = Step::End;
+        run_until(clock.sleep(reply_timeout), connection.finish(last_chunk))
+            .await
+            .ok_or(Stop::TimedOut)?
     }
 
     /// Returns an idle or new connection on which `MAIL FROM` has succeeded.
@@ -145,7 +167,7 @@ impl<S: Sockets> Client<S> {
             {
                 return Ok((slot, idle));
             }
-            let open = async {
+            let open_new = async {
                 let mut connection = Connection::open(&self.sockets, server, mail, &mut report.step).await?;
                 self.has_connected.set(true);
                 report.step = Step::Sender;
@@ -153,22 +175,21 @@ impl<S: Sockets> Client<S> {
             };
             // Some servers let excess connections hang. Abandon this one if it is slow and another connection has
             // meanwhile been returned to the pool.
-            let return_count = pool.return_count();
+            let returned_before = pool.return_count();
             let another_works = async {
                 clock.sleep(SLOW_CONNECT_WAIT).await;
-                pool.wait_until(|| pool.return_count() > return_count).await;
+                pool.wait_until(|| pool.return_count() > returned_before).await;
             };
-            let stop = match run_until(another_works, open).await {
+            let stop = match run_until(another_works, open_new).await {
                 Some(Ok(connection)) => return Ok((slot, connection)),
-                // The server rejects this mail's sender or size, so another connection would not help. (421 only means
-                // that this connection is closing.)
+                // The server rejects this mail's sender or size, so another connection would not help.
                 Some(Err(Stop::Reply(reply)))
-                    if report.step == Step::Sender && reply.code != 421 && !limits_connections(&reply) =>
+                    if report.step == Step::Sender && reply.code != CLOSING && !limits_connections(&reply) =>
                 {
                     return Err(Stop::Reply(reply));
                 }
                 Some(Err(stop)) => stop,
-                None => Stop::Broken,
+                None => Stop::Abandoned,
             };
             // The server is either at its connection limit or down. The other connections show which: retry once one
             // has logged in, and fail if none is left.

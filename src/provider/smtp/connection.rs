@@ -39,6 +39,8 @@ pub(super) enum Stop {
     Reply(Reply),
     /// The connection failed, or can no longer be used.
     Broken,
+    /// The client gave the connection up: the mail was canceled, or another connection was faster.
+    Abandoned,
     /// The server is reachable, but TLS is not offered or has failed.
     Insecure,
     /// The client's timeout ran out.

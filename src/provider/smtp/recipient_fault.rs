@@ -49,17 +49,15 @@ pub(super) fn is_about_the_recipient(reply: &Reply) -> bool {
     }
     let is_unknown_user = words.contains_any(NO_SUCH_USER);
     let is_full_or_disabled = words.contains_any("full |quota|overquota|storage|disabled|inactive");
+    let is_mailbox_over_quota = is_full_or_disabled && words.contains_any("mailbox|inbox|over quota|overquota");
+    let is_mailbox_unusable = is_full_or_disabled && words.contains_any("mailbox");
     // First find evidence against the recipient, and drop the words that are normal in such a reply.
     let other_words = match recipient_status(reply) {
         // "User unknown, check your spelling" does not blame us, despite the "your".
         Some(RecipientStatus::BadAddress) if is_unknown_user => words.without("you|account|verif"),
         Some(RecipientStatus::BadAddress) => words,
-        Some(RecipientStatus::MailboxFull)
-            if is_full_or_disabled && words.contains_any("mailbox|inbox|over quota|overquota") =>
-        {
-            words.without("quota|exceed")
-        }
-        _ if is_unknown_user || (is_full_or_disabled && words.contains_any("mailbox")) => words,
+        Some(RecipientStatus::MailboxFull) if is_mailbox_over_quota => words.without("quota|exceed"),
+        _ if is_unknown_user || is_mailbox_unusable => words,
         _ => return false,
     };
     // Then make sure that the other words suggest no different cause.

@@ -21,7 +21,6 @@ use crate::provider::mime::Frozen;
 /// One address of the envelope.
 pub(super) struct Recipient<'a> {
     pub(super) email: &'a str,
-    /// Whether the address is in `cc` or `bcc` rather than `to`.
     pub(super) is_cc_or_bcc: bool,
     /// The server's reply to `RCPT TO`, if it refused this address.
     pub(super) refusal: Option<Reply>,
@@ -56,9 +55,8 @@ pub(super) fn stops_whole_mail(reply: &Reply) -> bool {
         || reply.words().contains_any("too many recipients")
 }
 
-/// Returns the refusal that stops this attempt, or `None` to send to the accepted recipients. `waited` is how long the
-/// mail has already been retried.
-pub(super) fn blocking_refusal<'a>(recipients: &'a [Recipient<'_>], waited: RetryStage) -> Option<&'a Reply> {
+/// Returns the refusal that stops this attempt, or `None` to send to the accepted recipients.
+pub(super) fn blocking_refusal<'a>(recipients: &'a [Recipient<'_>], retry_stage: RetryStage) -> Option<&'a Reply> {
     let is_any_accepted = recipients.iter().any(Recipient::is_accepted);
     let is_any_to_accepted = recipients
         .iter()
@@ -76,7 +74,7 @@ pub(super) fn blocking_refusal<'a>(recipients: &'a [Recipient<'_>], waited: Retr
             is_any_to_accepted
         };
         let is_later_one_accepted = recipients.iter().skip(index).any(Recipient::is_accepted);
-        if !may_be_left_out || waited < required_wait(recipient, reply, is_later_one_accepted) {
+        if !may_be_left_out || retry_stage < stage_for_leaving_out(recipient, reply, is_later_one_accepted) {
             return Some(reply);
         }
     }
@@ -88,7 +86,7 @@ pub(super) fn blocking_refusal<'a>(recipients: &'a [Recipient<'_>], waited: Retr
 }
 
 /// How long the mail must have been retried before this refused recipient is left out.
-fn required_wait(recipient: &Recipient<'_>, reply: &Reply, is_later_one_accepted: bool) -> RetryStage {
+fn stage_for_leaving_out(recipient: &Recipient<'_>, reply: &Reply, is_later_one_accepted: bool) -> RetryStage {
     if may_be_account_or_server_fault(reply) {
         // Accepted recipients do not rule out our account as the cause: a sending limit may exempt local addresses, or
         // be reached between two recipients.

@@ -31,7 +31,7 @@ pub(super) const BUSY: ProviderResponse = ProviderResponse::Throttled {
 };
 
 // Reply codes (RFC 5321 and RFC 4954).
-const CLOSING: u16 = 421;
+pub(super) const CLOSING: u16 = 421;
 const NO_STORAGE: u16 = 452;
 const LOGIN_REQUIRED: u16 = 530;
 const LOGIN_INVALID: u16 = 535;
@@ -56,7 +56,7 @@ pub(super) fn classification(step: Step, reply: &Reply) -> ProviderResponse {
             }
         } else if reply.status().is_some_and(|status| status.starts_with("4.3.")) && !words.contains_any(LIMIT) {
             // The enhanced status codes 4.3.x report a problem in the mail system itself.
-            unexplained(Code::ServiceUnavailable)
+            unexplained_with(Code::ServiceUnavailable)
         } else {
             UNEXPLAINED
         };
@@ -95,7 +95,7 @@ pub(super) fn account_or_server_fault(step: Step, reply: &Reply) -> Option<Provi
         _ if is_daily_quota => Some(OVER_DAILY_QUOTA),
         // A temporary error at MAIL FROM affects all mails, unless it concerns this mail's size or sender.
         (Step::Sender, ..500) if reply.code != NO_STORAGE && !is_about_the_sender(reply) => Some(unavailable),
-        (_, CLOSING) => Some(unexplained(Code::ServiceUnavailable)),
+        (_, CLOSING) => Some(unexplained_with(Code::ServiceUnavailable)),
         _ => configuration_fault(step, reply),
     }
 }
@@ -118,26 +118,25 @@ fn configuration_fault(step: Step, reply: &Reply) -> Option<ProviderResponse> {
     }
     let may_require_login = step == Step::Sender || (step == Step::Recipient && !is_about_the_recipient(reply));
     // The first match wins. The first three are the wording of Amazon SES.
-    let code = if words.contains_any("identities failed") || reply.text.contains("identity/") {
-        Code::TestingRecipient
+    if words.contains_any("identities failed") || reply.text.contains("identity/") {
+        Some(misconfigured(Code::TestingRecipient))
     } else if words.contains_any("not authorized to perform") {
-        Code::Unauthorized
+        Some(misconfigured(Code::Unauthorized))
     } else if words.contains_any("sending paused|sending suspended") {
-        Code::AccountSuspended
+        Some(misconfigured(Code::AccountSuspended))
     } else if words.contains_any("client host rejected|helo command rejected") {
-        Code::Unauthorized
+        Some(misconfigured(Code::Unauthorized))
     } else if is_about_the_sender(reply) && !words.contains_any("this recipient") {
-        Code::DomainNotVerified
+        Some(misconfigured(Code::DomainNotVerified))
     } else if may_require_login && words.contains_any("authenticat") {
         // The server asks for a login, but perhaps only for this sender or recipient.
-        return Some(unexplained(Code::Unauthorized));
+        Some(unexplained_with(Code::Unauthorized))
     } else if step == Step::Sender && (denies_relay || words.contains_any("sender|domain|from ")) {
         // In a reply to MAIL FROM, even a vague word points to the sender.
-        Code::DomainNotVerified
+        Some(misconfigured(Code::DomainNotVerified))
     } else {
-        return None;
-    };
-    Some(misconfigured(code))
+        None
+    }
 }
 
 /// Whether a reply is about the sender's address, by its keywords or the enhanced status codes x.1.7 and x.1.8.
@@ -172,6 +171,7 @@ pub(super) fn is_unknown_recipient(reply: &Reply) -> bool {
         }
 }
 
-fn unexplained(code: Code) -> ProviderResponse {
+/// Like `UNEXPLAINED`, but with a more specific code.
+pub(super) fn unexplained_with(code: Code) -> ProviderResponse {
     ProviderResponse::Unexplained { code }
 }

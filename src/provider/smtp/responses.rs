@@ -8,7 +8,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::refusal::{self, BUSY, is_final_for_the_recipient, is_unknown_recipient};
+use super::refusal::{self, BUSY, is_final_for_the_recipient, is_unknown_recipient, unexplained_with};
 use super::reply::Reply;
 use crate::mail::codes::provider::ProviderCode as Code;
 use crate::mail::id::is_ascii_word;
@@ -19,6 +19,9 @@ use crate::provider::response::{ProviderResponse, RefusedRecipient, ambiguous, m
 
 /// The maximum length of a server's queue id that is included in the message id.
 const QUEUE_ID_CHARS_MAX: usize = 60;
+
+/// The code in `Report::reply` if no reply arrived.
+const NO_REPLY: u16 = 0;
 
 /// A step of the dialogue.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -43,7 +46,7 @@ pub(super) struct Report {
     /// The mail's id, or `HEALTH_CHECK_ID` for a health check, which tests the server without sending a mail.
     pub(super) id: String,
     pub(super) step: Step,
-    /// The reply at that step. Its code is 0 if none arrived.
+    /// The reply at that step.
     pub(super) reply: Reply,
     /// The recipients that were not accepted, each with its reply.
     pub(super) refused: Vec<(String, Reply)>,
@@ -87,6 +90,8 @@ pub(super) fn classify(response: &CallResult) -> ProviderResponse {
         return ambiguous(Code::Disconnected);
     };
     let response = classify_last_reply(&report);
+    let is_refusal_of_the_address =
+        || report.reply.code >= 400 && refusal::account_or_server_fault(report.step, &report.reply).is_none();
     match (&response, report.step) {
         // A health check has no mail that could be at fault.
         (&ProviderResponse::Unexplained { code }, Step::Sender) if report.id == HEALTH_CHECK_ID => {
@@ -95,9 +100,7 @@ pub(super) fn classify(response: &CallResult) -> ProviderResponse {
         // The server accepted another recipient, so the account works. Retry only this mail: one bad address, such as a
         // `bcc` on every mail, must neither pause sending nor fail the mail for the others.
         (ProviderResponse::Unexplained { .. } | ProviderResponse::Refused { .. }, Step::Recipient)
-            if report.reaches_to
-                && report.reply.code >= 400
-                && refusal::account_or_server_fault(report.step, &report.reply).is_none() =>
+            if report.reaches_to && is_refusal_of_the_address() =>
         {
             ProviderResponse::Declined {
                 code: Code::DeferredByServer,
@@ -111,13 +114,13 @@ pub(super) fn classify(response: &CallResult) -> ProviderResponse {
 fn classify_last_reply(report: &Report) -> ProviderResponse {
     let are_all_unknown =
         !report.refused.is_empty() && report.refused.iter().all(|(_, reply)| is_unknown_recipient(reply));
-    // Code 0 means that no reply arrived, so `..400` covers both a lost connection and an out-of-sequence reply.
+    // `..400` covers both `NO_REPLY` and an out-of-sequence reply.
     match (report.step, report.reply.code) {
         (Step::End, 200..=299) => ProviderResponse::Accepted {
             message_id: message_id(&report.id, &report.reply),
         },
-        (Step::End, 0) if report.has_timed_out => ambiguous(Code::TimedOut),
-        (Step::End, 0) => ambiguous(Code::Disconnected),
+        (Step::End, NO_REPLY) if report.has_timed_out => ambiguous(Code::TimedOut),
+        (Step::End, NO_REPLY) => ambiguous(Code::Disconnected),
         (Step::End, ..400) => ambiguous(Code::StatusUnexpected),
         // The mail spent part of its timeout waiting behind our other mails, so treat this like a rate limit.
         _ if report.has_timed_out && report.has_waited => BUSY,
@@ -128,9 +131,7 @@ fn classify_last_reply(report: &Report) -> ProviderResponse {
         // recipient.
         (Step::Sender, 200..=299) => refused(Code::MissingRequiredField),
         // This mail's recipient or size may be what breaks the connection, so do not report the server as down.
-        (Step::Recipient | Step::Content, ..400) => ProviderResponse::Unexplained {
-            code: Code::Unreachable,
-        },
+        (Step::Recipient | Step::Content, ..400) => unexplained_with(Code::Unreachable),
         (_, ..400) => ProviderResponse::Unavailable {
             code: Code::Unreachable,
         },
@@ -143,18 +144,18 @@ fn classify_last_reply(report: &Report) -> ProviderResponse {
 pub(super) fn refused_recipients(response: &CallResult) -> Vec<RefusedRecipient> {
     let report = Report::from_response(response).unwrap_or_default();
     let may_be_accepted = report.step == Step::End && report.reply.code < 400;
-    let refused = report
+    report
         .refused
         .into_iter()
-        .filter(|(_, reply)| may_be_accepted || is_final_for_the_recipient(reply));
-    let recipients = refused.filter_map(|(email, reply)| {
-        Some(RefusedRecipient {
-            address: address::parse(&email).ok()?,
-            is_unknown: is_unknown_recipient(&reply),
-            reply: format!("{} {}", reply.code, reply.text),
+        .filter(|(_, reply)| may_be_accepted || is_final_for_the_recipient(reply))
+        .filter_map(|(email, reply)| {
+            Some(RefusedRecipient {
+                address: address::parse(&email).ok()?,
+                is_unknown: is_unknown_recipient(&reply),
+                reply: format!("{} {}", reply.code, reply.text),
+            })
         })
-    });
-    recipients.collect()
+        .collect()
 }
 
 /// Returns the replies that refused the mail or a recipient, one per line. A reply to the login is omitted, because it

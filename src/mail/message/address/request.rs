@@ -24,23 +24,6 @@ request! {
     }
 }
 
-// Gives the real `Address` its OpenAPI schema. The enum is only a description, and is never constructed.
-documented!(self::Address as
-    /// One mailbox, as `ada@example.org`, as `Ada <ada@example.org>`, or in parts.
-    #[schemars(untagged)]
-    enum Address { Text(String), Parts(Parts<'static>) }
-);
-
-// The OpenAPI schema of the input of `Member::addresses`.
-#[cfg(feature = "schemas")]
-#[derive(schemars::JsonSchema)]
-#[schemars(untagged, inline)]
-#[allow(dead_code, reason = "only its schema is used")]
-pub(crate) enum Addresses<const MAX: usize> {
-    One(Address),
-    Several(#[schemars(length(max = MAX))] Vec<Address>),
-}
-
 impl Member<'_> {
     /// Validates a required address. If it is missing or invalid, adds the error to `problems` and returns `None`.
     pub(crate) fn address(&self, problems: &mut Problems) -> Option<Address> {
@@ -56,10 +39,10 @@ impl Member<'_> {
             }
             Value::Array(_) => Err(AddressError::Several),
             Value::Null | Value::Bool(_) | Value::Number(_) => {
-                return problems.ok_or_record(&self.path, Err(ADDRESS_EXPECTED));
+                problems.refuse(&self.path, ADDRESS_EXPECTED);
+                return None;
             }
         };
-        // Return the address, or record its error at this field's path.
         problems.ok_or_record(&self.path, address.map_err(AddressError::fault))
     }
 
@@ -75,4 +58,21 @@ impl Member<'_> {
             None => Vec::new(),
         }
     }
+}
+
+// Gives the real `Address` its OpenAPI schema. The enum is only a description, and is never constructed.
+documented!(self::Address as
+    /// One mailbox, as `ada@example.org`, as `Ada <ada@example.org>`, or in parts.
+    #[schemars(untagged)]
+    enum Address { Text(String), Parts(Parts<'static>) }
+);
+
+// The OpenAPI schema of the input of `Member::addresses`.
+#[cfg(feature = "schemas")]
+#[derive(schemars::JsonSchema)]
+#[schemars(untagged, inline)]
+#[allow(dead_code, reason = "only its schema is used")]
+pub(crate) enum Addresses<const MAX: usize> {
+    One(Address),
+    Several(#[schemars(length(max = MAX))] Vec<Address>),
 }

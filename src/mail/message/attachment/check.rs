@@ -6,6 +6,8 @@
 //! The methods `required` and `optional` run a validator on a field. If it fails, they add the error to `problems` and
 //! return `None`.
 
+use std::borrow::Cow;
+
 use serde_json::Value;
 
 use super::bytes::{from_base64, from_text};
@@ -117,18 +119,14 @@ pub(crate) fn check(
         problems.refuse(&list.path, UNEXPECTED);
         return attachments;
     }
-    // The Resend-compatible API supplies each entry's fields in `ready`. Otherwise `open` reads them from the JSON.
-    let mut ready = list.ready.iter().flatten();
     let mut has_oversized_file = false;
-    for entry in list.entries::<()>(ATTACHMENTS_MAX, LIST_EXPECTED, problems) {
-        let opened = if list.ready.is_none() {
-            entry.open(problems, AttachmentRequest::take)
-        } else {
-            None
+    for (index, entry) in list.entries::<()>(ATTACHMENTS_MAX, LIST_EXPECTED, problems).enumerate() {
+        let file = match &list.ready {
+            // The Resend-compatible API has already parsed each entry's fields.
+            Some(files) => files.get(index).map(Cow::Borrowed),
+            None => entry.open(problems, AttachmentRequest::take).map(Cow::Owned),
         };
-        let Some(file) = ready.next().or(opened.as_ref()) else {
-            continue;
-        };
+        let Some(file) = file else { continue };
         let file_name = file.filename.required(problems, file_name);
         let content_type = file.content_type.optional(problems, content_type);
         let content_id = file.content_id.optional(problems, content_id);
@@ -136,19 +134,18 @@ pub(crate) fn check(
             .content
             .get()
             .and_then(|value| Upload::named_by(value.as_str()?, rules.uploads));
-        let content = match (file.content.is_sent(), file.path.is_sent()) {
-            // Both are present: report the conflict at `path`.
-            (true, true) => file.path.optional(problems, |_| Err(CONTENT_AND_PATH)),
-            (false, true) => file.path.optional(problems, path),
+        let content = if file.path.is_sent() && file.content.is_sent() {
+            file.path.optional(problems, |_| Err(CONTENT_AND_PATH))
+        } else if file.path.is_sent() {
+            file.path.optional(problems, url_content)
+        } else if upload == Some(&Upload::TooLarge) {
             // This is reported below, once for the whole list.
-            (_, false) if upload == Some(&Upload::TooLarge) => {
-                has_oversized_file = true;
-                None
-            }
-            (_, false) => {
-                let is_text = is_text(file_name.as_deref().unwrap_or_default(), content_type.as_deref());
-                file.content.required(problems, |value| content(value, upload, is_text))
-            }
+            has_oversized_file = true;
+            None
+        } else {
+            let is_text_file = is_text(file_name.as_deref().unwrap_or_default(), content_type.as_deref());
+            file.content
+                .required(problems, |value| decoded_content(value, upload, is_text_file))
         };
         if let (Some(file_name), Some(content)) = (file_name, content) {
             attachments.push(Attachment {
@@ -170,7 +167,7 @@ pub(crate) fn check(
 }
 
 /// Returns a file's bytes, from its upload if it has one, and otherwise from the base64 in `value`.
-fn content(value: &Value, upload: Option<&Upload>, is_text_file: bool) -> Result<FileContent, Fault> {
+fn decoded_content(value: &Value, upload: Option<&Upload>, is_text_file: bool) -> Result<FileContent, Fault> {
     let decoded = match upload {
         Some(Upload::Read(bytes)) => Some(bytes.clone()),
         // The string was not standard base64, but may be another variant of it, or a text file's literal content.
@@ -186,7 +183,7 @@ fn content(value: &Value, upload: Option<&Upload>, is_text_file: bool) -> Result
     }
 }
 
-fn path(value: &Value) -> Result<FileContent, Fault> {
+fn url_content(value: &Value) -> Result<FileContent, Fault> {
     let url = fields::valid_text(value, PATH_INVALID, |url| {
         let is_web = url.starts_with("https://") || url.starts_with("http://");
         is_web && url.len() <= PATH_BYTES_MAX && !url.contains(breaks_a_header)

@@ -81,12 +81,13 @@ fn decode(text: &str) -> (Vec<u8>, Vec<usize>) {
         bytes.push(byte);
         starts.push(at);
         // Decoding can complete another escape, as in the doubly encoded `%252F`.
-        while let Some((length, decoded)) = escape_at_end(&bytes) {
-            bytes.truncate(bytes.len().saturating_sub(length));
-            // Keep one more offset, that of the escape's first byte, which all its decoded bytes share.
-            starts.truncate(bytes.len() + 1);
+        while let Some((length, decoded)) = escape_or_symbol_at_end(&bytes) {
+            let kept = bytes.len().saturating_sub(length);
+            let escape_start = starts.get(kept).copied().unwrap_or(at);
+            bytes.truncate(kept);
+            starts.truncate(kept);
             bytes.extend(decoded);
-            starts.resize(bytes.len(), starts.last().copied().unwrap_or(at));
+            starts.resize(bytes.len(), escape_start);
         }
     }
     (bytes, starts)
@@ -94,7 +95,7 @@ fn decode(text: &str) -> (Vec<u8>, Vec<usize>) {
 
 /// If `bytes` end in an HTML, percent or JSON escape, returns its length and its decoded bytes. Non-ASCII punctuation
 /// and symbols, and all named references except `&amp;`, decode to a space.
-fn escape_at_end(bytes: &[u8]) -> Option<(usize, Vec<u8>)> {
+fn escape_or_symbol_at_end(bytes: &[u8]) -> Option<(usize, Vec<u8>)> {
     let number = |digits: &[u8], radix| u32::from_str_radix(core::str::from_utf8(digits).ok()?, radix).ok();
     let character = |code| char::from_u32(code).unwrap_or(' ').to_string().into_bytes();
     match bytes {

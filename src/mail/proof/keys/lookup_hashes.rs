@@ -7,27 +7,25 @@ use super::{KeyRing, Parts, Secret};
 use crate::mail::message::address::Address;
 use crate::mail::proof::identity::Identity;
 
-const FACT_TUPLE_LABEL: &str = "sealpost/fact/tuple/1";
-const FACT_CALLER_LABEL: &str = "sealpost/fact/caller/1";
+const KEY_FIELDS_LABEL: &str = "sealpost/fact/tuple/1";
+const IDEMPOTENCY_KEY_LABEL: &str = "sealpost/fact/caller/1";
 const SEND_ID_LABEL: &str = "sealpost/send-id/1";
 const INVITATION_LABEL: &str = "sealpost/invitation/1";
 
 /// The length of an invitation's id in hexadecimal digits: 128 bits, unguessable yet short enough for a link.
 const INVITATION_DIGITS: usize = 32;
 
-/// Hashes a mail's deduplication key (`identity`) without its revision, under every active secret. Each result, called
-/// a *fact*, has 64 hexadecimal digits.
+/// Hashes a mail's deduplication key (`identity`) without its revision, under every active secret. Each result
+/// has 64 hexadecimal digits.
 ///
 /// An app raises the *revision* to send a mail again under the same key. All revisions share these hashes, so a later
 /// one can find and reuse the one-time codes of an earlier one.
 pub fn revisionless_keys(ring: &KeyRing, family: &str, identity: &Identity) -> Vec<String> {
-    // The deduplication key is either the values of the family's key fields (`Tuple`), or the app's own
-    // `idempotencyKey` (`Caller`).
     let label = match identity {
-        Identity::Tuple(_) => FACT_TUPLE_LABEL,
-        Identity::Caller(_) => FACT_CALLER_LABEL,
+        Identity::Tuple(_) => KEY_FIELDS_LABEL,
+        Identity::Caller(_) => IDEMPOTENCY_KEY_LABEL,
     };
-    let fact = |secret, identity| {
+    let hash = |secret, identity| {
         let mut parts = Parts::new(secret, label, &[family]);
         parts.identity(identity);
         parts.finish()
@@ -35,7 +33,7 @@ pub fn revisionless_keys(ring: &KeyRing, family: &str, identity: &Identity) -> V
     // Hash the normalised key (trimmed, Unicode NFC), and also the original spelling if it differs.
     let spellings = identity.spellings();
     ring.accepted()
-        .flat_map(|secret| spellings.iter().map(move |identity| fact(secret, identity)))
+        .flat_map(|secret| spellings.iter().map(move |identity| hash(secret, identity)))
         .collect()
 }
 

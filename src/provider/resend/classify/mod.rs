@@ -95,13 +95,13 @@ fn is_malformed(status: u16, body: &ErrorBody<'_>) -> bool {
 /// Combines a rule's result with the keywords in the error's message. If it stays unclear whether the mail or our
 /// account is at fault, the result is `Unexplained`, which keeps the mail for a retry.
 fn apply(classification: Classification, words: &Words, requested_wait: Option<Duration>) -> ProviderResponse {
+    // Where the error's name blames the mail, "limit" and "exceed" refer to a limit on the mail.
+    let message_points_to_account = words.without("limit|exceed").may_blame_our_account();
+    // An invalid `from` does not count, because our account's configuration may be the cause.
+    let message_blames_mail = words.blames_mail() && !words.contains_any("from field");
     match classification {
-        // The error's name blames the mail, which is final unless the message points to our account. Words that begin
-        // with "limit" or "exceed" are ignored, because here they refer to a limit on the mail.
-        Classification::MailAtFault(code) if !words.without("limit|exceed").may_blame_our_account() => refused(code),
-        // Only the message can blame the mail here. An invalid `from` does not count, because our account's
-        // configuration may be the cause.
-        Classification::FaultUnclear(code) if words.blames_mail() && !words.contains_any("from field") => refused(code),
+        Classification::MailAtFault(code) if !message_points_to_account => refused(code),
+        Classification::FaultUnclear(code) if message_blames_mail => refused(code),
         Classification::MailAtFault(_) | Classification::FaultUnclear(_) => UNEXPLAINED,
         Classification::RefusedForNow(code) => ProviderResponse::Declined { code },
         Classification::Misconfigured(code) => misconfigured(code),

@@ -51,13 +51,14 @@ pub(super) fn read(body: &[u8], environment: &str) -> ParsedEvent {
         return ParsedEvent::NotAboutAMail;
     }
     let data = value_at(&event, "/data");
-    let header = message_id_header(data).and_then(parse_message_id_header);
+    let (header_id, header_environment) = message_id_header(data).and_then(parse_message_id_header).unzip();
+    let environment_tag = tag(data, ENVIRONMENT_TAG);
     // Sealpost labels each mail with its id and environment twice: in tags (escaped, hence `restore`), and in the
     // `Message-ID` as a fallback. The environment is checked first, so that a faulty event is reported only by the
     // deployment that sent the mail.
-    let is_other_environment = match tag(data, ENVIRONMENT_TAG) {
+    let is_other_environment = match environment_tag {
         Some(value) => tags::restore(value).as_deref() != Some(environment),
-        None => header.is_some_and(|(_, other)| other != environment),
+        None => header_environment.is_some_and(|other| other != environment),
     };
     if is_other_environment {
         return ParsedEvent::OtherEnvironment;
@@ -65,8 +66,8 @@ pub(super) fn read(body: &[u8], environment: &str) -> ParsedEvent {
     let tagged_id = tag(data, OUTBOX_ID_TAG)
         .and_then(tags::restore)
         .filter(|id| is_outbox_id(id))
-        .or_else(|| header.map(|(id, _)| id.to_owned()));
-    let is_ours = tagged_id.is_some() || tag(data, ENVIRONMENT_TAG).is_some();
+        .or_else(|| header_id.map(str::to_owned));
+    let is_ours = tagged_id.is_some() || environment_tag.is_some();
     let Some(event_type) = kind.strip_prefix(MAIL_PREFIX).and_then(event_type_of) else {
         // Ignore an unknown event type about another program's mail, instead of storing it for an operator.
         return if is_ours {
@@ -90,7 +91,6 @@ pub(super) fn read(body: &[u8], environment: &str) -> ParsedEvent {
         at,
         message_id: message_id.to_owned(),
         tagged_id,
-        // The recipient whom the event is about, if that can be determined.
         recipients: recipients(data, event_type),
         // Only providers without tags need the subject to find the mail. The event's id is in the webhook's headers.
         subject: None,
@@ -132,9 +132,9 @@ fn unlabelled_mail(data: &Json) -> Option<UnlabelledMail> {
 /// Whether a mail has a tag or `Message-ID` from any Sealpost deployment. Other programs write similar headers, so the
 /// id's format is checked too.
 fn has_label(data: &Json) -> bool {
-    let names = message_id_header(data).and_then(parse_message_id_header);
+    let header = message_id_header(data).and_then(parse_message_id_header);
     tag(data, OUTBOX_ID_TAG).or(tag(data, ENVIRONMENT_TAG)).is_some()
-        || names.is_some_and(|(id, _)| could_be_generated_here(id))
+        || header.is_some_and(|(id, _)| could_be_generated_here(id))
 }
 
 /// Returns (detail name, JSON pointer) pairs for an event type.

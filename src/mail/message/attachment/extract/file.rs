@@ -18,6 +18,7 @@ const UNDECIDED_BYTES_MAX: usize = 64 * 1024;
 #[derive(Debug)]
 pub(super) struct ContentDecoder {
     /// The result so far. It starts as `Read` with the decoded bytes, and may become `Invalid`, `TooLarge` or `Text`.
+    /// `Invalid` is not final while `possible_text` is kept.
     pub(super) upload: Upload,
     encoding: Encoding,
     is_lenient: bool,

@@ -1,0 +1,83 @@
+//! The data from which [`next_step`](super::next_step::next_step) decides whether to send a mail: the mail's database
+//! row ([`Mail`]), and the [`Conditions`] around it, which are pauses, suppressed recipients and the deployed
+//! configuration ([`SendSettings`]).
+//!
+//! Before the first attempt, the provider request is *frozen*: its exact bytes are stored. Once the provider may have
+//! accepted it, the request must stay unchanged, because the provider deduplicates only identical requests.
+//!
+//! For example, a mail is addressed to Ada and Bob, and Bob is then suppressed. Normally it gets a new request without
+//! him. After a timeout, a new request could reach Ada twice, so his suppression applies to the whole mail.
+
+mod blocks;
+mod row;
+mod settings;
+
+use super::time::Millis;
+pub use blocks::{Pause, Suppression};
+pub use row::{Mail, Recipient};
+pub use settings::SendSettings;
+
+/// Everything besides a mail's own row that affects whether it is sent.
+#[derive(Clone, Debug)]
+pub struct Conditions<'a> {
+    /// All pauses, including those that have run out.
+    pub pauses: Vec<Pause>,
+    /// The suppressions of the recipients.
+    pub suppressions: Vec<Suppression>,
+    /// The deployed configuration.
+    pub settings: SendSettings<'a>,
+    /// Whether the mail was received from the queue. For a bulk mail, this proves that its turn under the rate limit
+    /// has come.
+    pub is_dequeued: bool,
+}
+
+impl Conditions<'_> {
+    /// The pause of this scope, even if it has run out.
+    pub fn pause(&self, scope: &str) -> Option<&Pause> {
+        self.pauses.iter().find(|pause| pause.scope == scope)
+    }
+
+    /// Returns the suppression that stops the whole mail. A mail with several recipients is stopped if everybody in
+    /// `to` is suppressed, or if its request includes a suppressed recipient and cannot be changed because it may have
+    /// been accepted.
+    pub fn suppression_of(&self, mail: &Mail, now: Millis) -> Option<&Suppression> {
+        let mut to = mail.recipients.iter().filter(|recipient| recipient.is_to);
+        let has_one_recipient = mail.recipients.is_empty();
+        if has_one_recipient || to.all(|recipient| self.suppression_of_one(&recipient.hash, mail, now).is_some()) {
+            self.suppression_of_one(&mail.recipient_hash, mail, now)
+        } else if mail.may_have_been_accepted() {
+            self.suppression_in_request(mail, now)
+        } else {
+            None
+        }
+    }
+
+    /// Returns the positions of the suppressed recipients, for a mail that has several.
+    pub fn suppressed_positions(&self, mail: &Mail, now: Millis) -> Vec<usize> {
+        mail.recipients
+            .iter()
+            .enumerate()
+            .filter(|(_, recipient)| self.suppression_of_one(&recipient.hash, mail, now).is_some())
+            .map(|(position, _)| position)
+            .collect()
+    }
+
+    /// Returns a suppression of any recipient that the frozen request includes, for a mail that has several.
+    pub(crate) fn suppression_in_request(&self, mail: &Mail, now: Millis) -> Option<&Suppression> {
+        let mut included_recipients = mail
+            .recipients
+            .iter()
+            .enumerate()
+            .filter(|(position, _)| !mail.left_out.contains(position));
+        included_recipients.find_map(|(_, recipient)| self.suppression_of_one(&recipient.hash, mail, now))
+    }
+
+    /// Returns the suppression that blocks this mail for one recipient, preferring one that covers all families.
+    pub fn suppression_of_one(&self, hash: &str, mail: &Mail, now: Millis) -> Option<&Suppression> {
+        let is_requested = || self.settings.family_has(mail, |family| family.requested);
+        let stopping = self.suppressions.iter().filter(|suppression| {
+            suppression.recipient_hash == hash && suppression.stops(&mail.family, is_requested(), now)
+        });
+        stopping.max_by_key(|suppression| suppression.family == "*")
+    }
+}

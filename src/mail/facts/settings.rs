@@ -1,0 +1,107 @@
+//! Answers what the deployed configuration allows for a mail. It may have changed since the mail was recorded.
+//!
+//! A *family* is a configured kind of mail. A *frozen* request is the provider request that was stored before the first
+//! attempt. Once the provider may have accepted it, it must stay unchanged, or a retry would not be deduplicated.
+
+use core::time::Duration;
+
+use super::Mail;
+use crate::mail::family::{Family, FamilyVersion, Mode};
+use crate::mail::providers::Providers;
+use crate::mail::status::Phase;
+use crate::mail::time::Millis;
+
+/// The parts of the deployed configuration that affect whether a mail is sent.
+#[derive(Clone, Copy, Debug)]
+pub struct SendSettings<'a> {
+    /// The deployed families, each with the version of its template.
+    pub families: &'a [FamilyVersion],
+    /// The providers, and which family uses which.
+    pub providers: &'a Providers,
+    /// `PROVIDER_SCOPE`: the name of the provider account in use.
+    pub provider_scope: &'a str,
+    /// How often a mail may crash a Worker that is processing nothing else, before it is set aside as a dead letter.
+    pub isolated_crashes_max: u32,
+    /// `PAUSE_MS`: the base length of an automatic pause.
+    pub pause: Duration,
+}
+
+impl SendSettings<'_> {
+    /// Returns the family's mode; `None` if the deployed version does not have the family.
+    pub(crate) fn mode_of(&self, family: &str) -> Option<Mode> {
+        Some(
+            self.families
+                .iter()
+                .find(|version| version.family.name == family)?
+                .family
+                .mode,
+        )
+    }
+
+    /// Whether the mail's family is deployed and has this setting.
+    pub(super) fn family_has(&self, mail: &Mail, setting: fn(&Family) -> bool) -> bool {
+        self.families
+            .iter()
+            .any(|version| version.family.name == mail.family && setting(&version.family))
+    }
+
+    /// Whether the deployed version has the family and the template to render this mail.
+    pub(crate) fn can_render(&self, mail: &Mail) -> bool {
+        self.families.iter().any(|version| {
+            version.family.name == mail.family
+                && version.family.template == mail.template.as_deref()
+                && version.can_be_rendered()
+        })
+    }
+
+    /// Whether the provider and the account of the mail's frozen request are still configured.
+    pub(crate) fn has_account_of(&self, mail: &Mail) -> bool {
+        let is_configured = self
+            .providers
+            .configured()
+            .any(|name| mail.provider.as_deref() == Some(name));
+        is_configured && mail.provider_scope.as_deref() == Some(self.provider_scope)
+    }
+
+    /// Whether a partial pause (`Pause::is_partial`) lets this mail through.
+    ///
+    /// A mail that this provider has not refused passes, because it risks nothing and is the best test of the provider.
+    /// An urgent mail passes, because somebody is waiting for it. Bulk mail never passes.
+    pub fn passes_partial_pause(&self, mail: &Mail, provider: &str) -> bool {
+        !mail.bulk && (mail.refusals_unless_deferred_by(provider) == 0 || self.family_has(mail, |family| family.urgent))
+    }
+
+    /// Whether the mail's frozen request is reused. It always is if it may have been accepted. Otherwise its account
+    /// must still be configured, and its family must still use its provider.
+    pub(crate) fn keeps_request_of(&self, mail: &Mail) -> bool {
+        mail.request_sha256.is_some()
+            && (mail.may_have_been_accepted()
+                || (self.has_account_of(mail) && self.family_still_uses_provider_of(mail)))
+    }
+
+    /// Whether the mail's family still uses the provider of its request. For an unknown family that is assumed.
+    fn family_still_uses_provider_of(&self, mail: &Mail) -> bool {
+        let mut candidates = self.providers.candidates_for(&mail.family);
+        self.mode_of(&mail.family).is_none() || candidates.any(|candidate| mail.provider.as_deref() == Some(candidate))
+    }
+
+    /// Whether the mail may get a new request although the current one may have been accepted. Its family must
+    /// prefer a duplicate to a lost mail (`at_least_once`) and have a fallback provider. It is allowed only once, and
+    /// never in a batch.
+    pub fn may_go_twice(&self, mail: &Mail) -> bool {
+        let has_fallback = self.providers.candidates_for(&mail.family).count() > 1;
+        has_fallback
+            && self.family_has(mail, |family| family.at_least_once)
+            && mail.first_copy_provider.is_none()
+            && !mail.is_in_a_batch()
+    }
+
+    /// For an unfinished mail that may have been accepted, returns until when the provider still deduplicates a retry.
+    pub fn deduplicated_until(&self, mail: &Mail) -> Option<Millis> {
+        if !mail.may_have_been_accepted() || mail.status.phase() != Phase::Open {
+            return None;
+        }
+        let key_lifetime = self.providers.key_lifetime(mail.provider.as_deref()?);
+        Some(Millis::new(mail.key_first_seen_at?).plus(key_lifetime.usable()))
+    }
+}
