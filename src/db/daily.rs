@@ -8,7 +8,7 @@
 
 use serde::Serialize;
 
-use super::consume::open::OpeningMail;
+use super::consume::open::MailOfCall;
 use super::intake::record::NewIntent;
 use super::operate::pauses::WAKE_ROWS_MAX;
 use super::query::json;
@@ -31,7 +31,7 @@ pub struct Allowance {
     /// The mail.
     pub id: String,
     /// The index of its app in the list of limits.
-    pub app: usize,
+    pub quota_index: usize,
     /// The day of the claim.
     pub day: i64,
     /// The count at which this mail is held: the quota minus a reserve for more urgent mail.
@@ -40,9 +40,9 @@ pub struct Allowance {
     pub counted: i64,
     /// `counted`, plus the mails that other Workers have claimed and may be about to send.
     pub used: i64,
-    /// The mail's position, if an earlier attempt has counted it today. The retry compares this with `ceiling` instead
-    /// of `used`, so that later mails cannot displace it.
-    pub place: Option<i64>,
+    /// What `used` was when an earlier attempt counted the mail today. A retry compares this with `ceiling`, so that
+    /// later mails cannot displace it.
+    pub used_before_charge: Option<i64>,
 }
 
 /// Holds the mails that were just requested (`intents`, all from one app) if their app's quota is used up. They are
@@ -81,7 +81,7 @@ pub(super) fn allowances(
 pub(super) fn count<'a>(
     transaction: &mut TransactionBuilder,
     limits: &[DailyLimit],
-    mails: impl Iterator<Item = &'a OpeningMail<'a>>,
+    mails: impl Iterator<Item = &'a MailOfCall<'a>>,
 ) {
     #[derive(Serialize)]
     struct Counted<'a> {
@@ -120,12 +120,12 @@ pub(super) fn release(transaction: &mut TransactionBuilder, config: &Config, now
             rows_max = PRUNED_ROWS_MAX
         ));
     }
-    // `tokens` names the apps' valid API tokens, and is unrelated to a claim's `token`. If an app's quota was removed,
-    // its mails are released only if their API token is listed, because a removed one may have leaked.
+    // If an app's quota was removed, its mails are released only if their API token is still valid, because a removed
+    // one may have leaked.
     transaction.add(query!(
         "daily/release",
         limits = &limits,
-        tokens = json(&config.app_tokens.usable_names()),
+        valid_api_tokens = json(&config.app_tokens.usable_names()),
         day,
         now,
         rows_max = WAKE_ROWS_MAX

@@ -79,7 +79,7 @@ pub struct Holds {
 }
 
 impl Holds {
-    /// Adds the Worker's settings (`settings`), which completes the input for the decision.
+    /// Adds the Worker's settings, which completes the input for the decision.
     pub fn with(self, settings: SendSettings<'_>) -> Conditions<'_> {
         Conditions {
             pauses: self.pauses,
@@ -113,12 +113,12 @@ impl HoldsHandle {
 }
 
 /// The handles of the statements that read the facts.
-pub(super) struct Facts {
+pub(super) struct FactsHandle {
     mails: Handle<Mail>,
     holds: HoldsHandle,
 }
 
-impl Facts {
+impl FactsHandle {
     /// Adds the statements that read the mails in `ids`, and those that a consumer has claimed (leased) with `token`.
     pub(super) fn fetch(transaction: &mut TransactionBuilder, ids: &[&str], token: Option<&str>) -> Self {
         Self {
@@ -145,6 +145,6 @@ pub async fn read_for_mails<'a>(
     settings: SendSettings<'a>,
 ) -> Result<(Vec<Mail>, Conditions<'a>), DatabaseError> {
     let mut transaction = TransactionBuilder::read();
-    let facts = Facts::fetch(&mut transaction, ids, None);
+    let facts = FactsHandle::fetch(&mut transaction, ids, None);
     facts.read(&transaction.run(database).await?, settings)
 }

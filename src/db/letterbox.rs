@@ -57,7 +57,6 @@ pub async fn named(database: &impl Database, ids: &[&str]) -> Result<Vec<Letterb
 #[derive(Serialize)]
 pub struct ValidRow<'a> {
     /// The row's id.
-    #[serde(rename = "letter")]
     pub letterbox_row: &'a str,
     /// The index of its intent in the `intents` that are passed to `adopt`.
     pub position: usize,
@@ -67,7 +66,6 @@ pub struct ValidRow<'a> {
 #[derive(Serialize)]
 pub struct Refused<'a> {
     /// The row's id.
-    #[serde(rename = "letter")]
     pub letterbox_row: &'a str,
     /// The code of the refusal.
     pub code: &'static str,
@@ -105,15 +103,10 @@ pub async fn adopt(
     transaction.add(query!(
         "letterbox/refuse_conflicting_rows",
         intents = &list,
-        letters = &letterbox_rows,
+        letterbox_rows = &letterbox_rows,
         now
     ));
-    let adopted = transaction.fetch(query!(
-        "letterbox/adopt_rows",
-        intents = list,
-        letters = letterbox_rows,
-        now
-    ));
+    let adopted = transaction.fetch(query!("letterbox/adopt_rows", intents = list, letterbox_rows, now));
     transaction.add(query!("letterbox/refuse_rows", refused = json(&refused), now));
     match recording.commit(transaction, database).await {
         Ok((recorded, results)) => Ok(Some((recorded, results.all(&adopted)?))),

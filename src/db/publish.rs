@@ -1,11 +1,12 @@
 //! The database side of publishing, which means putting a mail's id into the queue.
 //!
-//! Every minute, a cron job (the *relay*) *reserves* a page of due mails, so that its next run skips them. It sends
-//! their ids to the queue, and then marks the mails as `enqueued`. If it crashes in between, the reservation expires
-//! and a later run publishes them.
+//! A cron job (the *relay*) does this every minute, one page of mails at a time:
 //!
-//! Bulk mails, such as a newsletter, are not reserved. They wait in the database, and each run *admits* only as many to
-//! the queue as the rate limits allow. This file reads the figures for that decision.
+//! 1. [`reserve_page`] *reserves* due mails, so that the next run skips them. If the relay crashes, the reservation
+//!    expires and a later run publishes them.
+//! 2. The relay adds as many waiting bulk mails, such as newsletters, as the rate limits allow. This is their
+//!    *admission*, and needs no reservation.
+//! 3. It sends all these ids to the queue, and [`mark_published`] marks the mails as `enqueued`.
 
 use core::time::Duration;
 
@@ -25,19 +26,33 @@ use crate::mail::time::Millis;
 use crate::ports::World;
 use crate::ports::database::{Database, DatabaseError, Mode, Repeat, TransactionKind};
 
+/// How long a mail or mail request that one version of the Worker could not process waits before another version
+/// retries it. The first version may have lacked its template, for example.
+///
+/// Without the wait, two versions that run side by side would pass it back and forth every minute, with an alarm each
+/// time.
+const RETRY_UNRENDERABLE_AFTER_MS: i64 = 600_000;
+/// The most recipient domains from which waiting bulk mails are read. They are read for each domain as well as for each
+/// family (kind of mail), so that a backlog for one domain does not hold up the others.
+const DOMAINS_MAX: i64 = 40;
+/// The first wait before a mail is published again; it doubles with each publication.
+const REPUBLISH_BASE: Duration = Duration::from_secs(30);
+/// The longest such wait: an outage's end is noticed within a quarter of an hour.
+const REPUBLISH_CAP: Duration = Duration::from_secs(900);
+
 /// A mail that is to be published.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct MailToPublish {
     /// The mail.
     pub id: String,
-    /// How often it has been published. The upcoming publication is already counted, unless `admitted` is set.
+    /// Its number of publications, as currently stored.
     pub publish_count: i64,
     /// How often a queue consumer has claimed (leased) it for sending.
     pub claim_count: i64,
     /// The queue must not deliver the message before this time (Unix ms); 0 if the mail is due.
     pub due_at: i64,
-    /// Whether it is a bulk mail that is being admitted. Nothing is written for it until the queue has accepted it.
-    pub admitted: bool,
+    /// Whether it is a bulk mail that is being admitted. Its publication is counted afterwards; any other's beforehand.
+    pub is_bulk_admission: bool,
     /// Whether it is sent without waiting for its queue message.
     #[serde(skip)]
     pub inline_send: InlineSend,
@@ -56,68 +71,6 @@ pub enum InlineSend {
     /// Yes.
     Urgent,
 }
-
-// Lets `run_batched` (group commit) write the reservations of concurrent callers in one transaction. No HTTP client
-// waits for that write. Two reservations of the same mail go into separate transactions, and a reservation is too small
-// to count towards a transaction's size limit.
-impl Item for MailToPublish {
-    const IS_IN_BACKGROUND: bool = true;
-
-    fn touches(&self) -> Vec<String> {
-        vec![self.id.clone()]
-    }
-
-    fn bytes(&self) -> usize {
-        0
-    }
-}
-
-/// Marks mails as `enqueued`, unless they have changed since they were read. The relay then skips them for `patience`.
-/// With `may_share`, concurrent callers may use one transaction.
-///
-/// Repeatable: a second run finds nothing left to mark.
-///
-/// # Errors
-/// [`DatabaseError`]. Unmarked mails are published again later, and the consumer ignores the second message.
-pub async fn mark_published(
-    world: &impl World,
-    reservations: &[MailToPublish],
-    patience: Duration,
-    may_share: bool,
-) -> Result<(), DatabaseError> {
-    let mark = async |list: &[MailToPublish], now: Millis| {
-        let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
-        transaction.set_kind(TransactionKind::PreparesSending);
-        transaction.add(query!(
-            "publish/mark_published",
-            reservations = json(&list),
-            now,
-            relay_at = now.plus(patience)
-        ));
-        transaction
-            .execute(world.database(), query!("publish/clear_queue_error"))
-            .await
-    };
-    // Callers with the same lane name are grouped. Without a lane, `mark` runs for this caller alone.
-    let lane = may_share.then(|| "publications".to_owned());
-    run_batched(world, lane, reservations, world.now(), mark)
-        .await
-        .map(drop)
-}
-
-/// How long a mail or mail request that one version of the Worker could not process waits before another version
-/// retries it. The first version may have lacked its template, for example.
-///
-/// Without the wait, two versions that run side by side would pass it back and forth every minute, with an alarm each
-/// time.
-const RETRY_UNRENDERABLE_AFTER_MS: i64 = 600_000;
-/// The most recipient domains from which waiting bulk mails are read. They are read for each domain as well as for each
-/// family (kind of mail), so that a backlog for one domain does not hold up the others.
-const DOMAINS_MAX: i64 = 40;
-/// The first wait before a mail is published again; it doubles with each publication.
-const REPUBLISH_BASE: Duration = Duration::from_secs(30);
-/// The longest such wait: an outage's end is noticed within a quarter of an hour.
-const REPUBLISH_CAP: Duration = Duration::from_secs(900);
 
 /// A bulk mail that waits for its admission.
 #[allow(
@@ -209,13 +162,9 @@ pub async fn reserve_page(
         REPUBLISH_CAP.min(config.timing.enqueued_patience),
     );
     let given_up_until = now.get().saturating_sub(RETRY_UNRENDERABLE_AFTER_MS);
-    // The search for domains starts at this two-digit hex prefix of their hashes. It changes each minute, so that no
-    // domain starves. 37 is odd, so steps of 37 visit all 256 prefixes.
-    let first_domain = format!(
-        "{:02x}",
-        now.get().div_euclid(60_000).saturating_mul(37).rem_euclid(256)
-    );
+
     let mut transaction = TransactionBuilder::write();
+    // Make mails due first, so that this page can include them.
     if is_first_page {
         daily::release(&mut transaction, config, now);
     }
@@ -223,7 +172,7 @@ pub async fn reserve_page(
         "publish/retry_renderable",
         known_templates,
         now,
-        dead_since = given_up_until,
+        given_up_until,
         rows_max = BATCH_MAX
     ));
     let reserved = transaction.fetch::<Reserved>(query!(
@@ -232,22 +181,27 @@ pub async fn reserve_page(
         rows_max = BATCH_MAX,
         waits = republish_waits
     ));
+
+    // Find out whether the relay has mail requests to process, including those that another version refused.
     transaction.add(query!(
         "letterbox/reopen_rows",
         known_templates,
         refused_until = given_up_until
     ));
     let letterbox_rows = transaction.fetch(query!("letterbox/any_row"));
+
+    // Read what the admission of bulk mails depends on.
     let waiting = transaction.fetch(query!(
         "publish/bulk_waiting",
         now,
         rows_max = bulk_rows_max,
         domains_max = DOMAINS_MAX,
-        first_domain
+        first_domain = rotating_domain_prefix(now)
     ));
     let in_flight = transaction.fetch(query!("publish/bulk_admitted"));
     let busy_buckets = transaction.fetch(query!("publish/full_buckets", now));
     let pauses = transaction.fetch(query!("pauses"));
+
     let results = transaction.run(database).await?;
     let mut reserved = results.all(&reserved)?;
     // With `max`, all overdue mails count as due now, so that priority decides among them.
@@ -257,7 +211,7 @@ pub async fn reserve_page(
         publish_count: mail.publish_count,
         claim_count: mail.claim_count,
         due_at: mail.due_at,
-        admitted: false,
+        is_bulk_admission: false,
         inline_send: InlineSend::None,
     });
     Ok(Page {
@@ -269,4 +223,58 @@ pub async fn reserve_page(
         busy_buckets: results.all(&busy_buckets)?,
         pauses: results.all(&pauses)?,
     })
+}
+
+/// The two hex digits at which the search through the domains' hashes starts. They change each minute, so that no
+/// domain starves. 37 is odd, so steps of 37 visit all 256 prefixes.
+fn rotating_domain_prefix(now: Millis) -> String {
+    format!(
+        "{:02x}",
+        now.get().div_euclid(60_000).saturating_mul(37).rem_euclid(256)
+    )
+}
+
+/// Marks mails as `enqueued`, unless they have changed since they were read. The relay then skips them for `patience`.
+/// With `may_group`, concurrent callers may use one transaction.
+///
+/// Repeatable: a second run finds nothing left to mark.
+///
+/// # Errors
+/// [`DatabaseError`]. Unmarked mails are published again later, and the consumer ignores the second message.
+pub async fn mark_published(
+    world: &impl World,
+    mails: &[MailToPublish],
+    patience: Duration,
+    may_group: bool,
+) -> Result<(), DatabaseError> {
+    let mark = async |list: &[MailToPublish], now: Millis| {
+        let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
+        transaction.set_kind(TransactionKind::PreparesSending);
+        transaction.add(query!(
+            "publish/mark_published",
+            mails = json(&list),
+            now,
+            relay_at = now.plus(patience)
+        ));
+        transaction
+            .execute(world.database(), query!("publish/clear_queue_error"))
+            .await
+    };
+    // Callers with the same lane name are grouped. Without a lane, `mark` runs for this caller alone.
+    let lane = may_group.then(|| "publications".to_owned());
+    run_batched(world, lane, mails, world.now(), mark).await.map(drop)
+}
+
+// For `run_batched`: no HTTP client waits for the write, one mail is never twice in a transaction, and its size is
+// negligible.
+impl Item for MailToPublish {
+    const IS_IN_BACKGROUND: bool = true;
+
+    fn touches(&self) -> Vec<String> {
+        vec![self.id.clone()]
+    }
+
+    fn bytes(&self) -> usize {
+        0
+    }
 }

@@ -71,36 +71,11 @@ pub(super) async fn run_batched<T: Item, R: 'static>(
             now,
         }),
     });
-    let mut may_be_written = false;
-    if let Some(member) = call.and_then(|call| world.join_group(call)) {
-        // Wait until this caller becomes the leader, receives the leader's outcome, or finds that the leader is gone.
-        let outcome = match member.turn(world.clock()).await {
-            Turn::Leads(parts) => Some(member.lead(world.clock(), Box::pin(run_all(parts, now, &run))).await),
-            Turn::Served(outcome) => Some(outcome),
-            Turn::LeaderLost => None,
-        };
-        match outcome.as_deref().and_then(<dyn Any>::downcast_ref::<Outcome<R>>) {
-            Some(Outcome {
-                result,
-                first_positions,
-            }) => {
-                let callers = first_positions.len();
-                if let Err(error) = result
-                    && callers > 1
-                    && may_be_caused_by_one_caller(error)
-                {
-                    // Retry alone. Of these errors, only `Shape` (an undecodable result) comes after the commit.
-                    may_be_written = *error == DatabaseError::Shape;
-                } else {
-                    let result = result.clone()?;
-                    let first = *first_positions.get(member.place()).ok_or(DatabaseError::Ambiguous)?;
-                    return Ok(Shared { result, first, callers });
-                }
-            }
-            // The leader has crashed, possibly after its commit.
-            None => may_be_written = true,
-        }
-    }
+    let may_be_written = match write_in_group(world, call, now, &run).await? {
+        GroupWrite::Written(shared) => return Ok(shared),
+        GroupWrite::NotWritten => false,
+        GroupWrite::MaybeWritten => true,
+    };
     // Write alone. If the group may have committed, a failure here must not claim that nothing was written.
     match run(items, now).await {
         Ok(result) => Ok(Shared {
@@ -110,6 +85,48 @@ pub(super) async fn run_batched<T: Item, R: 'static>(
         }),
         Err(_) if may_be_written => Err(DatabaseError::Ambiguous),
         Err(error) => Err(error),
+    }
+}
+
+/// What became of a caller's items in its group.
+enum GroupWrite<R> {
+    Written(Shared<R>),
+    NotWritten,
+    MaybeWritten,
+}
+
+/// Joins a group, if possible, and waits for its transaction. Returns an error only if writing alone would not help.
+async fn write_in_group<T: Item, R: 'static>(
+    world: &impl World,
+    call: Option<Call>,
+    now: Millis,
+    run: &impl AsyncFn(&[T], Millis) -> Result<R, DatabaseError>,
+) -> Result<GroupWrite<R>, DatabaseError> {
+    let Some(member) = call.and_then(|call| world.join_group(call)) else {
+        return Ok(GroupWrite::NotWritten);
+    };
+    let outcome = match member.turn(world.clock()).await {
+        Turn::Leads(parts) => member.lead(world.clock(), Box::pin(run_all(parts, now, run))).await,
+        Turn::Served(outcome) => outcome,
+        // The leader has crashed, possibly after its commit.
+        Turn::LeaderLost => return Ok(GroupWrite::MaybeWritten),
+    };
+    let Some(outcome) = outcome.downcast_ref::<Outcome<R>>() else {
+        return Ok(GroupWrite::MaybeWritten);
+    };
+    let callers = outcome.first_positions.len();
+    match outcome.result.clone() {
+        Ok(result) => {
+            let first = *outcome
+                .first_positions
+                .get(member.place())
+                .ok_or(DatabaseError::Ambiguous)?;
+            Ok(GroupWrite::Written(Shared { result, first, callers }))
+        }
+        Err(error) if callers <= 1 || !may_be_caused_by_one_caller(&error) => Err(error),
+        // The result could not be decoded, which happens after the commit.
+        Err(DatabaseError::Shape) => Ok(GroupWrite::MaybeWritten),
+        Err(_) => Ok(GroupWrite::NotWritten),
     }
 }
 

@@ -126,6 +126,11 @@ impl Results {
         self.rows(handle.position)?.decode()
     }
 
+    /// Like [`all`](Self::all), for a statement that may have been left out. It then has no rows.
+    pub(super) fn all_or_empty<T: FromRow>(&self, handle: Option<Handle<T>>) -> Result<Vec<T>, DatabaseError> {
+        handle.map_or(Ok(Vec::new()), |handle| self.all(&handle))
+    }
+
     /// Its first row, if it has one.
     pub(super) fn first<T: FromRow>(&self, handle: &Handle<T>) -> Result<Option<T>, DatabaseError> {
         Ok(self.all(handle)?.into_iter().next())

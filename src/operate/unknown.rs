@@ -204,7 +204,7 @@ fn verdict_response(id: &str, verdict: &Verdict, resend: Option<Resend>, applied
         publish_count: 1,
         claim_count: 0,
         due_at: 0,
-        admitted: false,
+        is_bulk_admission: false,
         inline_send: InlineSend::None,
     });
     Done {

@@ -70,7 +70,7 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
         publish_count: mail.publish_count,
         claim_count: mail.claim_count,
         due_at: planner.arrival_time(mail, wait_ms, timing).max(mail.due_at),
-        admitted: true,
+        is_bulk_admission: true,
         inline_send: InlineSend::None,
     }));
     Admission {

@@ -37,7 +37,7 @@ pub async fn send_offered(world: &impl World, broker: &impl Broker, config: &Con
         publish_count: 1,
         claim_count: 0,
         due_at: 0,
-        admitted: false,
+        is_bulk_admission: false,
         inline_send: if is_urgent {
             InlineSend::Urgent
         } else {

@@ -48,13 +48,12 @@ pub struct Change {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub relay_at: Option<i64>,
     /// Whether the attempt counts towards the family's `retry_limit`.
-    #[serde(rename = "counts_as_try")]
     pub counts_as_attempt: bool,
     /// The template version that failed to render. The mail is retried once another version is deployed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub template_version: Option<&'static str>,
     /// If set, the mail's stored provider request is discarded for this reason, and a later attempt builds a new one.
-    #[serde(skip_serializing_if = "Option::is_none", rename = "gives_up")]
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub discards_request: Option<DiscardReason>,
     /// For each provider, how often it has refused this mail. Set only if this attempt added a refusal.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -130,32 +129,39 @@ pub(in crate::db) fn add(
     };
     let all = matching(|_| true)?;
     let accepted = matching(|change| change.outcome == Outcome::Accepted);
+
+    // 1. Record who got the mails, and who was refused.
+    //
     // Mark mails as sent first. Closing an attempt rewrites its mail's row, which is cheaper once the mail has left the
     // indexes of unfinished mails.
     if let Some(accepted) = &accepted {
         transaction.add(query!("consume/accept", changes = accepted, now));
     }
     if let Some(partly_refused) = matching(|change| !change.unreached_recipients.is_empty()) {
-        transaction.add(query!("consume/leave_out", changes = partly_refused));
+        transaction.add(query!("consume/note_unreached_recipients", changes = partly_refused));
     }
     if let Some(refused) = matching(|change| !change.bounces.is_empty()) {
         transaction.add(query!("consume/suppress", changes = &refused, now));
         transaction.add_all(record_smtp_bounces(&refused, now));
     }
+
+    // 2. Record the outcomes of the attempts.
     transaction.add(query!("consume/close_attempts", changes = &all, now));
     if let Some(accepted) = &accepted {
         // Handle two anomalies: the message id belongs to another mail, or this mail already has a different one.
         transaction.add(query!("consume/accept_conflict", changes = accepted, now));
-        transaction.add(query!("consume/second_mail", changes = accepted, now));
+        transaction.add(query!("consume/log_second_message_id", changes = accepted, now));
     }
     if let Some(proven_unsent) = matching(|change| change.proves_unsent) {
         transaction.add(query!("consume/rule_out", changes = proven_unsent, token, now));
     }
-    if let Some(others) = matching(|change| change.outcome != Outcome::Accepted) {
+
+    // 3. Release the mails that were not accepted, and clean up their stored requests.
+    if let Some(not_accepted) = matching(|change| change.outcome != Outcome::Accepted) {
         // `without_backoff` lists the reasons for waiting that do not lengthen the mail's next backoff.
         transaction.add(query!(
             "consume/change",
-            changes = others,
+            changes = not_accepted,
             without_backoff = json(&Wait::causes(|entry| !entry.backs_off)),
             token,
             now
@@ -170,6 +176,7 @@ pub(in crate::db) fn add(
         // `unknown` if an earlier attempt may have been accepted.
         transaction.add(query!("consume/erase_finished", changes = ended));
     }
+
     let ids: Vec<&str> = changes.iter().map(|change| change.id.as_str()).collect();
     let states = transaction.fetch(mail_states::of(&ids, token, now));
     if let Some(accepted) = &accepted {

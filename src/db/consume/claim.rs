@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 
 use super::mail_states::{self, MailState};
 use crate::db::daily::{self, Allowance};
-use crate::db::facts::Facts;
+use crate::db::facts::FactsHandle;
 use crate::db::publish::Bucket;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
@@ -155,9 +155,9 @@ pub async fn claim<'a>(
         daily_limits,
     } = *request;
     let isolated_crashes_max = settings.isolated_crashes_max;
-    // Each configured provider has two rate limits (lanes), one for ordinary and one for urgent mail.
+    // Each configured provider has two rate limits (buckets), one for ordinary and one for urgent mail.
     let buckets_of_provider = |provider| [Lane::Ordinary, Lane::Urgent].map(|lane| lane.bucket(provider));
-    let lanes: Vec<String> = settings.providers.configured().flat_map(buckets_of_provider).collect();
+    let provider_buckets: Vec<String> = settings.providers.configured().flat_map(buckets_of_provider).collect();
     let mut transaction = TransactionBuilder::repeatable_write();
     transaction.set_kind(TransactionKind::PreparesSending);
     transaction.add(query!(
@@ -174,18 +174,22 @@ pub async fn claim<'a>(
         bytes_max,
         mails_max = MAILS_MAX,
         slot_by,
-        lanes = json(&lanes),
+        provider_buckets = json(&provider_buckets),
         claimed_max = CLAIMED_MAILS_MAX
     ));
     let contents = transaction.fetch(query!("consume/contents", token, isolated_crashes_max));
     let files = transaction.fetch(query!("consume/attachments", token, isolated_crashes_max));
     let requests = transaction.fetch(query!("consume/requests", token, isolated_crashes_max));
-    let buckets = transaction.fetch::<Bucket>(query!("consume/rate_limit", lanes = json(&lanes), token));
+    let buckets = transaction.fetch::<Bucket>(query!(
+        "consume/rate_limit",
+        provider_buckets = json(&provider_buckets),
+        token
+    ));
     let states = transaction.fetch(mail_states::of(ids, token, now));
     let streaks = transaction.fetch(query!("consume/streaks"));
     let allowances = daily::allowances(&mut transaction, daily_limits, token, now);
     // Read the claimed mails with their pauses and suppressions. The token selects them, so the list of ids is empty.
-    let facts = Facts::fetch(&mut transaction, &[], Some(token));
+    let facts = FactsHandle::fetch(&mut transaction, &[], Some(token));
     let results = transaction.run(database).await?;
     let (mails, mut conditions) = facts.read(&results, settings)?;
     // For a bulk mail, arriving from the queue proves that its turn under the rate limit has come.
@@ -201,7 +205,7 @@ pub async fn claim<'a>(
             .into_iter()
             .map(|bucket_row| (bucket_row.name, bucket_row.next_free_at))
             .gather(),
-        allowances: allowances.map_or(Ok(Vec::new()), |read| results.all(&read))?,
+        allowances: results.all_or_empty(allowances)?,
         states: results.all(&states)?,
     })
 }

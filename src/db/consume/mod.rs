@@ -4,6 +4,8 @@
 pub mod change;
 pub mod claim;
 pub mod dead_letters;
+pub mod hand_over;
+pub mod health_checks;
 pub mod mail_states;
 pub mod open;
 pub mod settle;

@@ -27,13 +27,13 @@ use crate::mail::time::rate_limit::Lane;
 use crate::ports::database::{Database, DatabaseError, Mode, Repeat, TransactionKind};
 
 /// A request to the provider, for one mail or a batch, that is about to be sent.
-pub struct Opening<'a> {
+pub struct CallToRecord<'a> {
     /// Its idempotency key.
     pub id: &'a str,
     /// The provider that it is for.
     pub provider: &'a str,
     /// True for SMTP, which is a dialogue of several steps, and false for HTTP. An SMTP attempt counts as possibly
-    /// accepted only after [`hand_over`].
+    /// accepted only after the step in `hand_over.rs`.
     pub uses_smtp: bool,
     /// The hash of its bytes.
     pub sha256: &'a str,
@@ -46,12 +46,12 @@ pub struct Opening<'a> {
     /// The slots that it reserves, one in each rate limit that applies.
     pub slots: &'a [SlotReservation],
     /// Its unfinished mails, in the order of the request.
-    pub mails: Vec<OpeningMail<'a>>,
+    pub mails: Vec<MailOfCall<'a>>,
 }
 
 /// One mail of a request.
 #[derive(Serialize)]
-pub struct OpeningMail<'a> {
+pub struct MailOfCall<'a> {
     /// The mail.
     pub id: &'a str,
     /// The new attempt's id.
@@ -86,8 +86,8 @@ pub struct SlotReservation {
     pub ms: i64,
 }
 
-/// The arguments of [`open`]. The requests to the provider are in `openings`.
-pub struct OpenRequest<'a> {
+/// The arguments of [`open`].
+pub struct OpenArgs<'a> {
     /// The id of this Worker's lock on the mails.
     pub token: &'a str,
     /// Now.
@@ -97,12 +97,12 @@ pub struct OpenRequest<'a> {
     /// `PROVIDER_SCOPE`: a label for our provider account. It is stored with new requests, so that they are never sent
     /// through another account.
     pub provider_scope: &'a str,
-    /// The state changes to write for mails that are not in `openings`, including the outcomes of earlier calls.
+    /// The state changes to write for mails that are not in `calls`, including the outcomes of earlier calls.
     pub changes: &'a [Change],
     /// The changes to pauses and to counts of refusals that those calls have led to.
     pub pause_changes: &'a PauseChanges,
-    /// Requests to open attempts for.
-    pub openings: &'a [Opening<'a>],
+    /// The calls that are about to be made.
+    pub calls: &'a [CallToRecord<'a>],
     /// The apps that have `per_day`.
     pub daily_limits: &'a [DailyLimit],
     /// When a pause of sending expires, one call first tests (probes) whether sending works again. These are the pauses
@@ -125,71 +125,10 @@ pub struct OpenedAttempt {
 pub struct Opened {
     /// The attempts that are open; a mail without one is not to be sent now.
     pub attempts: Vec<OpenedAttempt>,
-    /// The result of writing `OpenRequest::changes` and `OpenRequest::pause_changes`.
+    /// The result of writing `OpenArgs::changes` and `OpenArgs::pause_changes`.
     pub settled: Settled,
     /// The states of the mails for which attempts were to be opened.
     pub states: Vec<MailState>,
-}
-
-impl OpenRequest<'_> {
-    /// The mails that are to be sent, as JSON. Each repeats its request's members, because the database reads nested
-    /// lists far more slowly.
-    fn mails_as_json(&self) -> Value {
-        #[derive(Serialize)]
-        struct Item<'a> {
-            request: &'a str,
-            provider: &'a str,
-            sha256: &'a str,
-            is_new: bool,
-            #[serde(skip_serializing_if = "core::ops::Not::not")]
-            uses_smtp: bool,
-            planned_at: i64,
-            urgent_lane: bool,
-            position: usize,
-            #[serde(flatten)]
-            mail: &'a OpeningMail<'a>,
-        }
-        let mut items = Vec::new();
-        for opening in self.openings {
-            for (position, mail) in opening.mails.iter().enumerate() {
-                items.push(Item {
-                    request: opening.id,
-                    provider: opening.provider,
-                    sha256: opening.sha256,
-                    uses_smtp: opening.uses_smtp,
-                    is_new: opening.body.is_some(),
-                    planned_at: opening.planned_at,
-                    urgent_lane: opening.lane == Lane::Urgent,
-                    position,
-                    mail,
-                });
-            }
-        }
-        json(&items)
-    }
-
-    /// The slots that the calls take, as JSON for the SQL parameter `:slots`. Each identifies its call by the attempt
-    /// of the call's first mail.
-    fn slots_as_json(&self) -> Value {
-        #[derive(Serialize)]
-        struct Item<'a> {
-            attempt: &'a str,
-            urgent_lane: bool,
-            #[serde(flatten)]
-            slot: &'a SlotReservation,
-        }
-        let mut items = Vec::new();
-        for opening in self.openings {
-            if let Some(first_mail) = opening.mails.first() {
-                items.extend(opening.slots.iter().map(|slot| Item {
-                    attempt: first_mail.attempt,
-                    urgent_lane: opening.lane == Lane::Urgent,
-                    slot,
-                }));
-            }
-        }
-        json(&items)
-    }
 }
 
 /// Writes the changes, freezes the new requests, and opens attempts for those that may be called.
@@ -199,56 +138,25 @@ impl OpenRequest<'_> {
 ///
 /// # Errors
 /// [`DatabaseError`]; nothing was opened then, unless it is `Ambiguous`, which means that it may have committed.
-pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result<Opened, DatabaseError> {
-    #[derive(Serialize)]
-    struct Body<'a> {
-        id: &'a str,
-        mails: usize,
-    }
-    let OpenRequest {
-        token,
-        now,
-        probe_ends,
-        provider_scope,
-        changes,
-        pause_changes,
-        openings,
-        daily_limits,
-        probed_pauses,
-        latest,
-    } = *request;
-    // `lists` packs the new requests' bodies into as few SQL arguments as the database's size limit allows.
-    let bodies = lists(openings.iter().filter_map(|opening| {
-        let members = Body {
-            id: opening.id,
-            mails: opening.mails.len(),
-        };
-        Some((members, opening.body?))
-    }));
-    let all_mails = openings.iter().flat_map(|opening| &opening.mails);
+pub async fn open(database: &impl Database, args: &OpenArgs<'_>) -> Result<Opened, DatabaseError> {
+    let OpenArgs { token, now, calls, .. } = *args;
+    let all_mails = calls.iter().flat_map(|call| &call.mails);
     let mail_ids = Vec::from_iter(all_mails.clone().map(|mail| mail.id));
-    let (mails, slots) = (request.mails_as_json(), request.slots_as_json());
+    let (mails, slots) = (mails_as_json(calls), slots_as_json(calls));
     // The transaction that claimed the mails has already checked the schema's version.
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
     transaction.set_kind(TransactionKind::OpensAttempts(mail_ids.len()));
-    let mut outcomes = SettleStatements::add(&mut transaction, token, now, changes, pause_changes);
-    transaction.add(query!("consume/freeze", mails = &mails, token, now, provider_scope));
-    for bodies in bodies {
-        transaction.add(query!(
-            "consume/freeze_bodies",
-            bodies = bodies.items,
-            long_text = bodies.long_text,
-            token,
-            now
-        ));
-    }
-    if !probed_pauses.is_empty() {
+    let mut earlier_outcomes = SettleStatements::add(&mut transaction, token, now, args.changes, args.pause_changes);
+
+    // Store the requests, and record the attempts.
+    freeze_new_requests(&mut transaction, args, &mails);
+    if !args.probed_pauses.is_empty() {
         transaction.add(query!(
             "consume/start_probe",
-            scopes = json(&probed_pauses),
+            scopes = json(&args.probed_pauses),
             token,
             now,
-            probe_ends
+            probe_ends = args.probe_ends
         ));
     }
     transaction.add(query!(
@@ -257,51 +165,115 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
         slots = &slots,
         token,
         now,
-        latest
+        latest = args.latest
     ));
-    if openings.iter().any(|opening| !opening.slots.is_empty()) {
+
+    // Charge the attempts to the rate limits and the daily quotas.
+    if calls.iter().any(|call| !call.slots.is_empty()) {
         transaction.add(query!("consume/take_slots", slots));
     }
-    daily::count(&mut transaction, daily_limits, all_mails);
+    daily::count(&mut transaction, args.daily_limits, all_mails);
+
     let attempts = transaction.fetch(query!("consume/opened", mails, token));
     let states = transaction.fetch(mail_states::of(&mail_ids, token, now));
-    // Make mails due whose pause has ended. This comes last, so that it sees the probes started above.
-    outcomes.wake(&mut transaction, now);
+    // This comes last, so that it sees the probes started above.
+    earlier_outcomes.wake_unpaused_mails(&mut transaction, now);
     let results = transaction.run(database).await?;
     Ok(Opened {
         attempts: results.all(&attempts)?,
-        settled: outcomes.read(&results, now)?,
+        settled: earlier_outcomes.read(&results, now)?,
         states: results.all(&states)?,
     })
 }
 
-/// Marks SMTP attempts as possibly accepted, just before the final dot, which ends the message, is sent. Returns the
-/// attempts that may go on.
-///
-/// It also closes the attempts that have `finished`, so that a crash does not lose their known outcomes. A later
-/// transaction writes those changes again, in full.
-///
-/// Repeatable: it changes only open attempts of the mails that this Worker has locked.
-pub async fn hand_over(
-    database: &impl Database,
-    token: &str,
-    now: Millis,
-    attempts: &[String],
-    finished: &[Change],
-) -> Result<Vec<String>, DatabaseError> {
-    let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
-    // Skip mails with refused recipients. They may become `sent` only in the later transaction, which also records who
-    // was left out.
-    let finished = Vec::from_iter(
-        finished
-            .iter()
-            .filter(|change| change.unreached_recipients.is_empty() && change.omitted_from_retry.is_empty()),
-    );
-    if !finished.is_empty() {
-        let accepted = Vec::from_iter(finished.iter().filter(|change| change.message_id.is_some()));
-        transaction.add(query!("consume/accept", changes = json(&accepted), now));
-        transaction.add(query!("consume/close_attempts", changes = json(&finished), now));
+/// Links the `mails` to their new requests, and stores the bodies of those requests.
+fn freeze_new_requests(transaction: &mut TransactionBuilder, args: &OpenArgs<'_>, mails: &Value) {
+    #[derive(Serialize)]
+    struct Request<'a> {
+        id: &'a str,
+        mails: usize,
     }
-    let begun = transaction.fetch(query!("consume/hand_over", attempts = json(&attempts), token));
-    transaction.run(database).await?.all(&begun)
+    let OpenArgs {
+        token,
+        now,
+        provider_scope,
+        ..
+    } = *args;
+    transaction.add(query!("consume/freeze", mails, token, now, provider_scope));
+    let bodies = args.calls.iter().filter_map(|call| {
+        let request = Request {
+            id: call.id,
+            mails: call.mails.len(),
+        };
+        Some((request, call.body?))
+    });
+    // `lists` packs the bodies into as few SQL arguments as the database's size limit allows.
+    for list in lists(bodies) {
+        transaction.add(query!(
+            "consume/freeze_bodies",
+            bodies = list.items,
+            long_text = list.long_text,
+            token,
+            now
+        ));
+    }
+}
+
+/// The mails that are to be sent, as JSON. Each repeats its request's members, because the database reads nested
+/// lists far more slowly.
+fn mails_as_json(calls: &[CallToRecord<'_>]) -> Value {
+    #[derive(Serialize)]
+    struct Item<'a> {
+        request: &'a str,
+        provider: &'a str,
+        sha256: &'a str,
+        is_new: bool,
+        #[serde(skip_serializing_if = "core::ops::Not::not")]
+        uses_smtp: bool,
+        planned_at: i64,
+        urgent_lane: bool,
+        position: usize,
+        #[serde(flatten)]
+        mail: &'a MailOfCall<'a>,
+    }
+    let mut items = Vec::new();
+    for call in calls {
+        for (position, mail) in call.mails.iter().enumerate() {
+            items.push(Item {
+                request: call.id,
+                provider: call.provider,
+                sha256: call.sha256,
+                uses_smtp: call.uses_smtp,
+                is_new: call.body.is_some(),
+                planned_at: call.planned_at,
+                urgent_lane: call.lane == Lane::Urgent,
+                position,
+                mail,
+            });
+        }
+    }
+    json(&items)
+}
+
+/// The slots that the calls take, as JSON for the SQL parameter `:slots`. Each identifies its call by the attempt
+/// of the call's first mail.
+fn slots_as_json(calls: &[CallToRecord<'_>]) -> Value {
+    #[derive(Serialize)]
+    struct Item<'a> {
+        attempt: &'a str,
+        urgent_lane: bool,
+        #[serde(flatten)]
+        slot: &'a SlotReservation,
+    }
+    let mut items = Vec::new();
+    for call in calls {
+        if let Some(first_mail) = call.mails.first() {
+            items.extend(call.slots.iter().map(|slot| Item {
+                attempt: first_mail.attempt,
+                urgent_lane: call.lane == Lane::Urgent,
+                slot,
+            }));
+        }
+    }
+    json(&items)
 }

@@ -77,7 +77,7 @@ pub struct Submitted {
 /// Records a form with its business record and its mails (`intents`). A repeated form changes nothing.
 ///
 /// The first intent (request for a mail) must be the mail to the address in the form. `link_existing_mails` explains
-/// `other_submitters_keys`.
+/// `other_route_keys`.
 ///
 /// Safe to retry: the business record is written only if the submission is new, and a mail only if its key is new.
 ///
@@ -90,7 +90,7 @@ pub async fn submit(
     database: &impl Database,
     submission: &Submission<'_>,
     intents: &[NewIntent],
-    other_submitters_keys: &[Vec<String>],
+    other_route_keys: &[Vec<String>],
 ) -> Result<Submitted, DatabaseError> {
     let form = match submission.record {
         BusinessRecord::Lead { .. } => "demo_request",
@@ -122,7 +122,7 @@ pub async fn submit(
             most = forms_max
         ),
     );
-    transaction.add(link_existing_mails(id, intents, other_submitters_keys));
+    transaction.add(link_existing_mails(id, intents, other_route_keys));
     recording.insert(&mut transaction);
     // The lead is written first, because its statement checks that the submission does not exist yet.
     transaction.add(insert_lead(submission));
@@ -136,9 +136,7 @@ pub async fn submit(
         request
     ));
     let duplicate = transaction.fetch(query!("flows/submission_seen", id, request));
-    if let Some(row) = insert_application_or_pledge(submission, intents) {
-        transaction.add(row);
-    }
+    transaction.add_all(insert_application_or_pledge(submission, intents));
     let (mails, results) = recording.commit(transaction, database).await?;
     Ok(Submitted {
         duplicate: results.first(&duplicate)?.unwrap_or(false),
@@ -148,15 +146,15 @@ pub async fn submit(
 
 /// The statement that prevents a second mail if one form arrives first from a web page, and then through an app.
 ///
-/// Submitters may derive different deduplication keys for the same mail. `other_submitters_keys` lists those keys for
+/// Submitters may derive different deduplication keys for the same mail. `other_route_keys` lists those keys for
 /// each intent. If a mail is stored under one of them, the intent's own key is linked to it, and becomes a duplicate.
-fn link_existing_mails(id: &str, intents: &[NewIntent], other_submitters_keys: &[Vec<String>]) -> Statement {
-    let mails = intents.iter().zip(other_submitters_keys).map(|(intent, other_keys)| {
+fn link_existing_mails(id: &str, intents: &[NewIntent], other_route_keys: &[Vec<String>]) -> Statement {
+    let mails = intents.iter().zip(other_route_keys).map(|(intent, other_keys)| {
         serde_json::json!({
             "key": intent.key(),
             "secret_id": intent.fingerprint_secret_id,
             "recipient_hash": intent.recipient_hash,
-            "anybodys": other_keys,
+            "other_route_keys": other_keys,
         })
     });
     query!(
@@ -175,7 +173,6 @@ pub async fn is_recorded(database: &impl Database, id: &str) -> Result<bool, Dat
 }
 
 /// The statement that stores a sales lead. Only demo requests create one; for other forms it writes nothing.
-/// `lowercase` is the address in lower case.
 fn insert_lead(submission: &Submission<'_>) -> Statement {
     let (is_lead, organisation, phone) = match submission.record {
         BusinessRecord::Lead { organisation, phone } => (true, organisation, phone),

@@ -3,7 +3,7 @@
 --
 -- - `app`: the app's name.
 -- - `name`: the view's `owner`, which is that name plus the app's API token ids. Each set of tokens gets a row.
--- - `seq`: the row number of the first mail in line (`sample`).
+-- - `seq`: the row number of the first mail in line.
 (
   WITH RECURSIVE held (name) AS (
     -- Step from one owner to the next without reading all their mails. `> ''` only makes SQLite use the index.
@@ -14,8 +14,8 @@
     FROM held
     WHERE name IS NOT NULL
   )
-  SELECT name, sample.seq, sample.app
+  SELECT name, first_mail.seq, first_mail.app
   FROM held
-  CROSS JOIN outbox sample
-    ON sample.seq = (SELECT seq FROM outbox_over_limit WHERE owner = name ORDER BY bulk, priority, seq)
+  CROSS JOIN outbox first_mail
+    ON first_mail.seq = (SELECT seq FROM outbox_over_limit WHERE owner = name ORDER BY bulk, priority, seq)
 )

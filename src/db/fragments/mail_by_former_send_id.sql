@@ -1,13 +1,13 @@
--- Query: the id of the unfinished mail (`existing`) into which the requested mail `j` must be merged, after its app's
+-- Query: the id of the unfinished mail (`existing`) into which the `requested` mail must be merged, after its app's
 -- name or settings have changed.
 --
--- Example: the app `shop` submits a mail with the `id` "digest", whose hash is stored as `send_id`. While that mail
--- waits, another request with that `id` creates no second mail. Renaming the app can change the hash, so
+-- Example: the app `shop` submits a mail with the label "digest", whose hash is stored as `send_id`. While that mail
+-- waits, another request with that label creates no second mail. Renaming the app can change the hash, so
 -- `former_send_ids` lists the hashes under its earlier settings.
 --
 -- - {belongs_to_caller} is true if the mail `existing` belongs to the calling app.
 -- - `relay_at` is set only while a mail is unfinished (waiting or being sent). It is when to queue the mail again.
 SELECT existing.id
-FROM json_each(j.value, '$.former_send_ids') h
-CROSS JOIN outbox existing ON existing.send_id = h.value AND existing.relay_at IS NOT NULL
+FROM json_each(requested.value, '$.former_send_ids') former_send_id
+CROSS JOIN outbox existing ON existing.send_id = former_send_id.value AND existing.relay_at IS NOT NULL
 WHERE {belongs_to_caller}

@@ -1,11 +1,11 @@
 -- Expression: the id of the stored mail that has the same deduplication key (such as `order-7`) as the requested mail
--- `j`, or NULL.
+-- `requested`, or NULL.
 --
--- `intent_keys` maps hashes of keys to mails. `keys` in `j` lists several hashes of the one key, because the hashing
--- secret or the app's name may have changed. The first match in list order (`k.key` is the array index) wins.
+-- `intent_keys` maps hashes of keys to mails. `keys` in `requested` lists several hashes of the one key, because the
+-- hashing secret or the app's name may have changed. The first match in list order (`k.key` is the array index) wins.
 (
   SELECT known.outbox_id
-  FROM json_each(j.value, '$.keys') k
+  FROM json_each(requested.value, '$.keys') k
   CROSS JOIN intent_keys known ON known.key = k.value ->> 'key'
   ORDER BY k.key
   LIMIT 1

@@ -1,4 +1,4 @@
--- Expression: the id of the oldest unfinished mail with the same `send_id` as the requested mail `j`, or NULL.
+-- Expression: the id of the oldest unfinished mail with the same `send_id` as the `requested` mail, or NULL.
 -- `send_id` is the hash of an optional label from the app: ten requests labelled "digest" result in one mail while the
 -- first still waits.
 --
@@ -6,7 +6,7 @@
 (
   SELECT unfinished.id
   FROM outbox unfinished
-  WHERE unfinished.send_id = j.value ->> 'send_id' AND unfinished.relay_at IS NOT NULL
+  WHERE unfinished.send_id = requested.value ->> 'send_id' AND unfinished.relay_at IS NOT NULL
   ORDER BY unfinished.seq
   LIMIT 1
 )

@@ -41,8 +41,8 @@ pub enum WireError {
 
 const AMBIGUOUS: WireError = WireError::Database(DatabaseError::Ambiguous);
 // These two are for failures that cannot be attributed to a statement.
-const FAILED: WireError = WireError::Database(DatabaseError::Failed { guard: None });
-const CONSTRAINT: WireError = WireError::Database(DatabaseError::Constraint { guard: None });
+const UNATTRIBUTED_FAILURE: WireError = WireError::Database(DatabaseError::Failed { guard: None });
+const UNATTRIBUTED_CONSTRAINT: WireError = WireError::Database(DatabaseError::Constraint { guard: None });
 
 /// A parsed response.
 #[derive(Debug)]
@@ -199,7 +199,7 @@ pub(super) fn read_sequence(body: &[u8]) -> TransactionResult<()> {
         // Only this proves that the script ran to its end, its COMMIT included.
         Ok(Some(response)) if response.kind == "sequence" => Ok(()),
         Ok(_) => Err(AMBIGUOUS),
-        Err(error) if error.has_code("SQLITE_CONSTRAINT") => Err(CONSTRAINT),
+        Err(error) if error.has_code("SQLITE_CONSTRAINT") => Err(UNATTRIBUTED_CONSTRAINT),
         Err(error) => Err(request_failure(&error)),
     })
 }
@@ -234,7 +234,7 @@ fn request_failure(error: &StepError) -> WireError {
     } else {
         // Nothing can have been committed. For example, unparsable SQL runs nothing, and a transaction whose response
         // grows too large is rolled back when its stream closes.
-        error.refusal().unwrap_or(FAILED)
+        error.refusal().unwrap_or(UNATTRIBUTED_FAILURE)
     }
 }
 
@@ -250,18 +250,16 @@ impl StreamResult {
 
 fn read_batch(response: Option<StreamResponse>, count: usize) -> Result<Vec<Rows>, WireError> {
     let batch = response.and_then(|response| response.result).ok_or(AMBIGUOUS)?;
+    // The steps are BEGIN, the statements, COMMIT and ROLLBACK.
+    let commit_step = count.saturating_add(1);
     let steps = count.saturating_add(3);
     if batch.step_results.len() != steps || batch.step_errors.len() != steps {
         return Err(AMBIGUOUS);
     }
-    let committed = batch
-        .step_results
-        .get(count.saturating_add(1))
-        .is_some_and(Option::is_some);
+    let committed = batch.step_results.get(commit_step).is_some_and(Option::is_some);
     if !committed {
         return Err(first_failure(&batch, count));
     }
-    // BEGIN comes first and COMMIT, ROLLBACK last; what lies between belongs to the statements.
     let statements = batch.step_results.into_iter().skip(1).take(count);
     statements.map(|step| step.and_then(rows_of).ok_or(AMBIGUOUS)).collect()
 }
@@ -280,7 +278,7 @@ fn first_failure(batch: &BatchResult, count: usize) -> WireError {
     // `None` means that BEGIN failed, and `Some` has the index of the failed statement.
     match step.checked_sub(1) {
         None if error.is_lost_lock() => WireError::BeginBusy,
-        None => error.refusal().unwrap_or(FAILED),
+        None => error.refusal().unwrap_or(UNATTRIBUTED_FAILURE),
         Some(_) if error.is_lost_lock() => WireError::Aborted,
         Some(statement) if statement >= count => commit_failure(batch, count, error),
         Some(statement) if error.has_code("SQLITE_CONSTRAINT") => WireError::Constraint(statement),
@@ -297,9 +295,9 @@ fn commit_failure(batch: &BatchResult, count: usize, error: &StepError) -> WireE
         // ROLLBACK alone has an error: the response does not say what became of COMMIT.
         AMBIGUOUS
     } else if error.has_code("SQLITE_CONSTRAINT") {
-        CONSTRAINT
+        UNATTRIBUTED_CONSTRAINT
     } else if rolled_back {
-        FAILED
+        UNATTRIBUTED_FAILURE
     } else {
         AMBIGUOUS
     }

@@ -1,4 +1,6 @@
-//! Builds a short JSON form of the requested mails (intents), with just the members needed to recognise duplicates.
+//! Builds a short JSON form of the requested mails (intents), for the statements that find and count duplicates
+//! and that reuse one-time codes.
+//!
 //! SQLite parses a whole list item for each member that it reads, so only the inserting statement gets the full form.
 
 use libsql::Value;
@@ -10,7 +12,7 @@ use crate::mail::status::Status;
 
 /// Members of [`NewIntent`]. One that is left out reads as NULL.
 #[derive(Serialize)]
-struct Identity<'a> {
+struct IntentSummary<'a> {
     id: &'a str,
     /// The hashes of the app's idempotency key. If one is already stored, the mail exists.
     keys: &'a [NewKey],
@@ -28,12 +30,12 @@ struct Identity<'a> {
     #[serde(flatten)]
     secret: Option<WithSecret<'a>>,
     #[serde(flatten)]
-    shadowed: Option<Shadowed<'a>>,
+    shadowed: Option<SuppressionInputs<'a>>,
 }
 
 /// Lets the counters show whether a mail in shadow mode (recorded but never sent) would have been suppressed.
 #[derive(Serialize)]
-struct Shadowed<'a> {
+struct SuppressionInputs<'a> {
     to_hashes: &'a [String],
     /// Whether recipients request this kind of mail themselves, as with a password reset.
     requested: bool,
@@ -60,7 +62,7 @@ struct WithSecret<'a> {
 
 /// The argument `:intents` of an intake's statements.
 pub(super) fn identities(intents: &[NewIntent]) -> Value {
-    let list = intents.iter().map(|intent| Identity {
+    let list = intents.iter().map(|intent| IntentSummary {
         id: &intent.id,
         keys: &intent.keys,
         family: &intent.family,
@@ -78,7 +80,7 @@ pub(super) fn identities(intents: &[NewIntent]) -> Value {
             recipient_hash: &intent.recipient_hash,
             secret: intent.secret_content.as_deref(),
         }),
-        shadowed: (intent.status == Status::Shadowed).then(|| Shadowed {
+        shadowed: (intent.status == Status::Shadowed).then(|| SuppressionInputs {
             to_hashes: &intent.to_hashes,
             requested: intent.requested,
         }),

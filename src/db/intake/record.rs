@@ -125,7 +125,6 @@ pub struct NewIntent {
     pub copies: u32,
     /// Whether it is only looked up and never inserted, because an earlier intent of the request has the same key or
     /// the current settings refuse it.
-    #[serde(rename = "again")]
     pub skips_insert: bool,
     /// Whether an earlier intent of the request has the same key, but a different fingerprint.
     pub contradicts: bool,
@@ -151,7 +150,7 @@ pub struct NewKey {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub fingerprint: Option<String>,
     /// True if the key is only used to look up earlier mails, and is not stored for a new one.
-    #[serde(rename = "is_sought", skip_serializing_if = "core::ops::Not::not")]
+    #[serde(skip_serializing_if = "core::ops::Not::not")]
     pub is_lookup_only: bool,
 }
 
@@ -185,9 +184,9 @@ pub struct RecordedIntent {
     /// The time for which it is scheduled (Unix ms).
     pub not_before: Option<i64>,
     /// The cause, if `max_per_recipient` has stopped the mail or `per_day` holds it.
-    pub cause: Option<String>,
+    pub limit_cause: Option<String>,
     /// Whether the mail was found by the intent's key. Otherwise the intent was merged into it by `send_id`.
-    pub by_key: bool,
+    pub found_by_key: bool,
     /// Whether the key is already stored with a different fingerprint. Only a replay (a backlog that an app submits)
     /// reports this; other requests are refused.
     pub changed: bool,

@@ -108,21 +108,20 @@ pub async fn record(world: &impl World, intake: Intake<'_>, now: Millis) -> Resu
                 query!("intake/refuse_partly_known", intents = recording.identities()),
             );
         }
+
         recording.insert(&mut transaction);
         let is_alone = all_intents.len() == intents.len();
         if is_alone {
             (intake.when_alone)();
         }
-        let ids = Vec::from_iter(
-            all_intents
-                .iter()
-                .filter(|mail| !mail.via_emails)
-                .map(|mail| mail.id.as_str()),
-        );
+
+        let with_reported_holds = all_intents.iter().filter(|mail| !mail.via_emails);
+        let ids = Vec::from_iter(with_reported_holds.map(|mail| mail.id.as_str()));
         let holds = (!ids.is_empty()).then(|| HoldsHandle::fetch(&mut transaction, &ids, None));
         let (rows, results) = recording.commit(transaction, world.database()).await?;
         Ok((rows, holds.map(|holds| holds.read(&results)).transpose()?))
     };
+
     let shared = run_batched(world, intake.sharing_group(), intents, now, run_transaction).await?;
     let (rows, holds) = &*shared.result;
     Ok(Recorded {

@@ -18,13 +18,10 @@ pub(in crate::db) fn statements(intents: &[NewIntent], identities: &Value) -> Ve
     if intents.iter().all(|intent| intent.secret_lookup_keys.is_empty()) {
         return Vec::new();
     }
-    let link_secrets = query!("intake/link_secrets", intents = &identities);
-    // `link_secrets` links a new mail to those hashes if it has a secret, or if an earlier revision is linked. It runs
-    // twice because one request may bring both revisions, and only the second run sees the first's link.
-    // `reuse_secrets` then copies the earlier secret into the new content.
-    vec![
-        link_secrets.clone(),
-        link_secrets,
-        query!("intake/reuse_secrets", intents = &identities),
-    ]
+    // This indexes a new mail under its `secret_lookup_keys` if it has a secret, or if an earlier revision is indexed.
+    let index_mails = query!("intake/link_secrets", intents = &identities);
+    // One request may bring both revisions, and only a second run sees the first one's entry.
+    let index_their_revisions = index_mails.clone();
+    let copy_earlier_secrets = query!("intake/reuse_secrets", intents = &identities);
+    vec![index_mails, index_their_revisions, copy_earlier_secrets]
 }

@@ -1,7 +1,7 @@
 //! Reads the data for `sealpost explain`, which shows an operator why a mail has not been sent and what happens next.
 
 use super::inspect::{AttemptRow, IntentRow, attempts_of, intent_of};
-use crate::db::facts::Facts;
+use crate::db::facts::FactsHandle;
 use crate::db::query::json;
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::facts::{Conditions, Mail, SendSettings};
@@ -34,7 +34,7 @@ pub async fn explanation_data<'a>(
 ) -> Result<Option<ExplanationData<'a>>, DatabaseError> {
     let mut transaction = TransactionBuilder::read();
     // `Facts` reads the mail, pauses and suppressions as a sending Worker does. `None`: no mails are selected by lease.
-    let facts = Facts::fetch(&mut transaction, &[id], None);
+    let facts = FactsHandle::fetch(&mut transaction, &[id], None);
     let attempts = transaction.fetch(attempts_of(id));
     let row = transaction.fetch(intent_of(id));
     let content = transaction.fetch(query!("operate/dead_letter_text", id));

@@ -37,13 +37,11 @@ SELECT
     -- All recipients in order, or NULL for a mail that has only one.
     SELECT nullif(
       json_group_array(
-        json_object(
-          'hash', r.recipient_hash, 'domain_hash', r.domain_hash, 'is_to', json(iif(r.is_to, 'true', 'false'))
-        )
+        json_object('hash', recipient_hash, 'domain_hash', domain_hash, 'is_to', json(iif(is_to, 'true', 'false')))
       ),
       '[]'
     )
-    FROM (SELECT * FROM outbox_recipients WHERE outbox_id = o.id ORDER BY position) r
+    FROM (SELECT * FROM outbox_recipients WHERE outbox_id = o.id ORDER BY position)
   ) AS recipients,
   -- Whether this mail has become needless: an operator sent it because the outcome of `earlier` was unknown, and
   -- `earlier` has since proved to be sent. An original and its replacements share a `first_id`.
@@ -57,33 +55,8 @@ SELECT
       AND +earlier.resolved_at IS NOT NULL
       AND +earlier.status = 'sent'
   ) AS earlier_was_sent,
-  -- How many of this mail's recipients are already served by a copy that an operator made. For example, 1 if the mail
-  -- is for Ann and Bob, and a copy went to Ann. `live` lists the recipients of such copies.
-  (
-    -- A sole recipient has no row in `outbox_recipients`, and counts as position 0.
-    SELECT count(DISTINCT coalesce(recipient.position, 0))
-    FROM (
-      SELECT recipient_hash
-      -- {live_copies} lists the recipients of the copies of `o` that were sent or still may be.
-      FROM ({live_copies})
-      UNION ALL
-      -- If this mail is itself a copy, an earlier release may have made a second one (`sibling`) for the same person.
-      SELECT coalesce(sibling_recipient.recipient_hash, sibling.recipient_hash)
-      FROM outbox original
-      CROSS JOIN outbox sibling ON sibling.copy_of = original.id
-      LEFT JOIN outbox_recipients sibling_recipient ON sibling_recipient.outbox_id = sibling.id
-      WHERE original.id = o.copy_of
-        AND sibling.id <> o.id
-        AND sibling.first_id = o.first_id
-        -- The original was closed by being copied, or had not ended when the other copy was made.
-        AND (original.cause = 'replaced_by_copy' OR coalesce(original.settled_at > sibling.created_at, 1))
-        -- The other copy counts only once it has gone to all its recipients, because until then it may fail.
-        AND sibling.status = 'sent'
-        AND sibling.left_out IS NULL
-    ) AS live
-    LEFT JOIN outbox_recipients recipient ON recipient.outbox_id = o.id
-    WHERE live.recipient_hash = coalesce(recipient.recipient_hash, o.recipient_hash)
-  ) AS copied_recipients
+  -- How many of its recipients are already served by a copy that an operator made.
+  ({copied_recipients}) AS copied_recipients
 FROM outbox o
 WHERE o.id IN (SELECT value FROM json_each(:ids)) OR o.claim_token = :token
 ORDER BY o.priority, o.seq

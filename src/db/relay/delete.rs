@@ -17,21 +17,29 @@ const ROWS_MAX: i64 = 250;
 const PASS_INTERVAL: Duration = Duration::from_secs(3_600);
 /// The delay if the very first deletion fails. It is long because the cause may be an index whose creation times out,
 /// blocking all mail on each attempt.
-const RETRY_AFTER: Duration = Duration::from_secs(86_400);
+const FIRST_PASS_RETRY_AFTER: Duration = Duration::from_secs(86_400);
 
-/// The tables that need an index on `outbox_id` only for deletion. Rows of the first two are deleted with their mail.
-/// The last three are only searched, because a mail that they refer to is kept.
+/// The tables that need an index on `outbox_id` only for deletion.
 ///
 /// The indexes are created here and not by a migration, because they add a write to every mail. Without the one on
 /// `intent_keys`, the foreign key check would scan all keys for each deleted mail.
-const INDEXED: [&str; 5] = ["intent_keys", "letterbox", "applications", "invitations", "pledges"];
-/// The (table, column) pairs from which a mail is deleted. Pruning has already emptied the first four, but a row added
-/// since would make every pass fail on its foreign key.
+const INDEXED: [&str; 5] = [
+    // These rows are deleted with their mail.
+    "intent_keys",
+    "letterbox",
+    // These are only searched, because a mail that they refer to is kept.
+    "applications",
+    "invitations",
+    "pledges",
+];
+/// The (table, column) pairs from which a mail is deleted.
 const ROWS_OF_MAIL: [(&str, &str); 10] = [
+    // Pruning has emptied these, but a row added since would make every pass fail on its foreign key.
     ("letters", "outbox_id"),
     ("attachments", "outbox_id"),
     ("letter_secrets", "outbox_id"),
     ("attempts", "outbox_id"),
+    // These outlast pruning.
     ("intent_keys", "outbox_id"),
     ("outbox_recipients", "outbox_id"),
     ("outbox_recipient_counts", "outbox_id"),
@@ -47,12 +55,12 @@ pub(in crate::db) fn create_deletion_index(table: &str) -> Option<Statement> {
 }
 
 /// The statement that returns a row if this tick is to begin or continue a pass. It keeps other ticks from starting too.
-pub(super) fn lease(now: Millis) -> Statement {
+pub(super) fn reserve_pass(now: Millis) -> Statement {
     query!(
         "relay/lease_deletion",
         now,
-        rests_until = now.plus(PASS_INTERVAL),
-        retry_at = now.plus(RETRY_AFTER)
+        next_pass_at = now.plus(PASS_INTERVAL),
+        first_pass_retry_at = now.plus(FIRST_PASS_RETRY_AFTER)
     )
 }
 
@@ -85,6 +93,6 @@ pub async fn delete_page(
     }
     // Also delete the old statistics of replays (backlogs that apps submitted).
     transaction.add(query!("relay/delete_replays", ended_until, rows_max = ROWS_MAX));
-    let has_more = transaction.fetch(query!("relay/end_deletion", rests_until = now.plus(PASS_INTERVAL)));
+    let has_more = transaction.fetch(query!("relay/end_deletion", next_pass_at = now.plus(PASS_INTERVAL)));
     transaction.run(database).await?.one(&has_more)
 }

@@ -51,7 +51,7 @@ pub async fn prune(
     mails_max: i64,
 ) -> Result<Option<i64>, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
-    let remaining = add(&mut transaction, now, cutoff, mails_max);
+    let remaining = prune_page(&mut transaction, now, cutoff, mails_max);
     remaining.next_mails_max(&transaction.run(database).await?)
 }
 
@@ -68,7 +68,7 @@ pub async fn prune_early(database: &impl Database, now: Millis, cutoff: Millis) 
     ));
     // Update the delivery statistics first, because events that they have not counted cannot be deleted.
     rates::count(&mut transaction);
-    let mails = add_mails(&mut transaction, now, cutoff, FEW_MAILS);
+    let mails = prune_mails(&mut transaction, now, cutoff, FEW_MAILS);
     transaction.run(database).await?.affected(&mails)
 }
 
@@ -99,17 +99,21 @@ impl RemainingWork {
 /// Adds the statements that prune one page of every kind of data that dates from `cutoff` or earlier.
 ///
 /// Safe to retry: a second run prunes the next rows.
-pub(super) fn add(transaction: &mut TransactionBuilder, now: Millis, cutoff: Millis, mails_max: i64) -> RemainingWork {
-    add_event_feed(transaction, now, cutoff);
-    add_mails(transaction, now, cutoff, mails_max);
-    // `grave_until` is the earlier cut-off for serious events: complaints and permanent bounces that match no mail.
+pub(super) fn prune_page(
+    transaction: &mut TransactionBuilder,
+    now: Millis,
+    cutoff: Millis,
+    mails_max: i64,
+) -> RemainingWork {
+    prune_event_feed(transaction, now, cutoff);
+    prune_mails(transaction, now, cutoff, mails_max);
     let provider_events = transaction.fetch(query!(
         "relay/prune_provider_events",
         received_until = cutoff,
         rows_max = PROVIDER_EVENTS_MAX,
-        grave_until = now.get().saturating_sub(UNMATCHED_BOUNCE_KEPT_MS)
+        unmatched_bounces_until = now.get().saturating_sub(UNMATCHED_BOUNCE_KEPT_MS)
     ));
-    add_resolved_mails(transaction, cutoff);
+    prune_resolved_mails(transaction, cutoff);
     transaction.add(query!(
         "relay/prune_quarantine",
         closed_until = cutoff,
@@ -140,7 +144,7 @@ pub(super) fn add(transaction: &mut TransactionBuilder, now: Millis, cutoff: Mil
 
 /// Prunes the oldest finished mails, and returns a handle that counts them. Every statement selects the same mails,
 /// those not yet marked as pruned, so the one that marks them must come last.
-fn add_mails(transaction: &mut TransactionBuilder, now: Millis, settled_until: Millis, rows_max: i64) -> Handle<()> {
+fn prune_mails(transaction: &mut TransactionBuilder, now: Millis, settled_until: Millis, rows_max: i64) -> Handle<()> {
     transaction.add(query!("relay/prune_contents", settled_until, rows_max));
     // "Secret links" are the rows through which a corrected mail finds the one-time codes of an earlier version.
     transaction.add(query!("relay/prune_secret_links", settled_until, rows_max));
@@ -153,29 +157,18 @@ fn add_mails(transaction: &mut TransactionBuilder, now: Millis, settled_until: M
 }
 
 /// Prunes the mails whose outcome was unknown, and that an operator has resolved. They keep the state `unknown` and
-/// never count as finished, so `add_mails` misses them. As there, the statement that marks them must come last.
-fn add_resolved_mails(transaction: &mut TransactionBuilder, settled_until: Millis) {
-    transaction.add(query!(
-        "relay/prune_resolved_contents",
-        settled_until,
-        rows_max = FEW_MAILS
-    ));
-    transaction.add(query!(
-        "relay/prune_resolved_attachments",
-        settled_until,
-        rows_max = FEW_MAILS
-    ));
-    transaction.add(query!(
-        "relay/prune_resolved_secret_links",
-        settled_until,
-        rows_max = FEW_MAILS
-    ));
-    transaction.add(query!("relay/mark_contents_gone", settled_until, rows_max = FEW_MAILS));
+/// never count as finished, so `prune_mails` misses them. As there, the statement that marks them must come last.
+fn prune_resolved_mails(transaction: &mut TransactionBuilder, settled_until: Millis) {
+    let rows_max = FEW_MAILS;
+    transaction.add(query!("relay/prune_resolved_contents", settled_until, rows_max));
+    transaction.add(query!("relay/prune_resolved_attachments", settled_until, rows_max));
+    transaction.add(query!("relay/prune_resolved_secret_links", settled_until, rows_max));
+    transaction.add(query!("relay/mark_contents_gone", settled_until, rows_max));
 }
 
 /// Advances the start of the event feed that apps read, and deletes the events and webhook deliveries before it.
 /// Deliveries that began within `FAILING_FOR` stay, because an alarm still counts them.
-fn add_event_feed(transaction: &mut TransactionBuilder, now: Millis, settled_until: Millis) {
+fn prune_event_feed(transaction: &mut TransactionBuilder, now: Millis, settled_until: Millis) {
     transaction.add(query!("relay/move_feed", settled_until, rows_max = FEED_ROWS_MAX));
     transaction.add(query!("relay/prune_feed_events", rows_max = FEED_ROWS_MAX));
     transaction.add(query!(

@@ -74,6 +74,7 @@ pub async fn record_tick(
     let guarded = config.policy.families().filter(|family| family.pause_on_bounces);
     let guarded_families = Vec::from_iter(guarded.map(|family| family.name));
     rates::pause_bouncing(&mut transaction, &guarded_families, now);
+
     // Record this run for `/health`, and count the mails that are still due.
     let remaining = transaction.fetch(query!(
         "relay/tick",
@@ -82,6 +83,7 @@ pub async fn record_tick(
         moved = tick.moved,
         broker_error = tick.queue_error
     ));
+
     // Delete the rows of idle rate limits.
     transaction.add(query!(
         "relay/prune_buckets",
@@ -92,7 +94,7 @@ pub async fn record_tick(
         transaction.add(query!("app_events/stop_webhook"));
     }
     // Remove the content and history of mails whose retention period is over.
-    let pruned = prune::add(
+    let pruned = prune::prune_page(
         &mut transaction,
         now,
         now.minus(config.timing.retention),
@@ -102,7 +104,8 @@ pub async fn record_tick(
     let deletion = config
         .timing
         .delete_after
-        .map(|_| transaction.fetch(delete::lease(now)));
+        .map(|_| transaction.fetch(delete::reserve_pass(now)));
+
     // Delete the pauses of all providers but these.
     transaction.add(query!(
         "relay/forget_provider_pauses",
@@ -121,12 +124,14 @@ pub async fn record_tick(
         now,
         rows_max = pauses::WAKE_ROWS_MAX
     ));
-    let day_due = transaction.fetch(reconciliations::due(now));
+    let reconciliation_due = transaction.fetch(reconciliations::due(now));
+
     // Update the dashboard's chart, and raise or end alarms.
     samples::record_sample(&mut transaction, now);
     let alarms = AlarmCheck::add(&mut transaction, now, tick.alarm_settings, &config.daily_limits);
     let unlinked = transaction.fetch(operator_log::unlinked());
     let abandoned = transaction.fetch(backup::read::abandoned(now));
+
     let results = transaction.run(database).await?;
     let (alarms, over) = alarms.read(&results)?;
     Ok(TickFollowUp {
@@ -135,7 +140,7 @@ pub async fn record_tick(
             mails_to_prune: pruned.next_mails_max(&results)?,
             deletes: deletion.map_or(Ok(0), |leased| results.count(&leased))? > 0,
         },
-        is_reconciliation_due: results.count(&day_due)? > 0,
+        is_reconciliation_due: results.count(&reconciliation_due)? > 0,
         alarms,
         over,
         unlinked: results.all(&unlinked)?,

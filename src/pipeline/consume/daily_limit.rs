@@ -50,12 +50,12 @@ impl DailyQuota {
             if claimed.mail.first_copy_provider.is_none()
                 && let Some(allowance) = self.allowance_of(&claimed.mail.id)
             {
-                let used_before = allowance.place.unwrap_or_else(|| {
-                    let added_before = fetch_and_add(&mut added_by_app, allowance.app, claimed.recipients());
+                let used_before = allowance.used_before_charge.unwrap_or_else(|| {
+                    let added_before = fetch_and_add(&mut added_by_app, allowance.quota_index, claimed.recipients());
                     allowance.used.saturating_add(added_before)
                 });
                 claimed.quota_position = Some(QuotaPosition {
-                    app: allowance.app,
+                    app: allowance.quota_index,
                     day: allowance.day,
                     used_before,
                 });
@@ -78,7 +78,7 @@ impl DailyQuota {
         for claimed in &request.mails {
             let is_new = self
                 .allowance_of(&claimed.mail.id)
-                .is_some_and(|allowance| allowance.place.is_none());
+                .is_some_and(|allowance| allowance.used_before_charge.is_none());
             if is_new && let Some(position) = claimed.quota_position {
                 fetch_and_add(&mut self.added_by_app, position.app, claimed.recipients());
             }

@@ -19,7 +19,7 @@ use super::request::ClaimedMail;
 use super::run::Lease;
 use crate::config::Timing;
 use crate::db::consume::change::Change;
-use crate::db::consume::open::hand_over;
+use crate::db::consume::hand_over::hand_over;
 use crate::mail::codes::LogCode;
 use crate::mail::time::Millis;
 use crate::ports::handover::{Handover, RetryStage};

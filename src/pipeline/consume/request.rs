@@ -12,7 +12,7 @@ use super::next_state::NotCalled;
 use super::slots::PlannedCall;
 use crate::config::Config;
 use crate::db::consume::claim::{Claimed, FrozenRequest, StoredContent};
-use crate::db::consume::open::{Opening, OpeningMail};
+use crate::db::consume::open::{CallToRecord, MailOfCall};
 use crate::mail::codes::Cause;
 use crate::mail::daily::QuotaPosition;
 use crate::mail::facts::Mail;
@@ -237,10 +237,10 @@ impl ProviderRequest {
 
 impl PlannedCall<'_> {
     /// The arguments for the transaction that freezes the request and records its attempts; `None` if it has no body.
-    pub(super) fn opening(&self) -> Option<Opening<'_>> {
+    pub(super) fn opening(&self) -> Option<CallToRecord<'_>> {
         let request = self.request;
         let frozen = request.ready()?;
-        Some(Opening {
+        Some(CallToRecord {
             id: &request.id,
             provider: request.provider,
             uses_smtp: request.uses_smtp(),
@@ -253,7 +253,7 @@ impl PlannedCall<'_> {
             mails: request
                 .mails
                 .iter()
-                .map(|claimed| OpeningMail {
+                .map(|claimed| MailOfCall {
                     id: &claimed.mail.id,
                     attempt: &claimed.attempt,
                     bytes: claimed.size,

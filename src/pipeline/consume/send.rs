@@ -26,7 +26,7 @@ use super::send_or_wait::{Withheld, check_may_send};
 use super::slots::{PlannedCall, RateLimits};
 use crate::db::consume::change::Change;
 use crate::db::consume::claim::Claimed;
-use crate::db::consume::open::{OpenRequest, Opened, open};
+use crate::db::consume::open::{OpenArgs, Opened, open};
 use crate::mail::codes::LogCode;
 use crate::mail::pause_changes::PauseChanges;
 use crate::mail::providers::pause_scope;
@@ -220,14 +220,14 @@ impl<W: World> RoundRunner<'_, '_, W> {
                 false => timeout_at,
             }
         });
-        let request = OpenRequest {
+        let request = OpenArgs {
             token: &self.lease.token,
             now,
             probe_ends: probe_timeouts.max().unwrap_or(now).plus(config.timing.skew),
             provider_scope: &config.provider_scope,
             changes: &self.changes,
             pause_changes: &self.breaker.pause_changes,
-            openings: &openings,
+            calls: &openings,
             daily_limits: &config.daily_limits,
             probed_pauses,
             latest: self.latest_slot(now),

@@ -151,7 +151,7 @@ pub(super) fn log_pauses(world: &impl World, pause_changes: &PauseChanges, settl
         Some(("provider", Field::Code(provider.name())))
     };
     // `begun` has a flag for each pause: whether this transaction started it.
-    for (pause, is_new) in pause_changes.pauses.iter().zip(&settled.begun) {
+    for (pause, is_new) in pause_changes.pauses.iter().zip(&settled.is_new_pause) {
         let reason = ("reason", Field::Code(pause.reason));
         // `Some` is the pause of one provider, which a fallback covers. `None` pauses all mail or some kinds of mail.
         match (pause.scopes.first().and_then(provider_of), is_new) {
@@ -162,7 +162,7 @@ pub(super) fn log_pauses(world: &impl World, pause_changes: &PauseChanges, settl
             (None, false) => log.write(Level::Warn, LogCode::SendingStillPaused, &[reason]),
         }
     }
-    for provider in settled.ended.iter().filter_map(provider_of) {
+    for provider in settled.ended_scopes.iter().filter_map(provider_of) {
         log.write(Level::Info, LogCode::ProviderBack, &[provider]);
     }
     alarms::log(world, &settled.alarms);

@@ -86,9 +86,9 @@ pub(crate) fn build_response_with_copies(
             id: row.id.clone(),
             seq: row.seq,
             duplicate,
-            duplicate_of: duplicate.then_some(if row.by_key { "key" } else { "id" }),
+            duplicate_of: duplicate.then_some(if row.found_by_key { "key" } else { "id" }),
             status: row.status,
-            cause: row.cause.clone(),
+            cause: row.limit_cause.clone(),
             waits_for: None,
             stopped_by: None,
             secret: row
@@ -98,7 +98,7 @@ pub(crate) fn build_response_with_copies(
         });
         let due_at = intent.not_before.unwrap_or(0);
         let is_due_soon = Millis::new(due_at) < now.plus(config.timing.tick);
-        let is_held_by_limit = row.cause.is_some();
+        let is_held_by_limit = row.limit_cause.is_some();
         if !duplicate && intent.is_queued_by_request() && is_due_soon && !is_held_by_limit {
             accepted.to_publish.push(MailToPublish {
                 id: row.id.clone(),
@@ -106,7 +106,7 @@ pub(crate) fn build_response_with_copies(
                 claim_count: 0,
                 due_at,
                 // This is true only for bulk mail that the relay lets into the queue.
-                admitted: false,
+                is_bulk_admission: false,
                 inline_send: inline_send(intent, occurrences.len(), config, now),
             });
         }

@@ -58,7 +58,7 @@ static MARKS_WHAT_WAS_CLAIMED: Planted = Planted {
             "outbox.status IN ('pending', 'retry')",
             "outbox.status IN ('pending', 'retry', 'processing')",
         ),
-        ("AND outbox.claim_count = r.value ->> 'claim_count'", ""),
+        ("AND outbox.claim_count = queued.value ->> 'claim_count'", ""),
     ],
     ..NO_BUG
 };

@@ -14,7 +14,7 @@ use crate::invariant::Invariant::{
 use crate::store::Rewrite;
 
 /// The fifth of an app's daily limit that bulk mail must leave for other mail.
-const RESERVED_FROM_BULK: &str = "(rule.value ->> 'per_day') / 5";
+const RESERVED_FROM_BULK: &str = "(quota.value ->> 'per_day') / 5";
 /// The end of the statement that reads the pauses.
 const PAUSES: &str = "AS probing FROM pauses";
 
@@ -52,13 +52,13 @@ pub static ALL: [Planted; 11] = [
     in_sql(
         "bystander: a backlog takes the whole day",
         UrgentBystanderPrompt,
-        &[("(rule.value ->> 'per_day') / 10", "0")],
+        &[("(quota.value ->> 'per_day') / 10", "0")],
     ),
     // Bulk mail leaves only the urgent tenth, and nothing for ordinary mail.
     in_sql(
         "bystander: a mailing leaves room only for codes",
         DailyLimitKept,
-        &[(RESERVED_FROM_BULK, "(rule.value ->> 'per_day') / 10")],
+        &[(RESERVED_FROM_BULK, "(quota.value ->> 'per_day') / 10")],
     ),
     // The limit also counts `cc` and `bcc`, such as an archive address that gets a copy of every mail.
     in_sql(
@@ -95,8 +95,8 @@ pub static ALL: [Planted; 11] = [
         "bystander: expires_after sets no deadline",
         OnlyPermittedCalls,
         &[(
-            "j.value ->> 'not_after', j.value ->> 'letter_bytes'",
-            "nullif(j.value ->> 'not_after', :now + 600000), j.value ->> 'letter_bytes'",
+            "value ->> 'not_after', value ->> 'letter_bytes'",
+            "nullif(value ->> 'not_after', :now + 600000), value ->> 'letter_bytes'",
         )],
     ),
     // Only an address that was refused as nonexistent (`is_unknown`) should be suppressed.

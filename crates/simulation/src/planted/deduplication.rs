@@ -42,9 +42,10 @@ static REPLAY_NAME_IN_KEY: Planted = Planted {
 
 /// Puts a new first choice into the `coalesce` that finds the mail for the response.
 const PREFER_MAIL_WITH_SEND_ID: Rewrite = (
-    "FROM json_each(:intents) j JOIN outbox o ON o.id = coalesce(",
-    "FROM json_each(:intents) j JOIN outbox o ON o.id = coalesce(
-           (SELECT named.id FROM outbox named WHERE named.send_id = j.value ->> 'send_id' AND named.relay_at IS NOT NULL
+    "FROM json_each(:intents) requested JOIN outbox o ON o.id = coalesce(",
+    "FROM json_each(:intents) requested JOIN outbox o ON o.id = coalesce(
+           (SELECT named.id FROM outbox named WHERE named.send_id = requested.value ->> 'send_id'
+            AND named.relay_at IS NOT NULL
              ORDER BY named.seq LIMIT 1), ",
 );
 
@@ -68,7 +69,7 @@ static REVISION_GETS_NEW_LINK: Planted = Planted {
 static LINK_LEAKED: Planted = Planted {
     name: "a link reaches another recipient",
     breaks: Invariant::SameBytesOnRetry,
-    sql: &[("o.recipient_hash = j.value ->> 'recipient_hash'", "true")],
+    sql: &[("o.recipient_hash = requested.value ->> 'recipient_hash'", "true")],
     ..BASE
 };
 
@@ -79,12 +80,13 @@ static BACKFILL_OVER_KNOWN: Planted = Planted {
     breaks: Invariant::OneMailPerFact,
     sql: &[
         (
-            "WHERE NOT EXISTS (SELECT 1 FROM json_each(j.value, '$.keys') k",
-            "WHERE (j.value ->> 'status') = 'external' OR NOT EXISTS (SELECT 1 FROM json_each(j.value, '$.keys') k",
+            "WHERE NOT EXISTS (SELECT 1 FROM json_each(requested.value, '$.keys') k",
+            "WHERE (requested.value ->> 'status') = 'external'
+             OR NOT EXISTS (SELECT 1 FROM json_each(requested.value, '$.keys') k",
         ),
         (
-            "j.value ->> 'idempotency_key'",
-            "(j.value ->> 'idempotency_key') || iif(j.value ->> 'status' = 'external', j.value ->> 'id', '')",
+            "value ->> 'idempotency_key'",
+            "(value ->> 'idempotency_key') || iif(value ->> 'status' = 'external', value ->> 'id', '')",
         ),
     ],
     ..BASE

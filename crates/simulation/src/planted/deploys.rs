@@ -20,8 +20,8 @@ const KEY_MATCHES: &str = "known.key = k.value ->> 'key'";
 
 /// Exempts `/emails` from the guard that a known key must come with the same content.
 const ALLOW_CHANGED_CONTENT: Rewrite = (
-    "SELECT 'meaning' FROM json_each(:intents) j CROSS JOIN outbox existing ON ",
-    "SELECT 'meaning' FROM json_each(:intents) j CROSS JOIN outbox existing ON NOT existing.via_emails AND ",
+    "SELECT 'meaning' FROM json_each(:intents) requested CROSS JOIN outbox existing ON ",
+    "SELECT 'meaning' FROM json_each(:intents) requested CROSS JOIN outbox existing ON NOT existing.via_emails AND ",
 );
 
 /// Removes the guard that a batch is entirely known or entirely new.
@@ -35,13 +35,13 @@ const FIND_NO_EARLIER_EMAIL: Rewrite = (
 
 /// The intake looks for an earlier mail before it refuses, too. This finds none.
 const FIND_NO_EARLIER_INTENT: Rewrite = (
-    "AS is_own FROM json_each(:intents) j CROSS JOIN outbox existing ON ",
-    "AS is_own FROM json_each(:intents) j CROSS JOIN outbox existing ON false AND ",
+    "AS is_own FROM json_each(:intents) requested CROSS JOIN outbox existing ON ",
+    "AS is_own FROM json_each(:intents) requested CROSS JOIN outbox existing ON false AND ",
 );
 
 /// Empties the list of keys that a form's mails would have if another app or a web page had submitted the form. The
 /// JSON path `$.none` does not exist.
-const NO_KEYS_OF_OTHER_SUBMITTERS: Rewrite = ("'$.anybodys'", "'$.none'");
+const NO_KEYS_OF_OTHER_SUBMITTERS: Rewrite = ("'$.other_route_keys'", "'$.none'");
 
 /// Skips the keys from the time when the app still shared its keys with other apps.
 const SKIP_SHARED_KEYS: Rewrite = (
@@ -62,22 +62,22 @@ const OWN_ONLY_MAILS_WITHOUT_APP: Rewrite = (
     "existing.app IS NULL AND '' NOT IN",
 );
 
-/// Skips the keys that have no content hash, except those that are only looked up and never stored (`is_sought`).
+/// Skips the keys that have no content hash, except those that are only looked up and never stored (`is_lookup_only`).
 const SKIP_KEYS_WITHOUT_FINGERPRINT: Rewrite = (
     KEY_MATCHES,
-    "known.key = k.value ->> 'key' AND coalesce(k.value ->> 'fingerprint', k.value ->> 'is_sought') IS NOT NULL",
+    "known.key = k.value ->> 'key' AND coalesce(k.value ->> 'fingerprint', k.value ->> 'is_lookup_only') IS NOT NULL",
 );
 
 /// Skips the keys that are only looked up.
 const SKIP_LOOKUP_ONLY_KEYS: Rewrite = (
     KEY_MATCHES,
-    "known.key = k.value ->> 'key' AND k.value ->> 'is_sought' IS NULL",
+    "known.key = k.value ->> 'key' AND k.value ->> 'is_lookup_only' IS NULL",
 );
 
 /// Disables the guard that recognises an invitation which was already recorded.
 const FIND_NO_EARLIER_INVITATION: Rewrite = (
-    "SELECT 'invitation' FROM json_each(:invited) j WHERE ",
-    "SELECT 'invitation' FROM json_each(:invited) j WHERE false AND ",
+    "SELECT 'invitation' FROM json_each(:invited) requested WHERE ",
+    "SELECT 'invitation' FROM json_each(:invited) requested WHERE false AND ",
 );
 
 /// Empties the list of other apps' names, one sign that a stored mail has another owner.

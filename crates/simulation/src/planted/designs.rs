@@ -67,7 +67,7 @@ fn save_then_publish<'a>(worker: &'a Worker, config: &'a Config, body: &'a [u8])
                     publish_count: 0,
                     claim_count: 0,
                     due_at: 0,
-                    admitted: false,
+                    is_bulk_admission: false,
                     inline_send: InlineSend::None,
                 });
             }

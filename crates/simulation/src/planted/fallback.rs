@@ -27,7 +27,7 @@ const MUST_KEEP_REQUEST: &str = "NOT discarded.is_first_copy";
 const MAIL_MAY_PROBE_FROM: &str = "iif(strikes = 0, 0, mail_probes_at)";
 
 /// The list of new states that a consumer stores after its calls.
-const RESULTS_TO_STORE: &str = "json_each(:changes) c JOIN outbox o ON o.id = c.value ->> 'id') AS change";
+const RESULTS_TO_STORE: &str = "json_each(:changes) JOIN outbox o ON o.id = value ->> 'id') AS change";
 
 pub static ALL: [Planted; 16] = [
     // While a provider is paused, the consumer ignores ambiguous attempts. The guards in the statement and in the
@@ -48,7 +48,7 @@ pub static ALL: [Planted; 16] = [
             RESULTS_TO_STORE,
             "(SELECT iif(value ->> 'cause' = 'fallback_refused',
                 json_set(value, '$.status', 'failed', '$.next_attempt_at', NULL, '$.relay_at', NULL), value) AS value
-              FROM json_each(:changes)) c JOIN outbox o ON o.id = c.value ->> 'id') AS change",
+              FROM json_each(:changes)) JOIN outbox o ON o.id = value ->> 'id') AS change",
         )],
     ),
     // The last check before a call covers pauses of all mail and of the mail's kind, but not of its provider.
@@ -78,11 +78,11 @@ pub static ALL: [Planted; 16] = [
             "until <= :now OR scope NOT IN",
         )],
     ),
-    // The paused fallback (`:standby`) waits for a real mail to probe it, although no mail goes there.
+    // The paused fallback (`:fallback_scope`) waits for a real mail to probe it, although no mail goes there.
     in_sql(
         "fallback: its own pause waits for a mail",
         ReturnsToPrimary,
-        &[("OR scope = :standby", "OR false AND scope = :standby")],
+        &[("OR scope = :fallback_scope", "OR false AND scope = :fallback_scope")],
     ),
     in_sql(
         "fallback: any new mail probes",
@@ -123,7 +123,7 @@ pub static ALL: [Planted; 16] = [
     in_sql(
         "smtp: an attempt counts before its handover",
         DoubtBeginsAtHandover,
-        &[("iif(m.value ->> 'uses_smtp', :now, NULL)", "NULL")],
+        &[("iif(mail.value ->> 'uses_smtp', :now, NULL)", "NULL")],
     ),
     in_sql(
         "smtp: the handover stores nothing",
@@ -143,7 +143,7 @@ pub static ALL: [Planted; 16] = [
                     "NULL AS first_copy_provider, o.refusals",
                 ),
                 (
-                    " AND o.first_copy_provider IS NULL) AS is_first_copy",
+                    " AND mail.first_copy_provider IS NULL) AS is_first_copy",
                     ") AS is_first_copy",
                 ),
             ],
@@ -157,7 +157,7 @@ pub static ALL: [Planted; 16] = [
             RESULTS_TO_STORE,
             "(SELECT iif(value ->> 'cause' = 'refusal_unexplained',
                 json_set(value, '$.status', 'failed', '$.next_attempt_at', NULL, '$.relay_at', NULL), value) AS value
-              FROM json_each(:changes)) c JOIN outbox o ON o.id = c.value ->> 'id') AS change",
+              FROM json_each(:changes)) JOIN outbox o ON o.id = value ->> 'id') AS change",
         )],
     ),
 ];

@@ -42,8 +42,8 @@ pub static ALL: [Planted; 6] = [
         "groups: a caller gets its neighbour's answer",
         GroupMembersIndependent,
         &[(
-            "SELECT j.key AS position, o.id, o.seq,",
-            "SELECT (j.key + 1) % json_array_length(:intents) AS position, o.id, o.seq,",
+            "SELECT requested.key AS position, o.id, o.seq,",
+            "SELECT (requested.key + 1) % json_array_length(:intents) AS position, o.id, o.seq,",
         )],
     ),
     // Of the provider events that a group names in `:event_ids`, only the first has its mail's delivery status updated.

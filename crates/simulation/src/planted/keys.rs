@@ -24,36 +24,43 @@ static KEY_OF_THE_ROW: Planted = Planted {
     name: "the key is made of a random id",
     breaks: Invariant::OneMailPerFact,
     sql: &[
-        ("k.value ->> 'key'", "((j.value ->> 'id') || (k.value ->> 'key'))"),
+        (
+            "k.value ->> 'key'",
+            "((requested.value ->> 'id') || (k.value ->> 'key'))",
+        ),
         (
             "hashed.value ->> 'key'",
-            "((j.value ->> 'id') || (hashed.value ->> 'key'))",
+            "((requested.value ->> 'id') || (hashed.value ->> 'key'))",
         ),
-        ("j.value ->> 'idempotency_key'", "'sealpost-' || (j.value ->> 'id')"),
+        (
+            "value ->> 'idempotency_key'",
+            "'sealpost-' || (requested.value ->> 'id')",
+        ),
     ],
     ..BASE
 };
 
 /// The mail is still inserted if the only stored key is the one that this request has just written.
 const IGNORE_OWN_KEY: Rewrite = (
-    "JOIN intent_keys known ON known.key = k.value ->> 'key') AND NOT j.value",
-    "JOIN intent_keys known ON known.key = k.value ->> 'key' AND known.outbox_id <> j.value ->> 'id')
-             AND NOT j.value",
+    "JOIN intent_keys known ON known.key = k.value ->> 'key') AND NOT requested.value",
+    "JOIN intent_keys known ON known.key = k.value ->> 'key' AND known.outbox_id <> requested.value ->> 'id')
+             AND NOT requested.value",
 );
 
 /// The key is inserted although its mail does not exist yet.
 const INSERT_KEY_WITHOUT_MAIL: Rewrite = (
-    "hashed.value ->> 'secret_id', existing.id FROM json_each(:intents) j CROSS JOIN",
-    "hashed.value ->> 'secret_id', coalesce((SELECT known.outbox_id FROM json_each(j.value, '$.keys') other
-               JOIN intent_keys known ON known.key = other.value ->> 'key' LIMIT 1), j.value ->> 'id')
-             FROM json_each(:intents) j LEFT JOIN",
+    "hashed.value ->> 'secret_id', existing.id FROM json_each(:intents) requested CROSS JOIN",
+    "hashed.value ->> 'secret_id', coalesce((SELECT known.outbox_id FROM json_each(requested.value, '$.keys') other
+               JOIN intent_keys known ON known.key = other.value ->> 'key' LIMIT 1), requested.value ->> 'id')
+             FROM json_each(:intents) requested LEFT JOIN",
 );
 
 /// The response takes the mail's id from the key, and invents the rest.
 const RESPOND_FROM_KEY: Rewrite = (
-    "SELECT j.key AS position, o.id, o.seq, reported.status, reported.cause",
-    "SELECT j.key AS position,
-               (SELECT known.outbox_id FROM intent_keys known WHERE known.key = j.value ->> '$.keys[0].key') AS id,
+    "SELECT requested.key AS position, o.id, o.seq, reported.status, reported.cause",
+    "SELECT requested.key AS position,
+               (SELECT known.outbox_id FROM intent_keys known
+                WHERE known.key = requested.value ->> '$.keys[0].key') AS id,
                coalesce(o.seq, 0) AS seq, coalesce(reported.status, 'pending') AS status, coalesce(reported.cause, '')",
 );
 
@@ -63,8 +70,8 @@ const RESPOND_WITHOUT_STATE: Rewrite = (
 );
 
 const RESPOND_WITHOUT_MAIL: Rewrite = (
-    "FROM json_each(:intents) j JOIN outbox o ON o.id = coalesce(",
-    "FROM json_each(:intents) j LEFT JOIN outbox o ON o.id = coalesce(",
+    "FROM json_each(:intents) requested JOIN outbox o ON o.id = coalesce(",
+    "FROM json_each(:intents) requested LEFT JOIN outbox o ON o.id = coalesce(",
 );
 
 /// The deduplication key is written first, in its own transaction, and a key alone counts as a recorded mail. After a

@@ -11,13 +11,16 @@ use crate::invariant::Invariant::{
 };
 use crate::store::Rewrite;
 
-const INCLUDE_STOPPED_RECIPIENTS: Rewrite = ("(c.stopped_at IS NOT NULL OR r.position", "(r.position");
+const INCLUDE_STOPPED_RECIPIENTS: Rewrite = (
+    "(counted.stopped_at IS NOT NULL OR recipient.position",
+    "(recipient.position",
+);
 
 const IGNORE_OTHER_CLAIMS: Rewrite = ("o.claim_token <> :token AND o.doubts = 0", "false");
 
-const COUNT_COUNTED_MAILS_AGAIN: Rewrite = ("IS NULL GROUP BY rule.key", "IS NULL OR true GROUP BY rule.key");
+const COUNT_COUNTED_MAILS_AGAIN: Rewrite = ("IS NULL GROUP BY quota.key", "IS NULL OR true GROUP BY quota.key");
 
-const NO_APP_HAS_TOKEN: Rewrite = ("reserved, has_token)", "reserved, false)");
+const NO_APP_HAS_TOKEN: Rewrite = ("THEN has_token", "THEN false");
 
 const FIND_NO_LIFT: Rewrite = ("lift.subject = watched.value AND lift.action = 'pause_lifted'", "false");
 
@@ -77,12 +80,12 @@ pub static PER_DAY: [Planted; 6] = [
     in_sql(
         "limits: several recipients count as one",
         DailyLimitKept,
-        &[("sum(m.value ->> 'recipients')", "count(*)")],
+        &[("sum(mail.value ->> 'recipients')", "count(*)")],
     ),
     in_sql(
         "limits: a claim counts one of its mails",
         DailyLimitKept,
-        &[("sum(m.value ->> 'recipients')", "max(m.value ->> 'recipients')")],
+        &[("sum(mail.value ->> 'recipients')", "max(mail.value ->> 'recipients')")],
     ),
     // A retry uses quota again, although its mail has already been counted.
     in_sql(

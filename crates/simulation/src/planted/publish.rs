@@ -60,7 +60,8 @@ static MARKED_BEFORE: Planted = Planted {
 
 /// Removes the mark's check that the mail has been neither published nor claimed since its reservation.
 const MARKS_ANYTHING: (&str, &str) = (
-    "AND outbox.publish_count = r.value ->> 'publish_count' AND outbox.claim_count = r.value ->> 'claim_count'",
+    "AND outbox.publish_count = queued.value ->> 'publish_count' \
+     AND outbox.claim_count = queued.value ->> 'claim_count'",
     "",
 );
 

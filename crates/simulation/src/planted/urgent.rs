@@ -12,7 +12,7 @@ use crate::invariant::Invariant::{BatchSurvivesOneMail, RateLimitsRespected, Urg
 const FREE_SLOT_CHECK: &str = "(:slot_by IS NULL OR ";
 
 /// The longest delay among the urgent calls of a claim.
-const DELAY_OF_URGENT_LANE: &str = "max(iif(urgent_lane, ms, 0))";
+const DELAY_OF_URGENT_LANE: &str = "max(late_ms) FILTER (WHERE urgent_lane)";
 
 /// Protects a mail from a cancellation.
 const BATCH_MAY_BE_ACCEPTED: &str = "(batch_mail.doubts > 0 OR batch_mail.status IN ('sent', 'unknown'))";
@@ -54,7 +54,7 @@ pub static ALL: [Planted; 7] = [
     in_sql(
         "urgent: they move back with the other calls of their claim",
         UrgentPromptAndFair,
-        &[(DELAY_OF_URGENT_LANE, "max(ms)")],
+        &[(DELAY_OF_URGENT_LANE, "max(late_ms)")],
     ),
     // A batch in doubt must be retried unchanged. This bug and the next end one of its mails, which blocks that retry.
     in_sql(

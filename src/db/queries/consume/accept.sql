@@ -1,31 +1,30 @@
--- Marks mails as `sent` after the provider has accepted them. Each item `c` of :changes has a mail's `id`, the id of
+-- Marks mails as `sent` after the provider has accepted them. Each item of :changes has a mail's `id`, the id of
 -- the `attempt`, and the provider's `message_id`. Acceptance counts whatever the mail's state is, even if another
 -- Worker has claimed (locked) the mail meanwhile.
 --
 -- OR IGNORE skips a mail whose message id belongs to another mail; accept_conflict.sql handles that case.
 UPDATE OR IGNORE outbox
 SET
-  status = 'sent', cause = 'accepted', provider_message_id = c.value ->> 'message_id',
+  status = 'sent', cause = 'accepted', provider_message_id = accepted.value ->> 'message_id',
   -- A mail that was deliberately sent twice (`first_copy_provider` is set) may have used two providers. Store the one
   -- that accepted this attempt.
   provider = iif(
     first_copy_provider IS NULL, provider,
-    coalesce((SELECT a.provider FROM attempts a WHERE a.id = c.value ->> 'attempt'), provider)
+    coalesce((SELECT provider FROM attempts WHERE id = accepted.value ->> 'attempt'), provider)
   ),
   settled_at = coalesce(settled_at, :now),
   -- {stop_sending} clears any Worker's lock on the mail, and the times at which it would be sent or queued.
   dead_class = NULL, last_error = NULL, {stop_sending},
   -- Reset the count of Worker crashes that this mail has caused.
   lone_deaths = 0,
-  -- `counts_as_try` is 1 if the attempt counts towards the mail's maximum number of attempts.
-  attempt_count = attempt_count + (c.value ->> 'counts_as_try'),
+  attempt_count = attempt_count + (accepted.value ->> 'counts_as_attempt'),
   -- `doubts` counts the attempts with an unknown outcome, which includes this one unless it is closed or marked as
   -- certainly not accepted (`ruled_out_at`). Subtracting it here saves a trigger from writing the mail again.
   doubts = doubts - EXISTS (
     SELECT 1
-    FROM attempts a
-    WHERE a.id = c.value ->> 'attempt' AND a.closed_at IS NULL AND a.ruled_out_at IS NULL
+    FROM attempts
+    WHERE id = accepted.value ->> 'attempt' AND closed_at IS NULL AND ruled_out_at IS NULL
   ),
   updated_at = :now
-FROM json_each(:changes) c
-WHERE outbox.id = c.value ->> 'id' AND outbox.provider_message_id IS NULL
+FROM json_each(:changes) accepted
+WHERE outbox.id = accepted.value ->> 'id' AND outbox.provider_message_id IS NULL

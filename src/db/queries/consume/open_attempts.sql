@@ -1,44 +1,44 @@
 -- Records an attempt for each mail before a Worker calls the provider, so that a crash during the call leaves evidence.
 -- It is also the last check before sending: a mail that the WHERE rejects gets no attempt, and must not be sent.
 --
--- Each item `m` of :mails has the ids of the mail, the new `attempt` and the stored provider `request`, and the time
+-- Each item `mail` of :mails has the ids of the mail, the new `attempt` and the stored provider `request`, and the time
 -- for which the Worker has planned the call (`planned_at`).
 --
 -- That plan may be out of date. For example, it uses a rate limit from 12:00:00, but another Worker has since taken
 -- that limit until 12:00:02. The calls then move by a `delay` of 2 seconds. Calls under the rate limit for urgent mail
 -- (`urgent_lane`) have a delay of their own.
 INSERT INTO attempts (id, outbox_id, claim_token, opened_at, planned_at, request_id, provider, ruled_out_at)
+WITH slots AS (
+  -- For each rate limit that the plan uses: when it is really free (in `pace`), minus when the plan needs it.
+  SELECT slot.value ->> 'urgent_lane' AS urgent_lane, next_free_at - (slot.value ->> 'begins_at') AS late_ms
+  FROM json_each(:slots) slot
+  JOIN pace ON pace.name = slot.value ->> 'bucket'
+),
+delay AS (
+  SELECT
+    coalesce(max(late_ms) FILTER (WHERE urgent_lane), 0) AS urgent,
+    coalesce(max(late_ms) FILTER (WHERE NOT urgent_lane), 0) AS ordinary
+  FROM slots
+  WHERE late_ms > 0
+)
 SELECT
-  m.value ->> 'attempt', o.id, :token, :now,
-  (m.value ->> 'planned_at') + iif(m.value ->> 'urgent_lane', delay.urgent, delay.ordinary),
+  mail.value ->> 'attempt', o.id, :token, :now,
+  (mail.value ->> 'planned_at') + iif(mail.value ->> 'urgent_lane', delay.urgent, delay.ordinary) AS starts_at,
   o.request_id, o.provider,
   -- An SMTP attempt (`uses_smtp`) starts as "certainly not accepted", until hand_over.sql clears this column.
-  iif(m.value ->> 'uses_smtp', :now, NULL)
-FROM
-  (
-    SELECT
-      -- The longest delay for each of the two groups of calls, and at least 0.
-      max(0, coalesce(max(iif(urgent_lane, ms, 0)), 0)) AS urgent,
-      max(0, coalesce(max(iif(urgent_lane, 0, ms)), 0)) AS ordinary
-    FROM (
-      -- For each rate limit `t` that the plan uses: when it is really free (in `pace`), minus when the plan needs it.
-      SELECT t.value ->> 'urgent_lane' AS urgent_lane, p.next_free_at - (t.value ->> 'begins_at') AS ms
-      FROM json_each(:slots) t
-      JOIN pace p ON p.name = t.value ->> 'bucket'
-    )
-  ) delay,
-  json_each(:mails) m
+  iif(mail.value ->> 'uses_smtp', :now, NULL)
+FROM delay, json_each(:mails) mail
 -- CROSS JOIN fixes the join order, so that the list is read once.
-CROSS JOIN outbox o ON o.id = m.value ->> 'id'
+CROSS JOIN outbox o ON o.id = mail.value ->> 'id'
 -- The stored request, whose bytes never change (`frozen`), must exist.
 CROSS JOIN provider_requests frozen ON frozen.id = o.request_id
 -- The Worker must still have its claim (lock) on the mail.
 WHERE o.claim_token = :token
   -- The mail's stored request must be the one that the Worker is about to send, by id and by hash.
-  AND o.request_id = m.value ->> 'request'
-  AND o.request_sha256 = m.value ->> 'sha256'
+  AND o.request_id = mail.value ->> 'request'
+  AND o.request_sha256 = mail.value ->> 'sha256'
   -- Even with the delay, the call must start by the deadline :latest.
-  AND (m.value ->> 'planned_at') + iif(m.value ->> 'urgent_lane', delay.urgent, delay.ordinary) <= :latest
+  AND starts_at <= :latest
   -- The claim must also hold every other unfinished mail (`relay_at` is set) of a batch request.
   AND o.request_id NOT IN (
     SELECT batch_mail.request_id

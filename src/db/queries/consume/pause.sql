@@ -5,7 +5,7 @@
 -- the probe. If that fails, this statement runs again and pauses for 5 seconds, as it does after each further failure.
 -- `strikes` counts these failures.
 --
--- A full pause stops all mail of its scope, and a partial one only bulk mail and retries. :is_full describes the new
+-- A full pause stops all mail of its scope, and a partial one only bulk mail and retries. :is_partial describes the new
 -- pause, and {is_partial_pause} the existing one.
 --
 -- :mail is the mail that hit the fault, or NULL if a health check did. From :mail_probes_at on, the probe is a real
@@ -27,26 +27,17 @@ SET
       iif(continues, strikes + 1, 1),
       :now + coalesce(:waits ->> iif(continues, strikes, 0), :waits ->> '$[#-1]'),
       iif(continues, created_at, :now)
-    FROM (
-      -- It continues a pause that was automatic, provided that:
-      SELECT set_by = 'system'
-        -- Both are full, or both are partial.
-        AND {is_partial_pause} <> :is_full
-        -- Both faults are transient (listed in :passing), or neither is.
-        AND (reason IN (SELECT value FROM json_each(:passing))) = (
-          :reason IN (SELECT value FROM json_each(:passing))
-        ) AS continues
-    )
+    FROM (SELECT {fault_continues_pause} AS continues)
   )
-WHERE
+WHERE CASE
   -- If this Worker (:token) made the probe, its failure always renews the pause.
-  probe_token = :token
-  -- Other failures generally count only once the pause has expired, so that simultaneous ones are one strike.
-  OR iif(
-    {is_partial_pause},
-    -- A partial pause also gives way to a full one at once.
-    :is_full OR until <= :now,
-    -- A full pause is renewed only by a full one, and not if an operator has lifted it (`strikes` is 0), because the
-    -- failed call began before the lift.
-    :is_full AND until <= :now AND strikes > 0
-  )
+  WHEN probe_token = :token THEN true
+  -- A partial pause gives way to a full one at once.
+  WHEN {is_partial_pause} AND NOT :is_partial THEN true
+  -- Other failures count only once the pause has expired, so that simultaneous ones are one strike.
+  WHEN until > :now THEN false
+  WHEN {is_partial_pause} THEN true
+  -- A full pause is renewed only by a full one, and not if an operator has lifted it (`strikes` is 0), because the
+  -- failed call began before the lift.
+  ELSE NOT :is_partial AND strikes > 0
+END

@@ -1,12 +1,12 @@
 -- Reads the rate limits for the mails that a Worker has claimed (locked for sending) with :token, so that it can
--- schedule its provider calls. There are limits for providers (named in :lanes), for families (kinds of mail) and for
--- recipients' domains.
+-- schedule its provider calls. There are limits for providers (named in :provider_buckets), for families (kinds of
+-- mail) and for recipients' domains.
 --
 -- `pace` has a row for each rate limit, with the earliest time at which it allows the next call.
 SELECT p.name, p.next_free_at
 FROM (
   SELECT value AS name
-  FROM json_each(:lanes)
+  FROM json_each(:provider_buckets)
   UNION
   SELECT 'family:' || family
   FROM outbox

@@ -4,28 +4,29 @@
 -- request is invalid. Both sent the same bytes, so the first cannot have been accepted either, and the mail's outcome
 -- is certain again.
 --
--- Each item `c` of :changes has a mail's `id` and the `attempt` that was refused in this way. The Worker must still
--- have the mail locked with :token. `request_id` identifies the stored bytes of a provider request, which may carry
--- several mails.
+-- Each item `change` of :changes has a mail's `id` and the `attempt` that was refused in this way. The Worker must
+-- still have the mail locked with :token. `request_id` identifies the stored bytes of a provider request, which may
+-- carry several mails.
 UPDATE attempts
 SET ruled_out_at = :now
 WHERE
   outbox_id IN (
+    WITH refused AS NOT MATERIALIZED (
+      SELECT DISTINCT request_id
+      FROM json_each(:changes) change
+      CROSS JOIN attempts ON attempts.id = change.value ->> 'attempt'
+    ),
+    never_accepted AS (
+      SELECT request_id
+      FROM refused
+      -- Evidence that any mail of the request was accepted outweighs the refusal.
+      -- {shows_acceptance} is true if the state of `m`, or a response to an attempt, suggests that it was accepted.
+      WHERE NOT EXISTS (SELECT 1 FROM outbox m WHERE m.request_id = refused.request_id AND {shows_acceptance})
+    )
     SELECT o.id
-    FROM json_each(:changes) c
-    CROSS JOIN outbox o ON o.id = c.value ->> 'id'
-    WHERE o.claim_token = :token
-      AND o.request_id IN (
-        SELECT refused.request_id
-        FROM (
-          SELECT DISTINCT a.request_id
-          FROM json_each(:changes) c
-          CROSS JOIN attempts a ON a.id = c.value ->> 'attempt'
-        ) AS refused
-        -- Evidence that any mail of the request was accepted outweighs the refusal.
-        -- {shows_acceptance} is true if the state of `m`, or a response to an attempt, suggests that it was accepted.
-        WHERE NOT EXISTS (SELECT 1 FROM outbox m WHERE m.request_id = refused.request_id AND {shows_acceptance})
-      )
+    FROM json_each(:changes) change
+    CROSS JOIN outbox o ON o.id = change.value ->> 'id'
+    WHERE o.claim_token = :token AND o.request_id IN never_accepted
   )
   -- Only attempts that sent the mail's current request, and whose outcome is missing or unclear.
   AND request_id = (SELECT request_id FROM outbox WHERE id = attempts.outbox_id)

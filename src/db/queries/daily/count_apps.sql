@@ -3,16 +3,16 @@
 -- 1970.
 INSERT INTO outbox_daily_counts (kind, day, name, used)
 WITH totals AS MATERIALIZED (
-  -- {used_today} is how much of the quota `rule` the app has used today.
-  SELECT rule.value -> 'names' AS names, {used_today} + sum(m.value ->> 'recipients') AS used
-  FROM json_each(:mails) m
-  CROSS JOIN attempts a ON a.id = m.value ->> 'attempt'
+  -- {used_today} is how much of its `quota` the app has used today.
+  SELECT quota.value -> 'names' AS names, {used_today} + sum(mail.value ->> 'recipients') AS used
+  FROM json_each(:mails) mail
+  CROSS JOIN attempts a ON a.id = mail.value ->> 'attempt'
   CROSS JOIN outbox o ON o.id = a.outbox_id
-  -- `rule` is the quota of the mail's app. Despite its name, `app` is an index into the list :limits.
-  CROSS JOIN json_each(:limits) rule ON rule.key = m.value ->> 'app'
-  -- {daily_used_before} is the app's usage before `o` was charged today, or NULL if it has not been charged.
+  -- `app` is the index of the mail's app in the list of quotas.
+  CROSS JOIN json_each(:limits) quota ON quota.key = mail.value ->> 'app'
+  -- Only mails that have not been charged today.
   WHERE {daily_used_before} IS NULL
-  GROUP BY rule.key
+  GROUP BY quota.key
 )
 -- The total is stored under each of `names`, the app's name and API token ids, so that it survives a change of either.
 SELECT 'app', :day, app_name.value, used

@@ -10,6 +10,6 @@ SET
 WHERE id IN (SELECT value FROM json_each(:ids))
   AND status = 'pending'
   AND coalesce(not_before, 0) <= :now
-  -- Under the app's quota (`rule`), today's usage has reached the limit for this mail. That limit, {daily_ceiling}, is
+  -- Under the app's `quota`, today's usage has reached the limit for this mail. That limit, {daily_ceiling}, is
   -- the quota minus a reserve for more urgent mail.
-  AND EXISTS (SELECT 1 FROM json_each(:limits) rule WHERE {used_today} >= {daily_ceiling})
+  AND EXISTS (SELECT 1 FROM json_each(:limits) quota WHERE {used_today} >= {daily_ceiling})

@@ -2,47 +2,41 @@
 -- an app may mail 100 recipients, has `used` 70, and has 10 `reserved` for mails that were released but are not sent
 -- yet. Mails for 20 more recipients are then released.
 --
--- `rule` is an app's quota in the JSON list :limits, and `position` is its index there. For a mail `o`:
+-- `quota` is an app's item in the JSON list :limits, and `quota_index` is its index there. For a mail `o`:
 --
--- - {quota_of_mail} is the index of its quota, or NULL if it has none.
+-- - {quota_of_mail} is the index of its quota, or NULL if the quota has been removed from the settings.
 -- - {daily_weight} is its cost: its number of recipients, or 0 if it has already been charged today.
 -- - {daily_ceiling} is the usage at which it has to wait: the quota minus a share kept for more urgent mail.
 WITH owners AS MATERIALIZED (
   -- Step 1: a row for each app with waiting mails. `o` is the first mail in its line.
   SELECT
-    -- {used_today} is how much of the quota `rule` the app has used today.
-    waiting.name, rule.key AS position, {daily_ceiling} AS first_ceiling, {used_today} AS used,
-    (
-      -- The cost of the app's mails that earlier runs released. Within this subquery, `o` is such a mail.
-      SELECT coalesce(sum({daily_weight}), 0)
-      FROM outbox_daily_counts reservation
-      CROSS JOIN outbox o ON o.id = reservation.name
-      WHERE reservation.kind = 'released' AND {quota_of_mail} = rule.key
-    ) AS reserved,
-    -- Whether one of the API tokens that the app had for this mail is still valid (in :tokens).
+    -- {used_today} is how much of its `quota` the app has used today.
+    waiting.name, quota.key AS quota_index, {daily_ceiling} AS first_ceiling, {used_today} AS used,
+    {reserved_quota} AS reserved,
+    -- Whether one of the API tokens that the app had for this mail is still valid.
     EXISTS (
       SELECT 1
       FROM json_each(coalesce(o.app_tokens, json_array(o.app)))
-      WHERE value IN (SELECT value FROM json_each(:tokens))
+      WHERE value IN (SELECT value FROM json_each(:valid_api_tokens))
     ) AS has_token
   -- {apps_over_quota} lists the apps with waiting mails, each with the `seq` of its next mail.
   FROM {apps_over_quota} waiting
   CROSS JOIN outbox o ON o.seq = waiting.seq
-  LEFT JOIN json_each(:limits) rule ON rule.key = {quota_of_mail}
+  LEFT JOIN json_each(:limits) quota ON quota.key = {quota_of_mail}
 ),
 candidates AS (
   -- Step 2: each app's next waiting mails (from the view `outbox_over_limit`), with the quota that is free for each,
-  -- and the total cost of the mails `ahead` of it in the line.
+  -- and the total cost of the mails ahead of it in the line.
   SELECT
     o.seq,
     -- :rows_max caps the recipients that one run releases for an app, with or without a quota.
-    coalesce(min(:rows_max, {daily_ceiling} - used) - reserved, :rows_max) AS free_quota,
+    iif(quota_index IS NULL, :rows_max, min(:rows_max, {daily_ceiling} - used) - reserved) AS free_quota,
     sum({daily_weight}) OVER (
-      PARTITION BY owners.position
+      PARTITION BY quota_index
       ORDER BY o.bulk, o.priority, o.seq ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING
-    ) AS ahead
+    ) AS cost_ahead
   FROM owners
-  LEFT JOIN json_each(:limits) rule ON rule.key = owners.position
+  LEFT JOIN json_each(:limits) quota ON quota.key = quota_index
   CROSS JOIN outbox o
     ON o.seq IN (
       SELECT seq
@@ -51,9 +45,12 @@ candidates AS (
       ORDER BY bulk, priority, seq
       LIMIT :rows_max
     )
-  -- Skip an app if not even its first mail fits. The comparison is NULL if the app has no quota any more. The app may
-  -- then have been removed because its token leaked, so its mails are released only if the token is still valid.
-  WHERE coalesce(first_ceiling > used + reserved, has_token)
+  WHERE CASE
+    -- An app without a quota may have been removed because its token leaked, so the token must still be valid.
+    WHEN quota_index IS NULL THEN has_token
+    -- At least the app's first mail must fit.
+    ELSE used + reserved < first_ceiling
+  END
 )
 -- Step 3: release each mail for which those ahead of it leave some quota.
 UPDATE outbox
@@ -61,4 +58,4 @@ UPDATE outbox
 SET cause = 'released', {make_due}
 -- This index lookup (`> ''` matches every app) skips all the work in the usual case that no mail waits.
 WHERE EXISTS (SELECT 1 FROM outbox_over_limit WHERE owner > '')
-  AND seq IN (SELECT seq FROM candidates WHERE coalesce(ahead, 0) < free_quota)
+  AND seq IN (SELECT seq FROM candidates WHERE coalesce(cost_ahead, 0) < free_quota)

@@ -5,8 +5,8 @@
 --   before.
 -- - Shadow mails, which are stored as a dry run and never sent, that a real run would have stopped too.
 --
--- Each item `j` of the JSON list :intents is one requested mail. Its `id` is generated beforehand, so a mail `o` with
--- that id exists only if `j` was new. The first item's id also identifies the request.
+-- Each item of the JSON list :intents is one `requested` mail. Its `id` is generated beforehand, so a mail `o` with
+-- that id exists only if `requested` was new. The first item's id also identifies the request.
 INSERT INTO tallies (name, family, value, request)
 WITH intents AS MATERIALIZED (SELECT value FROM json_each(:intents))
 SELECT increment.name, increment.family, sum(increment.times), :intents ->> '$[0].id'
@@ -14,32 +14,32 @@ FROM (
   -- Duplicates, by how they were recognised.
   SELECT
     CASE
-      WHEN j.value ->> 'status' = 'shadowed' THEN 'shadow_duplicate'
-      -- {mail_by_key} is the id of the stored mail with the same deduplication key as `j`, or NULL.
+      WHEN requested.value ->> 'status' = 'shadowed' THEN 'shadow_duplicate'
+      -- By deduplication key: the mail is new and this request repeats it, or {mail_by_key} finds an earlier one.
       WHEN o.id IS NOT NULL OR {mail_by_key} IS NOT NULL THEN 'duplicate'
-      -- The key is new, but the app gave `j` the same identifier (`send_id`) as a mail that is still waiting.
+      -- The key is new, but the app gave `requested` the same identifier (`send_id`) as a mail that is still waiting.
       ELSE 'send_id_duplicate'
     END AS name,
-    j.value ->> 'family' AS family,
-    -- `copies` counts repetitions within the request. `j` itself adds one unless it was new.
-    (j.value ->> 'copies') + (o.id IS NULL) AS times
-  FROM intents j
-  LEFT JOIN outbox o ON o.id = j.value ->> 'id'
-  -- {fingerprint_conflict} is true if `j` reuses a deduplication key for a different mail.
-  WHERE (o.id IS NULL OR (j.value ->> 'copies') > 0) AND NOT {fingerprint_conflict}
+    requested.value ->> 'family' AS family,
+    -- `copies` counts repetitions within the request. `requested` itself adds one unless it was new.
+    (requested.value ->> 'copies') + (o.id IS NULL) AS times
+  FROM intents requested
+  LEFT JOIN outbox o ON o.id = requested.value ->> 'id'
+  -- {fingerprint_conflict} is true if `requested` reuses a deduplication key for a different mail.
+  WHERE (o.id IS NULL OR (requested.value ->> 'copies') > 0) AND NOT {fingerprint_conflict}
   UNION ALL
   -- Shadow mails that would have been suppressed.
   SELECT 'shadow_recipient_suppressed', o.family, 1
-  FROM intents j
-  CROSS JOIN outbox o ON o.id = j.value ->> 'id'
-  -- {suppression_stops_intent} is true if all `to` addresses of `j` are blocked.
-  WHERE j.value ->> 'status' = 'shadowed' AND {suppression_stops_intent}
+  FROM intents requested
+  CROSS JOIN outbox o ON o.id = requested.value ->> 'id'
+  -- {suppression_stops_intent} is true if all `to` addresses of `requested` are blocked.
+  WHERE requested.value ->> 'status' = 'shadowed' AND {suppression_stops_intent}
   UNION ALL
   -- Shadow mails that would have expired.
   SELECT 'shadow_window_closed', o.family, 1
-  FROM intents j
-  CROSS JOIN outbox o ON o.id = j.value ->> 'id'
-  WHERE j.value ->> 'status' = 'shadowed' AND o.not_after <= :now
+  FROM intents requested
+  CROSS JOIN outbox o ON o.id = requested.value ->> 'id'
+  WHERE requested.value ->> 'status' = 'shadowed' AND o.not_after <= :now
 ) AS increment
 -- `WHERE true` lets SQLite parse ON CONFLICT after a SELECT.
 WHERE true

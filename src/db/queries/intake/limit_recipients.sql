@@ -22,12 +22,12 @@ SELECT
       -- Cancellation is certain only if no attempt may have been accepted (`doubts`), and the mail is not part of a
       -- batch request, whose `request_id` would differ from the mail's key.
       AND waiting.doubts = 0
-      AND coalesce(waiting.request_id = waiting.idempotency_key, 1)
-  ),
+      AND (waiting.request_id IS NULL OR waiting.request_id = waiting.idempotency_key)
+  ) AS replaces,
   j.value ->> 'due_at', j.value ->> 'mails', j.value ->> 'window_ms', :now
 FROM json_each(:limited) j
 CROSS JOIN outbox o ON o.id = j.value ->> 'id'
 WHERE o.status = 'pending'
   -- A repeated transaction counts no mail twice.
-  AND NOT EXISTS (SELECT 1 FROM outbox_recipient_counts c WHERE c.outbox_id = o.id)
+  AND NOT EXISTS (SELECT 1 FROM outbox_recipient_counts WHERE outbox_id = o.id)
 ORDER BY j.key

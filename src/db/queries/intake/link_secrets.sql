@@ -2,20 +2,21 @@
 -- the app later sends a correction under the same key, such as `signup-7`, reuse_secrets.sql uses this index to repeat
 -- the secret.
 --
--- Each item `j` of the JSON list :intents is one requested mail. Its `secret_lookup_keys` are hashes of its key that
+-- Each item of the JSON list :intents is one `requested` mail. Its `secret_lookup_keys` are hashes of its key that
 -- are the same for the original and all corrections. `letter_secrets` maps those hashes to mails.
 INSERT INTO letter_secrets (fact, outbox_id)
-SELECT k.value, inserted.id
-FROM json_each(:intents) j
-JOIN outbox inserted ON inserted.id = j.value ->> 'id', json_each(j.value, '$.secret_lookup_keys') k
+SELECT key_hash.value, inserted.id
+FROM json_each(:intents) requested
+JOIN outbox inserted ON inserted.id = requested.value ->> 'id'
+JOIN json_each(requested.value, '$.secret_lookup_keys') key_hash
 -- Skip a mail that a Worker has already picked up, which is possible only if this transaction is being repeated.
 WHERE inserted.claim_count = 0
   AND (
-    j.value ->> 'secret' IS NOT NULL
+    requested.value ->> 'secret' IS NOT NULL
     -- The mail will inherit a secret: its recipient has got, or may still get, a mail `o` with one under this key.
     OR EXISTS (
       SELECT 1
-      -- {mails_with_secret} is the FROM and WHERE that find such mails `o`, with their content `l`.
+      -- {mails_with_secret} is the FROM and WHERE that find such mails `o`.
       {mails_with_secret}
     )
   )

@@ -2,7 +2,7 @@
 -- example, an app sends the code 1234 under the key `signup-7`, and then a correction with the code 5678. The
 -- correction goes out with 1234, so that the recipient sees only one code.
 --
--- Each item `j` of the JSON list :intents is one requested mail. `letters` holds each mail's content.
+-- Each item of the JSON list :intents is one `requested` mail. `letters` holds each mail's content.
 UPDATE letters
 SET body = json_set(letters.body, '$.secret', json(inherited.secret))
 -- `inherited` pairs the id of each new mail with the secret that it should have.
@@ -17,8 +17,8 @@ FROM (
       ORDER BY o.seq
       LIMIT 1
     ) AS secret
-  FROM json_each(:intents) j
-  JOIN outbox inserted ON inserted.id = j.value ->> 'id'
+  FROM json_each(:intents) requested
+  JOIN outbox inserted ON inserted.id = requested.value ->> 'id'
   -- Never change a mail that a Worker has picked up for sending, as one may have if this transaction is a repetition.
   WHERE inserted.claim_count = 0
 ) AS inherited

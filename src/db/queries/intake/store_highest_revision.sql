@@ -14,9 +14,9 @@ WITH highest AS MATERIALIZED (
 ),
 key_hashes AS MATERIALIZED (
   -- The hashes without a revision that are to be stored. Rust gives only these a `secret_id` (their hashing secret).
-  SELECT j.value ->> 'key_group' AS key_group, j.value ->> 'key' AS key, j.value ->> 'secret_id' AS secret_id
-  FROM json_each(:keys) j
-  WHERE j.value ->> 'secret_id' IS NOT NULL
+  SELECT item.value ->> 'key_group' AS key_group, item.value ->> 'key' AS key, item.value ->> 'secret_id' AS secret_id
+  FROM json_each(:keys) item
+  WHERE item.value ->> 'secret_id' IS NOT NULL
 )
 SELECT key_hashes.key, key_hashes.secret_id, highest.id
 FROM key_hashes

@@ -5,14 +5,15 @@
 -- it waits. `send_id` is the label's hash. After the app is renamed, the label has another hash, which the waiting mail
 -- must get too.
 --
--- Each item `j` of the JSON list :intents is one requested mail. It has the current hash in `send_id`, and the earlier
+-- Each item of the JSON list :intents is one `requested` mail. It has the current hash in `send_id`, and the earlier
 -- ones in `former_send_ids`.
 --
--- {mail_by_former_send_id} finds the app's unfinished mail whose `send_id` is an earlier hash of the label of `j`.
+-- {mail_by_former_send_id} finds the app's unfinished mail whose `send_id` is an earlier hash of the label of
+-- `requested`.
 UPDATE outbox
 SET send_id = (
-  SELECT j.value ->> 'send_id'
-  FROM json_each(:intents) j, json_each(j.value, '$.former_send_ids') h
+  SELECT requested.value ->> 'send_id'
+  FROM json_each(:intents) requested, json_each(requested.value, '$.former_send_ids') h
   WHERE h.value = outbox.send_id
 )
-WHERE id IN (SELECT ({mail_by_former_send_id}) FROM json_each(:intents) j)
+WHERE id IN (SELECT ({mail_by_former_send_id}) FROM json_each(:intents) requested)

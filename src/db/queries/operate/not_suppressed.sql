@@ -1,5 +1,5 @@
--- Refuses an operator's copy of a mail if nobody in its `to` may be mailed. :intents is a JSON list with one item `j`,
--- the request for that copy.
+-- Refuses an operator's copy of a mail if nobody in its `to` may be mailed. :intents is a JSON list with one item
+-- `requested`, the request for that copy.
 --
 -- Any row inserted into `guards` violates a constraint, which aborts the transaction.
 --
@@ -7,5 +7,5 @@
 -- bounce.
 INSERT INTO guards (broken)
 SELECT 'suppressed'
-FROM json_each(:intents) j
+FROM json_each(:intents) requested
 WHERE {suppression_stops_intent}

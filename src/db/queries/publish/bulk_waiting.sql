@@ -30,8 +30,8 @@ domains (family, domain) AS (
   WHERE domain IS NOT NULL
   LIMIT :domains_max
 ),
-candidates (seq) AS (
-  -- Step 3: the first mails of each family and of each domain. The JSON array allows a LIMIT for each of them.
+first_of_family (seq) AS (
+  -- Step 3: the first mails of each family. The JSON array allows a LIMIT for each of them.
   SELECT mail_seq.value
   FROM families
   JOIN json_each(
@@ -46,7 +46,9 @@ candidates (seq) AS (
       )
     )
   ) mail_seq
-  UNION
+),
+first_of_domain (seq) AS (
+  -- Step 4: the same for each domain.
   SELECT mail_seq.value
   FROM domains
   JOIN json_each(
@@ -67,6 +69,6 @@ SELECT
   -- queued, and how often a Worker has taken it for sending.
   o.id, o.seq, o.priority, o.family, o.domain_hash, o.goes_alone, o.publish_count, o.claim_count,
   max(coalesce(o.next_attempt_at, 0), coalesce(o.not_before, 0)) AS due_at
-FROM candidates
+FROM (SELECT seq FROM first_of_family UNION SELECT seq FROM first_of_domain) candidates
 JOIN outbox o ON o.seq = candidates.seq
 ORDER BY o.priority, o.relay_at, o.seq

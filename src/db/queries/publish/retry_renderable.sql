@@ -3,7 +3,7 @@
 -- minute.
 --
 -- Example: a mail failed with version 3 of its template (`template_version`). :known_templates, which lists the
--- deployed templates `k`, has version 4, so the mail becomes due at once.
+-- `deployed` templates, has version 4, so the mail becomes due at once.
 UPDATE outbox
 SET
   -- Setting `claims_before` keeps the earlier failures to render from lengthening the retry delay.
@@ -13,23 +13,21 @@ SET
   next_attempt_at = :now, relay_at = :now, updated_at = :now
 WHERE seq IN (
   SELECT o.seq
-  FROM json_each(:known_templates) k
-  CROSS JOIN outbox o
-    ON o.status = 'dead_letter'
-      AND o.dead_class = 'pipeline'
-      AND o.family = k.value ->> 'family'
-      AND o.template IS k.value ->> 'template'
-      -- The mail has yet to be rendered into a request to the provider.
-      AND o.request_sha256 IS NULL
-      -- Skip mails that kept crashing Workers, or that an operator has resent to some of their recipients.
-      AND o.cause NOT IN ('claims_exhausted', 'partly_sent_again')
-      AND (o.template_version IS NULL OR o.template_version <> k.value ->> 'version')
-      -- A mail without a template is retried only if its `family` (kind of mail) was unknown, which is this cause.
-      AND (o.template IS NOT NULL OR o.cause = 'outbox_id_unclaimed')
-      -- The mail must have waited a while, or two deployments running side by side would retry it every minute.
-      AND o.updated_at <= :dead_since
+  FROM json_each(:known_templates) deployed
+  CROSS JOIN outbox o ON o.family = deployed.value ->> 'family' AND o.template IS deployed.value ->> 'template'
   -- Skip the join in the usual case that there are no such mails. `> ''` only makes SQLite use an index.
   WHERE EXISTS (SELECT 1 FROM outbox WHERE status = 'dead_letter' AND dead_class = 'pipeline' AND family > '')
+    AND o.status = 'dead_letter'
+    AND o.dead_class = 'pipeline'
+    -- The mail has yet to be rendered into a request to the provider.
+    AND o.request_sha256 IS NULL
+    -- Skip mails that kept crashing Workers, or that an operator has resent to some of their recipients.
+    AND o.cause NOT IN ('claims_exhausted', 'partly_sent_again')
+    AND (o.template_version IS NULL OR o.template_version <> deployed.value ->> 'version')
+    -- A mail without a template is retried only if its `family` (kind of mail) was unknown, which is this cause.
+    AND (o.template IS NOT NULL OR o.cause = 'outbox_id_unclaimed')
+    -- The mail must have waited a while, or two deployments running side by side would retry it every minute.
+    AND o.updated_at <= :given_up_until
   LIMIT :rows_max
 )
 RETURNING id

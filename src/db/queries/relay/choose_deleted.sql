@@ -27,17 +27,19 @@ WITH page AS MATERIALIZED (
       WHEN EXISTS (SELECT 1 FROM receipts WHERE outbox_id = o.id) THEN 0
       -- One of its events has yet to be counted, can still be fetched by apps (after `kept_after`), or waits for an
       -- app's webhook (`outbox_deliveries`).
-      ELSE NOT EXISTS (
+      WHEN EXISTS (
         SELECT 1
-        FROM events e
-        WHERE e.outbox_id = o.id
+        FROM events event
+        WHERE event.outbox_id = o.id
           AND (
             -- {last_counted_event_seq} is the `seq` of the last event that the delivery statistics have counted.
-            e.seq > {last_counted_event_seq}
-            OR e.seq > (SELECT kept_after FROM outbox_feed WHERE id = 1)
-            OR EXISTS (SELECT 1 FROM outbox_deliveries WHERE event_seq = e.seq)
+            event.seq > {last_counted_event_seq}
+            OR event.seq > (SELECT kept_after FROM outbox_feed WHERE id = 1)
+            OR EXISTS (SELECT 1 FROM outbox_deliveries WHERE event_seq = event.seq)
           )
       )
+        THEN 0
+      ELSE 1
     END AS is_deletable
   FROM outbox o
   WHERE o.seq > (SELECT after_seq FROM outbox_deletion WHERE id = 1)

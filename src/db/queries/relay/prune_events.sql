@@ -4,15 +4,16 @@ DELETE FROM events
 WHERE
   -- {mails_to_prune} lists the ids of the oldest such mails that are not pruned yet, up to :rows_max.
   outbox_id IN {mails_to_prune}
-  -- 1. The last change of state, which records the final state. Changes of state are the events whose `news` is NULL.
+  -- 1. Keep the last change of state, which records the final state. Changes of state are the events whose `news` is
+  -- NULL.
   AND seq < (
     SELECT max(later.seq)
     FROM events later
     WHERE later.outbox_id = events.outbox_id AND later.news IS NULL
   )
-  -- 2. Events that the delivery statistics have yet to count: those after {last_counted_event_seq}.
+  -- 2. Keep events that the delivery statistics have yet to count: those after {last_counted_event_seq}.
   AND seq <= {last_counted_event_seq}
-  -- 3. Events that apps can still fetch (those after `kept_after`), or that wait to be posted to an app's webhook.
+  -- 3. Keep events that apps can still fetch (those after `kept_after`), or that wait to be posted to an app's webhook.
   AND NOT EXISTS (
     SELECT 1
     FROM events e, outbox_feed feed

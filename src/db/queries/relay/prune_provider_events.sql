@@ -6,9 +6,13 @@ WHERE event_id IN (
   SELECT event_id
   FROM receipts
   WHERE received_at <= :received_until
-    -- An unmatched complaint or permanent bounce is kept longer (:grave_until), because an operator may identify its
-    -- mail weeks later.
-    AND (outbox_id IS NOT NULL OR received_at <= :grave_until OR NOT (news = 'complained' OR detail IS 'permanent'))
+    -- An unmatched complaint or permanent bounce is kept longer (:unmatched_bounces_until), because an operator may
+    -- identify its mail weeks later.
+    AND (
+      outbox_id IS NOT NULL
+      OR received_at <= :unmatched_bounces_until
+      OR NOT (news = 'complained' OR detail IS 'permanent')
+    )
     -- An 'unknown' mail may or may not have gone out. Its events stay as evidence until an operator has dealt with it.
     AND NOT EXISTS (
       SELECT 1

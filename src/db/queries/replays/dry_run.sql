@@ -1,14 +1,14 @@
 -- Predicts, without writing anything, what would happen if an app submitted a backlog of mails (a replay). Each item
--- `j` of the JSON list :intents is one requested mail. `o` is the stored mail that it duplicates, and is NULL if `j` is
--- new.
+-- `requested` of the JSON list :intents is one requested mail. `o` is the stored mail that it duplicates, and is NULL
+-- if `requested` is new.
 SELECT
-  j.key AS position, o.id,
+  requested.key AS position, o.id,
   -- {reported_mail_seq} picks the mail whose state is reported: `o`, or one that an operator sent in its place.
   (SELECT status FROM outbox WHERE seq = {reported_mail_seq}) AS status,
-  -- {fingerprint_conflict} is true if `j` reuses a deduplication key for a different mail.
-  -- {suppression_stops_intent} is true if all `to` addresses of `j` are blocked.
+  -- {fingerprint_conflict} is true if `requested` reuses a deduplication key for a different mail.
+  -- {suppression_stops_intent} is true if all `to` addresses of `requested` are blocked.
   {fingerprint_conflict} AS changed, {suppression_stops_intent} AS suppressed
-FROM json_each(:intents) j
+FROM json_each(:intents) requested
 LEFT JOIN outbox o
   ON o.id = coalesce(
     -- The first match wins. First, by deduplication key: its current hashes, then those from when the app shared its
@@ -19,4 +19,4 @@ LEFT JOIN outbox o
     -- Finally the same, by the hash that the label had before the app's name or settings changed.
     ({mail_by_former_send_id})
   )
-ORDER BY j.key
+ORDER BY requested.key

@@ -19,12 +19,12 @@ WHERE id IN (
   WHERE o.doubts = 0
     -- An unfinished mail (`relay_at` is set) ends only if no Worker has it locked for sending.
     AND (o.status = 'dead_letter' OR (o.relay_at IS NOT NULL AND coalesce(o.claim_expires_at, 0) <= :now))
-    -- Several mails `m` can share one batch request to the provider. Skip the mail if that request is being sent or may
+    -- Several mails can share one batch request to the provider. Skip the mail if that request is being sent or may
     -- have been accepted. Otherwise the next Worker builds a new request without this mail.
     AND NOT EXISTS (
       SELECT 1
-      FROM outbox m
-      WHERE m.request_id = o.request_id
-        AND (m.doubts > 0 OR m.status IN ('sent', 'unknown') OR m.claim_expires_at > :now)
+      FROM outbox batch_mail
+      WHERE batch_mail.request_id = o.request_id
+        AND (batch_mail.doubts > 0 OR batch_mail.status IN ('sent', 'unknown') OR batch_mail.claim_expires_at > :now)
     )
 )

@@ -6,22 +6,22 @@
 -- different content (`changed`).
 INSERT INTO replays (request, batch, mode, fresh, known, changed, at)
 WITH item AS MATERIALIZED (
-  -- A row for each requested mail `j`. Its `id` is generated beforehand, so a stored mail `o` has that id only if `j`
-  -- was new. `copies` counts its further repetitions within the request.
+  -- A row for each `requested` mail. Its `id` is generated beforehand, so a stored mail `o` has that id only if
+  -- `requested` was new. `copies` counts its further repetitions within the request.
   SELECT
-    o.id IS NOT NULL AS is_new, j.value ->> 'copies' AS copies,
-    -- {fingerprint_conflict} is true if `j` reuses a deduplication key for a different mail.
+    o.id IS NOT NULL AS is_new, requested.value ->> 'copies' AS copies,
+    -- {fingerprint_conflict} is true if `requested` reuses a deduplication key for a different mail.
     o.id IS NULL AND {fingerprint_conflict} AS changed
-  FROM json_each(:intents) j
-  LEFT JOIN outbox o ON o.id = j.value ->> 'id'
+  FROM json_each(:intents) requested
+  LEFT JOIN outbox o ON o.id = requested.value ->> 'id'
 )
 SELECT
   -- The first item's id identifies the request, so a repeated transaction keeps the first counts.
-  :intents ->> '$[0].id', :batch, :mode, sum(item.is_new),
+  :intents ->> '$[0].id', :batch, :mode, sum(is_new) AS fresh,
   -- Duplicates: an item's copies, plus the item itself unless it was new.
-  sum(iif(item.changed, 0, item.copies + NOT item.is_new)),
+  sum(CASE WHEN changed THEN 0 WHEN is_new THEN copies ELSE copies + 1 END) AS known,
   -- A changed item counts together with its copies.
-  sum(iif(item.changed, item.copies + 1, 0)), :now
+  sum(iif(changed, copies + 1, 0)) AS changed, :now
 FROM item
 -- `WHERE true` lets SQLite parse ON CONFLICT after a SELECT.
 WHERE true
