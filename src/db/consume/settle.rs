@@ -160,7 +160,7 @@ fn start_or_renew(pause: &NewPause, token: &str, now: Millis) -> Statement {
         mail = &pause.mail,
         mail_probes_at = pause.mail_probes_at,
         transient_reasons = transient_reasons(),
-        is_partial = ProviderCode::is_partial_pause(pause.reason),
+        new_is_partial = ProviderCode::is_partial_pause(pause.reason),
         token
     )
 }

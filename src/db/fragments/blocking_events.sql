@@ -25,13 +25,14 @@ FROM receipts
 WHERE outbox_id IS NULL
   AND received_at = :now
   AND CASE
+    -- First, reject unreliable events.
     -- An event must carry a Sealpost mail id (`tagged_id`) or reliably name its recipient (`is_exact`).
     WHEN tagged_id IS NULL AND NOT is_exact THEN false
     -- A bounce needs both: it might be about somebody in `cc`, and blocks even sign-in codes.
     WHEN news <> 'complained' AND (tagged_id IS NULL OR NOT is_exact OR detail IS NOT 'permanent') THEN false
-    -- The mail may have been deleted for its age.
+    -- Second, this database must be missing some mails. They may have been deleted for their age.
     WHEN (SELECT deleted FROM outbox_deletion WHERE id = 1) THEN true
-    -- Or it may have been lost by restoring an outdated backup, which is logged with the result 'paused'.
+    -- Or they may have been lost by restoring an outdated backup, which is logged with the result 'paused'.
     ELSE EXISTS (
       SELECT 1
       FROM operator_log

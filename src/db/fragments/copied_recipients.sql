@@ -7,13 +7,14 @@ WITH served AS (
   SELECT recipient_hash
   FROM ({live_copies})
   UNION ALL
-  -- If this mail is itself a copy, an earlier release may have made a second one (`sibling`) for the same person.
+  -- If this mail is itself a copy, an older Sealpost may have made a second one (`sibling`) for the same person.
   SELECT coalesce(sibling_recipient.recipient_hash, sibling.recipient_hash)
   FROM outbox original
   CROSS JOIN outbox sibling ON sibling.copy_of = original.id
   LEFT JOIN outbox_recipients sibling_recipient ON sibling_recipient.outbox_id = sibling.id
   WHERE original.id = o.copy_of
     AND sibling.id <> o.id
+    -- Both copies stand in for the same mail, whose id is their `first_id`.
     AND sibling.first_id = o.first_id
     -- The original was closed by being copied, or had not ended when the other copy was made.
     AND (original.cause = 'replaced_by_copy' OR original.settled_at IS NULL OR original.settled_at > sibling.created_at)
@@ -21,6 +22,7 @@ WITH served AS (
     AND sibling.status = 'sent'
     AND sibling.left_out IS NULL
 )
+-- Count the recipients of `o` who are among those served.
 SELECT count(DISTINCT coalesce(recipient.position, 0))
 FROM served
 LEFT JOIN outbox_recipients recipient ON recipient.outbox_id = o.id

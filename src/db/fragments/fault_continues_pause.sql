@@ -2,7 +2,7 @@
 -- the same sort as the one that caused this pause. An operator's pause is never continued.
 set_by = 'system'
 -- Both stop only bulk mail and retries, or both stop all mail.
-AND {is_partial_pause} = :is_partial
+AND {is_partial_pause} = :new_is_partial
 -- Both are transient, or neither is.
 AND (reason IN (SELECT value FROM json_each(:transient_reasons)))
   = (:reason IN (SELECT value FROM json_each(:transient_reasons)))

@@ -1,5 +1,6 @@
 -- Condition: the stored mail `existing` came from the web form that is now being submitted, and not from an unrelated
--- form with the same id.
+-- form with the same id. For example, Ann's form arrives from a web page, and then again through an app. The two routes
+-- may give the same mail different deduplication keys.
 --
 -- First, the mail must not be another app's.
 (
@@ -8,8 +9,8 @@
   OR {belongs_to_caller}
   OR {has_unknown_app}
 )
--- Second, the form's first mail must have gone to the same person, from the same app as `existing`. :mails lists the
--- form's mails, each with the deduplication keys under which another submitter would have stored it.
+-- Second, the same person must have filled in both forms. The first of :mails (`$[0]`) shows that, because it goes to
+-- the address in the form. It must be stored under another route's key, with that recipient and the app of `existing`.
 AND EXISTS (
   SELECT 1
   FROM json_each(:mails, '$[0].other_route_keys') possible_key

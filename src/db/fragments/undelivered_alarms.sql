@@ -26,10 +26,12 @@ SELECT
     FROM stopped
     WHERE EXISTS (SELECT 1 FROM outbox_recipient_counts WHERE family = name AND stopped_at > :limited_since)
   )
+-- This index lookup (`> ''` matches every family) skips the work in the usual case that no mail was stopped.
 WHERE EXISTS (SELECT 1 FROM outbox_recipient_counts WHERE stopped_at IS NOT NULL AND family > '')
 
 UNION ALL
 -- {failing_deliveries} is a SELECT ... WHERE of the events that an app's webhook has recently failed to accept.
+-- The AND extends its WHERE.
 SELECT 'webhook_fails', (SELECT count(*) FROM ({failing_deliveries} AND since <= :late_since LIMIT 1000))
 
 UNION ALL
@@ -51,6 +53,7 @@ FROM (
 
 UNION ALL
 -- Families in which most mails fail: over their last ten failures, fewer than five mails were sent.
+-- The limits of 200 and 1000 only bound the rows that are read.
 SELECT 'mails_failing', count(*)
 FROM (
   SELECT family, settled_at, row_number() OVER (PARTITION BY family ORDER BY settled_at DESC) AS place
@@ -62,7 +65,7 @@ FROM (
     LIMIT 200
   )
   WHERE status = 'failed'
-) AS failure
+) AS tenth_failure
 -- Take each family's tenth-latest failure, and check that no fifth mail (OFFSET 4) was sent after it.
 WHERE place = 10
   AND NOT EXISTS (
@@ -70,10 +73,10 @@ WHERE place = 10
     FROM (
       SELECT family
       FROM outbox INDEXED BY outbox_sent
-      WHERE status = 'sent' AND settled_at > failure.settled_at
+      WHERE status = 'sent' AND settled_at > tenth_failure.settled_at
       LIMIT 1000
-    ) AS later
-    WHERE later.family = failure.family
+    ) AS sent_since
+    WHERE sent_since.family = tenth_failure.family
     LIMIT 1 OFFSET 4
   )
 

@@ -50,7 +50,7 @@ const IGNORE_SENT_MEMBERS: Rewrite = (
 
 /// The statement that discards a stored request no longer spares one that may have been accepted.
 const DISCARD_WITHOUT_GUARD: Rewrite = (
-    "NOT discarded.is_first_copy) OR o.status IN ('sent', 'unknown', 'processing')",
+    "NOT discarded.wants_second_copy) OR o.status IN ('sent', 'unknown', 'processing')",
     "false)",
 );
 

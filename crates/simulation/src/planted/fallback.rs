@@ -21,7 +21,7 @@ const NO_DOUBTS_DURING_PAUSE: Rewrite = (
 );
 
 /// Whether a possibly accepted request must be kept, which ties its mail to the provider.
-const MUST_KEEP_REQUEST: &str = "NOT discarded.is_first_copy";
+const MUST_KEEP_REQUEST: &str = "NOT discarded.wants_second_copy";
 
 /// The time from which a real mail may probe a pause.
 const MAIL_MAY_PROBE_FROM: &str = "iif(strikes = 0, 0, mail_probes_at)";
@@ -143,8 +143,8 @@ pub static ALL: [Planted; 16] = [
                     "NULL AS first_copy_provider, o.refusals",
                 ),
                 (
-                    " AND mail.first_copy_provider IS NULL) AS is_first_copy",
-                    ") AS is_first_copy",
+                    " AND mail.first_copy_provider IS NULL) AS wants_second_copy",
+                    ") AS wants_second_copy",
                 ),
             ],
         )

@@ -202,7 +202,7 @@ static OUT_OF_OFFICE_BOUNCES: Planted = Planted {
 static FULL_MAILBOX: Planted = Planted {
     name: "every transient bounce is an absence note",
     breaks: Invariant::NothingLost,
-    sql: &[(" AND NOT report.is_refusal", "")],
+    sql: &[(" AND NOT ranked.is_refusal", "")],
     ..BASE
 };
 

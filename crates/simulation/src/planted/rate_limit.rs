@@ -101,7 +101,7 @@ static PRIORITY_IGNORED: Planted = Planted {
     name: "the priority is not looked at",
     breaks: Invariant::PrioritiesRespected,
     sql: &[
-        ("(ORDER BY is_surplus, priority, seq)", "(ORDER BY seq)"),
+        ("(ORDER BY is_over_urgent_share, priority, seq)", "(ORDER BY seq)"),
         (
             "OR o.claim_token = :token ORDER BY o.priority, o.seq",
             "OR o.claim_token = :token ORDER BY o.seq",

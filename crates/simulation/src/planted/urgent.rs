@@ -44,11 +44,11 @@ pub static ALL: [Planted; 7] = [
         UrgentPromptAndFair,
         &[(FREE_SLOT_CHECK, "(:slot_by IS NULL AND :expires_at - :now > 25000 OR ")],
     ),
-    // `is_surplus` sorts surplus urgent mails to the back, so that ordinary mails get a turn.
+    // `is_over_urgent_share` sorts surplus urgent mails to the back, so that ordinary mails get a turn.
     in_sql(
         "urgent: a flood takes every call of a claim",
         UrgentPromptAndFair,
-        &[("ORDER BY is_surplus, ", "ORDER BY ")],
+        &[("ORDER BY is_over_urgent_share, ", "ORDER BY ")],
     ),
     // Urgent calls inherit the delay of the ordinary lane.
     in_sql(

@@ -22,12 +22,12 @@ WITH mails AS MATERIALIZED (
       FROM attachments a
       WHERE a.outbox_id = o.id AND a.object IS NOT NULL AND json_valid(a.body)
     ) AS file_bytes,
-    -- The cost in hundredths of a provider call: a hundred mails can share one batch call.
+    -- A hundred mails can share one batch call.
     iif(
       -- A mail is batched if it was submitted in a batch or its kind of mail uses batches, unless it `goes_alone`.
       o.goes_alone = 0 AND (o.batch_of IS NOT NULL OR o.family IN (SELECT value FROM json_each(:batch_families))),
       1, 100
-    ) AS call_cost,
+    ) AS call_percent,
     -- Both `suspect` and a due mail that is still 'processing' mean that the last claim ended without a result.
     o.suspect = 1 OR o.status = 'processing' AS is_poison,
     max(
@@ -45,7 +45,7 @@ units AS (
     min(seq) AS seq,
     sum(bytes - file_bytes) AS database_bytes,
     sum(file_bytes) AS file_bytes,
-    sum(call_cost) AS call_cost,
+    sum(call_percent) AS call_percent,
     count(*) AS mails
   FROM mails
   GROUP BY unit
@@ -57,8 +57,10 @@ ranked AS (
   SELECT
     *,
     -- Urgent units (priority 0) go first. But once those before a unit have used half of the calls, it goes last.
-    priority = 0 AND sum(call_cost) OVER by_urgency - call_cost >= 100 * :calls_max / 2 AS is_surplus,
-    -- Attachments in the file store have a separate budget of :bytes_max. The first unit with such files always fits.
+    -- With 4 calls and 10 urgent single mails, the order is 2 urgent mails, the ordinary mails, and the other 8.
+    priority = 0 AND sum(call_percent) OVER by_urgency - call_percent >= 100 * :calls_max / 2 AS is_over_urgent_share,
+    -- Attachments in the file store have a separate budget of :bytes_max. The first unit with such files always fits:
+    -- its running total equals its own `file_bytes`.
     file_bytes = 0 OR sum(file_bytes) OVER by_urgency <= max(file_bytes, :bytes_max) AS files_fit
   FROM units
   WINDOW by_urgency AS (ORDER BY priority, seq)
@@ -69,11 +71,11 @@ running_totals AS (
     unit,
     row_number() OVER claim_order AS place,
     sum(database_bytes) OVER claim_order AS total_bytes,
-    sum(call_cost) OVER claim_order AS total_call_cost,
+    sum(call_percent) OVER claim_order AS total_call_percent,
     sum(mails) OVER claim_order AS total_mails
   FROM ranked
   WHERE files_fit
-  WINDOW claim_order AS (ORDER BY is_surplus, priority, seq)
+  WINDOW claim_order AS (ORDER BY is_over_urgent_share, priority, seq)
 )
 -- Step 5: lock the mails of the units that fit the budget.
 UPDATE outbox
@@ -98,7 +100,7 @@ WHERE
         total_bytes <= :bytes_max
         AND total_mails <= :mails_max
         -- If a poison mail is due, a lower limit leaves the Worker capacity to run it separately.
-        AND total_call_cost <= 100 * iif(
+        AND total_call_percent <= 100 * iif(
           (SELECT max(is_poison AND is_due) FROM mails), :calls_beside_poison, :calls_max
         )
       )

@@ -9,7 +9,7 @@ WITH discarded AS (
     -- The provider refused a batch because of one mail.
     max(change.value ->> 'discards_request' = 'refused') AS was_refused,
     -- The outcome is unknown, and the setting `at_least_once` prefers a second copy to a lost mail, but never a third.
-    max(change.value ->> 'discards_request' = 'first_copy' AND mail.first_copy_provider IS NULL) AS is_first_copy,
+    max(change.value ->> 'discards_request' = 'first_copy' AND mail.first_copy_provider IS NULL) AS wants_second_copy,
     -- The Worker's list of recipients to omit, if a change has one.
     max(change.value ->> 'omitted_from_retry') AS omitted_from_retry
   FROM json_each(:changes) change
@@ -22,15 +22,17 @@ UPDATE outbox
 SET
   -- {without_request} clears the columns about the request, and replaces an idempotency key that has been used.
   {without_request},
-  -- If an attempt may have been accepted (`doubts`), remember who got that first copy. The mail also keeps that
-  -- provider and our account there, because a response or event may still come.
+  -- `doubts` counts the mail's attempts that may have been accepted, with this request or an earlier one.
+  -- - With none, the mail is no longer tied to a provider, or to our account there (`provider_scope`).
+  -- - Otherwise it keeps both, because a response or event may still come. For example, after a timeout at SES, both
+  --   `first_copy_provider` and `provider` are SES. They are again if a later request for Resend is discarded.
   first_copy_provider = iif(doubts > 0 AND first_copy_provider IS NULL, provider, first_copy_provider),
   provider = iif(doubts > 0, coalesce(first_copy_provider, provider), NULL),
   provider_scope = iif(doubts > 0, provider_scope, NULL),
   -- The recipients whom the next request omits.
   left_out = ({recipients_to_leave_out}),
-  -- After a refusal or a first copy, the mail is not batched again.
-  goes_alone = goes_alone OR was_refused OR is_first_copy
+  -- After a refusal, or for a second copy, the mail is not batched again.
+  goes_alone = goes_alone OR was_refused OR wants_second_copy
 FROM discarded
 WHERE outbox.request_id = discarded.request_id
   AND outbox.settled_at IS NULL
@@ -41,7 +43,7 @@ WHERE outbox.request_id = discarded.request_id
     WHERE o.request_id = discarded.request_id
       AND (
         -- An attempt with this request may have been accepted, and no second copy is wanted.
-        ({ambiguous_attempts} > 0 AND NOT discarded.is_first_copy)
+        ({ambiguous_attempts} > 0 AND NOT discarded.wants_second_copy)
         -- The mail was sent, may have been, or is being sent.
         OR o.status IN ('sent', 'unknown', 'processing')
       )

@@ -8,10 +8,10 @@
 -- - {daily_weight} is its cost: its number of recipients, or 0 if it has already been charged today.
 -- - {daily_ceiling} is the usage at which it has to wait: the quota minus a share kept for more urgent mail.
 WITH owners AS MATERIALIZED (
-  -- Step 1: a row for each app with waiting mails. `o` is the first mail in its line.
+  -- Step 1: a row for each app that owns waiting mails. `o` is the first mail in its line.
   SELECT
     -- {used_today} is how much of its `quota` the app has used today.
-    waiting.name, quota.key AS quota_index, {daily_ceiling} AS first_ceiling, {used_today} AS used,
+    waiting.name, quota.key AS quota_index, {daily_ceiling} AS first_mail_ceiling, {used_today} AS used,
     {reserved_quota} AS reserved,
     -- Whether one of the API tokens that the app had for this mail is still valid.
     EXISTS (
@@ -29,12 +29,13 @@ candidates AS (
   -- and the total cost of the mails ahead of it in the line.
   SELECT
     o.seq,
-    -- :rows_max caps the recipients that one run releases for an app, with or without a quota.
-    iif(quota_index IS NULL, :rows_max, min(:rows_max, {daily_ceiling} - used) - reserved) AS free_quota,
+    -- :rows_max caps the recipients that one run releases for an app, with or without a quota. With a :rows_max of
+    -- 50, the example gives min(50, 100 - 70) - 10 = 20.
+    iif(quota_index IS NULL, :rows_max, min(:rows_max, {daily_ceiling} - used) - reserved) AS recipients_to_release,
     sum({daily_weight}) OVER (
       PARTITION BY quota_index
       ORDER BY o.bulk, o.priority, o.seq ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING
-    ) AS cost_ahead
+    ) AS recipients_ahead
   FROM owners
   LEFT JOIN json_each(:limits) quota ON quota.key = quota_index
   CROSS JOIN outbox o
@@ -49,7 +50,7 @@ candidates AS (
     -- An app without a quota may have been removed because its token leaked, so the token must still be valid.
     WHEN quota_index IS NULL THEN has_token
     -- At least the app's first mail must fit.
-    ELSE used + reserved < first_ceiling
+    ELSE used + reserved < first_mail_ceiling
   END
 )
 -- Step 3: release each mail for which those ahead of it leave some quota.
@@ -58,4 +59,4 @@ UPDATE outbox
 SET cause = 'released', {make_due}
 -- This index lookup (`> ''` matches every app) skips all the work in the usual case that no mail waits.
 WHERE EXISTS (SELECT 1 FROM outbox_over_limit WHERE owner > '')
-  AND seq IN (SELECT seq FROM candidates WHERE coalesce(cost_ahead, 0) < free_quota)
+  AND seq IN (SELECT seq FROM candidates WHERE coalesce(recipients_ahead, 0) < recipients_to_release)

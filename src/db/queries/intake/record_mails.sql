@@ -44,7 +44,7 @@ WHERE
       SELECT min(labelled.key)
       FROM intents labelled
       WHERE labelled.value ->> 'send_id' IS NOT NULL
-        -- 1. Its deduplication key is new.
+        -- 1. Its deduplication key is new. Otherwise a duplicate could come first, and displace a new mail.
         AND NOT EXISTS (
           SELECT 1
           FROM json_each(labelled.value, '$.keys') k

@@ -8,8 +8,8 @@ WITH due AS (
   -- The view `owed_mails` has the unsent mails that are not held back on purpose. `owed_since` is when each is due.
   FROM (SELECT * FROM owed_mails WHERE owed_since <= :now ORDER BY owed_since LIMIT :rows_max)
 ),
--- These sources need fewer columns. Also, a Durable Object allows only five terms in one compound SELECT.
-set_aside (category, cause, family, id, since) AS (
+-- Four sources of `affected` are listed apart, because a Durable Object allows only five terms in a compound SELECT.
+more_affected (category, cause, family, id, since) AS (
   -- Unsent mails that wait for an operator. The category is where the fault lay: 'pipeline' or 'recipient'.
   SELECT dead_class, cause, family, id, updated_at
   -- `seq > 0` is always true, and makes SQLite search an index instead of scanning.
@@ -54,9 +54,10 @@ affected AS (
   -- A mail that a provider's sandbox refused ('testing_recipient') counts as late at once.
   WHERE is_failing OR cause = 'testing_recipient' OR owed_since <= :late_since
   UNION ALL
-  -- Pauses, with the mails that they hold.
-  SELECT 'paused', 'paused', pause.scope, pause.reason, pause.until, mail.family, mail.id, pause.created_at,
-    NULL AS failed_at
+  -- Pauses, with the mails that they hold. A pause without mails gives one row whose `id` is NULL, and counts 0 mails.
+  SELECT
+    'paused' AS category, 'paused' AS cause, pause.scope, pause.reason, pause.until, mail.family, mail.id,
+    pause.created_at AS since, NULL AS failed_at
   FROM pauses pause
   -- `> ''` matches every value, and makes SQLite search an index instead of scanning.
   LEFT JOIN (SELECT family, id FROM paused_mails WHERE family > '' ORDER BY family, seq LIMIT :rows_max) AS mail
@@ -71,7 +72,7 @@ affected AS (
   WHERE cause = 'held'
   UNION ALL
   SELECT category, cause, NULL AS scope, NULL AS reason, NULL AS until, family, id, since, NULL AS failed_at
-  FROM set_aside
+  FROM more_affected
 )
 SELECT
   category, cause, scope, reason, until,

@@ -33,25 +33,27 @@ WHERE true
 ON CONFLICT (code) DO UPDATE
 SET
   figure = excluded.figure, seen_at = :now,
-  -- The alarm exists already. Report it again, unless one of the two conditions at the end holds.
+  -- The alarm exists already. It is reported again, except in two cases:
+  -- - `last_report_stands`: the last report is less than a day old, and the figure has not doubled.
+  -- - `is_still_silent`: the alarm `starts_silent`, and has not lasted long enough yet.
   (told_figure, told_at, unheard) = (
     SELECT
       iif(last_report_stands, min(told_figure, excluded.figure), excluded.figure),
       CASE
         WHEN last_report_stands THEN told_at
-        WHEN is_too_recent THEN NULL
+        WHEN is_still_silent THEN NULL
         ELSE :now
       END,
       CASE
         -- An outstanding post stays outstanding.
         WHEN unheard IN (1, 2) THEN unheard
-        WHEN last_report_stands OR is_too_recent THEN 0
+        WHEN last_report_stands OR is_still_silent THEN 0
         ELSE 2
       END
     FROM (
       SELECT
-        -- The alarm starts silent, and has not lasted long enough yet.
-        excluded.told_at IS NULL AND since > :late_since AS is_too_recent,
+        -- Only the proposed row (`excluded`) is visible here. It has no `told_at` if the alarm `starts_silent`.
+        excluded.told_at IS NULL AND since > :late_since AS is_still_silent,
         -- Delays grow by themselves, so their doubling does not count.
         told_at > :day_ago
         AND (excluded.figure < 2 * told_figure OR code IN ('rows_late', 'letters_late')) AS last_report_stands

@@ -5,7 +5,13 @@
 -- two entries: 'before' with the old block, and :import_entry. Undoing the import brings back "until Friday".
 --
 -- {import_stops_more} is true if the import is stricter than `s`: it lasts longer, or it ends an exemption
--- (`spares_from`) for mail such as password resets.
+-- (`spares_from`) for mail such as password resets. The cases are:
+--
+--   `grounds`                 import is stricter   import is not stricter
+--   NULL                      start afresh         unchanged
+--   has this import already   unchanged            unchanged
+--   has room                  add the entry        add the entry
+--   is full                   start afresh         NULL
 UPDATE suppressions AS s
 SET grounds = CASE
   -- Earlier imports have left entries, and one more fits.
@@ -21,6 +27,6 @@ WHERE recipient_hash IN (SELECT value FROM json_each(:hashes))
   AND lifted_at IS NULL
   AND CASE
     WHEN grounds IS NULL THEN {import_stops_more}
-    -- The import is not among the entries yet.
+    -- Adding the entry changes the object only if it is not there yet.
     ELSE json_patch(grounds, :import_entry) <> grounds
   END

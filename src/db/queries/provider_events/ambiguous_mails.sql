@@ -11,7 +11,8 @@ SELECT
   -- {look_up_columns} is the mail's id and template columns, plus its `content` if it was sent twice, because the first
   -- copy's request is then gone.
   {look_up_columns}, o.status,
-  -- When the provider may first have seen the mail. `window_anchor_at` covers only the current copy.
+  -- When the provider may first have seen the mail. `window_anchor_at` covers only the current copy, so a mail that was
+  -- sent twice takes the time of its first attempt.
   iif(
     o.first_copy_provider IS NULL, o.window_anchor_at, (SELECT min(opened_at) FROM attempts WHERE outbox_id = o.id)
   ) AS first_call_at,
@@ -31,8 +32,8 @@ FROM outbox o
 -- {mails_to_recipient} lists the ids of the mails that have the person (:recipient_hash) as a recipient.
 WHERE o.id IN {mails_to_recipient}
   AND CASE
-    -- Sent once: the mail has no message id, but an attempt may have been accepted. `doubts` counts such attempts,
-    -- unless an operator has declared the mail not sent.
+    -- Sent once: the mail has no message id, but an attempt may have been accepted. `doubts` counts such attempts. An
+    -- operator's verdict "not sent" clears that count, but may be wrong, so such a mail remains a candidate.
     WHEN o.first_copy_provider IS NULL
       THEN o.provider = :provider AND (o.doubts > 0 OR o.cause = 'verdict_not_sent') AND o.provider_message_id IS NULL
     -- Sent twice: one of its attempts could have produced this id.

@@ -40,14 +40,14 @@ report (id, person, news, at, detail, is_refusal) AS (
   WHERE r.outbox_id IN (SELECT id FROM touched)
   UNION ALL
   -- Old events are deleted. If the one behind the mail's current state is gone, rebuild it from that state.
-  -- `is_refusal` keeps such a bounce from being taken for an out-of-office reply below.
+  -- A bounce that became the state was judged real then, so `is_refusal` keeps step 3 from taking it for a reply.
   SELECT id, NULL AS person, delivery AS news, delivery_at, delivery_detail, 1 AS is_refusal
   FROM outbox
   WHERE id IN (SELECT id FROM touched)
     AND NOT EXISTS (
       SELECT 1
       FROM receipts stored
-      -- :ranks maps each event type to the delivery state that it stands for.
+      -- :ranks maps each event type to its delivery state and ranks. For 'opened', the state is 'delivered'.
       WHERE stored.outbox_id = outbox.id AND stored.at = delivery_at AND :ranks -> stored.news ->> 'state' = delivery
     )
     AND delivery IS NOT NULL
@@ -70,7 +70,7 @@ judged AS (
     *,
     CASE
       -- A transient bounce that is not a refusal may be an out-of-office reply, so a delivery disproves it.
-      WHEN detail = 'transient' AND NOT report.is_refusal
+      WHEN detail = 'transient' AND NOT ranked.is_refusal
         -- `max(condition) OVER` means "for any event": of this recipient, or of the whole mail.
         THEN max(is_delivery) OVER same_recipient OR max(is_delivery AND person IS NULL) OVER same_mail
       -- An open or a click disproves any bounce but a permanent one.
@@ -78,7 +78,7 @@ judged AS (
         THEN max(is_read) OVER same_recipient OR max(is_read AND person IS NULL) OVER same_mail
       ELSE 0
     END AS is_disproved
-  FROM ranked report
+  FROM ranked
   WINDOW same_recipient AS (PARTITION BY id, person), same_mail AS (PARTITION BY id)
 ),
 worst AS (

@@ -51,14 +51,17 @@ SET
   until = iif({is_newer_event}, NULL, until),
   lifted_at = iif({is_newer_event}, NULL, lifted_at),
   fact_at = iif({is_newer_event}, excluded.fact_at, fact_at),
-  -- A complaint must not weaken a suppression in force. If that has no exemption, the new exemption begins only when
-  -- the old suppression would have ended (`until`), which may be never.
+  -- The new block (`excluded`) has a `spares_from` only if all its events are complaints. The exemption then begins:
+  -- - at once, if the old block is not in force;
+  -- - as before, if the old block has an exemption;
+  -- - otherwise when the old block would have ended (`until`), perhaps never, because a complaint must not weaken it.
+  -- A bounce removes any exemption.
   spares_from = CASE
     -- {suppression_in_force} is true if the suppression has neither expired nor been lifted.
     WHEN {suppression_in_force} AND excluded.spares_from IS NOT NULL THEN coalesce(spares_from, until)
     ELSE excluded.spares_from
   END,
-  -- Append to the list of a suppression in force. A bounce has NULL here, which clears the list.
+  -- Append to the list of a suppression in force. A bounce clears the list, because appending its NULL gives NULL.
   complained_about = CASE
     WHEN {suppression_in_force} AND complained_about IS NOT NULL
       THEN complained_about || ',' || excluded.complained_about
