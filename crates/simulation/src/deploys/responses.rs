@@ -28,6 +28,9 @@ use crate::store::OutboxRow;
 /// The most attempts that a caller makes for one request.
 const ATTEMPTS_MAX: u32 = 4;
 
+/// The HTTP status of a batch that succeeds although some of its mails are refused.
+const PARTLY_REFUSED: u16 = 200;
+
 /// Observations from earlier requests, kept for later checks.
 #[derive(Default)]
 pub struct EarlierResponses {
@@ -47,7 +50,7 @@ impl EarlierResponses {
     }
 }
 
-/// How a request reaches the Worker.
+/// How a request reaches the Worker this time. Its `Way`, the kind of request, is the same in every repetition.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Route {
     /// The app posts it to its usual endpoint.
@@ -75,7 +78,8 @@ struct Attempt<'a> {
 /// Sends a request, retries it after a 5xx or a lost response, and checks the response.
 pub async fn call(sim: &Rc<Sim>, request: &Request) {
     if request.mails.iter().all(|mail| is_recorded(sim, mail)) {
-        sim.oracle.report().count_situation(WAYS[request.way as usize].1);
+        let (_, coverage_name) = WAYS[request.way as usize];
+        sim.oracle.report().count_situation(coverage_name);
     }
     let route = draw_route(sim, request);
     if route == Route::Letterbox {
@@ -202,9 +206,11 @@ impl Attempt<'_> {
         let (sim, request) = (self.sim, self.request);
         let is_form = [Way::Pledge, Way::Demo].contains(&request.way);
         let list = listed_mails(response);
+        // The response to a form from a web page does not describe its mails.
+        let omits_mails = is_form && list.is_none();
         let mut items = match list {
             Some(list) => list.as_slice(),
-            None if is_form => &[],
+            None if omits_mails => &[],
             // The response describes a single mail, either under `mail` or at its top level.
             None => std::slice::from_ref(response.get("mail").unwrap_or(response)),
         }
@@ -214,24 +220,33 @@ impl Attempt<'_> {
             // `errors`, and has no item for it.
             let mut errors = response["errors"].as_array().into_iter().flatten();
             if errors.any(|error| error["index"] == at) {
-                self.check_refusal(200, &json!("an entry in errors"), at..at + 1);
+                self.check_refusal(PARTLY_REFUSED, &json!("an entry in errors"), at..at + 1);
                 continue;
             }
             let item = items.next().unwrap_or(&Json::Null);
-            // The response to a web page has no ids, so use the id from the database.
-            let stored_row = sim.oracle.row_of(&mail.name).filter(|_| is_form && list.is_none());
+            let stored_row = sim.oracle.row_of(&mail.name).filter(|_| omits_mails);
             let id = stored_row.as_ref().map_or(item["id"].as_str(), |row| Some(&row.id));
             sim.oracle
                 .check_returned_id(&mail.name, id.unwrap_or("nothing"), self.asked_at, sim.now());
-            sim.oracle.report().checked(RepeatGetsFirstResponse);
-            // A repetition must not be reported as changed, and must return the first response's invitation id.
-            let (mut invitations, link) = (sim.earlier_responses.invitations.borrow_mut(), &item["invitationId"]);
-            if item["outcome"] == "changed" || invitations.entry(mail.name.clone()).or_insert(link.clone()) != link {
-                let what = format!("{} is said to be another mail than before", mail.name);
-                sim.oracle.report_violation(RepeatGetsFirstResponse, what);
-            }
+            self.check_same_mail_as_before(mail, item);
         }
         self.check_replaced_notices();
+    }
+
+    /// Checks that a response's `item` does not report the mail as changed, and has the first response's invitation id.
+    fn check_same_mail_as_before(&self, mail: &Fact, item: &Json) {
+        let oracle = &self.sim.oracle;
+        oracle.report().checked(RepeatGetsFirstResponse);
+        if item["outcome"] != "changed" {
+            let mut invitations = self.sim.earlier_responses.invitations.borrow_mut();
+            let id = &item["invitationId"];
+            let first_id = invitations.entry(mail.name.clone()).or_insert(id.clone());
+            if first_id == id {
+                return;
+            }
+        }
+        let what = format!("{} is said to be another mail than before", mail.name);
+        oracle.report_violation(RepeatGetsFirstResponse, what);
     }
 
     /// Checks that the notices which this request corrects no longer wait, and records the time for the final check.
@@ -270,9 +285,10 @@ impl Attempt<'_> {
         let name = &request.mails[mails.start].name;
         // A repeated permissive batch returns its original errors, whatever the settings are by then.
         let repeats_first_errors =
-            status == 200 && request.mails.iter().any(|mail| oracle.row_of(&mail.name).is_some());
+            status == PARTLY_REFUSED && request.mails.iter().any(|mail| oracle.row_of(&mail.name).is_some());
+        let is_from_shop = !request.is_from_blog;
         let has_reason = repeats_first_errors
-            || self.deployment.may_refuse(!request.is_from_blog)
+            || self.deployment.may_refuse(is_from_shop)
             || request.mails[mails.clone()].iter().any(is_unsupported_by_cloudflare);
         let were_all_recorded = self.recorded[mails].iter().all(|was_recorded| *was_recorded);
         if were_all_recorded {

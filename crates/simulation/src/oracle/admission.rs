@@ -20,6 +20,20 @@ pub(super) struct Tracker {
     known_backlog: BTreeMap<u64, BTreeSet<String>>,
 }
 
+impl Tracker {
+    /// Narrows a run's known backlog to the mails that are in the backlog after this transaction, and returns them.
+    fn update_known_backlog<'a>(&mut self, commit: Commit<'a>) -> Vec<&'a OutboxRow> {
+        let run = commit.who.invocation;
+        let mut backlog = Vec::from_iter(commit.after.values().filter(|row| is_admitted(row)));
+        if let Some(known) = self.known_backlog.get(&run) {
+            backlog.retain(|row| known.contains(&row.id));
+        }
+        self.known_backlog
+            .insert(run, backlog.iter().map(|row| row.id.clone()).collect());
+        backlog
+    }
+}
+
 impl Oracle {
     /// Checks that only the relay or an operator puts a bulk mail's message into the queue.
     pub fn check_bulk_publisher(&self, who: Invocation, body: &str) {
@@ -40,28 +54,20 @@ impl Oracle {
 impl State {
     /// Checks how many bulk mails a transaction of the relay admitted.
     pub(super) fn check_bulk_admission(&mut self, commit: Commit<'_>) {
-        let Commit {
-            who,
-            now,
-            before,
-            after,
-            ..
-        } = commit;
+        let Commit { who, now, .. } = commit;
         if who.role != Role::Relay {
             return;
         }
-        let mut backlog = Vec::from_iter(after.values().filter(|row| is_admitted(row)));
-        if let Some(known) = self.admission.known_backlog.remove(&who.invocation) {
-            backlog.retain(|row| known.contains(&row.id));
-        }
+        let mut backlog = self.admission.update_known_backlog(commit);
         let admitted = newly_admitted_by_family(commit);
         if admitted.is_empty() {
-            let ids = backlog.iter().map(|row| row.id.clone());
-            self.admission.known_backlog.insert(who.invocation, ids.collect());
             return self.count_waiting_bulk_mail(who.clock_at(now));
         }
         self.report.count_situation("bulk: a mail was admitted");
-        backlog.retain(|row| before.get(&row.id).is_some_and(is_admitted));
+        // The relay counts afresh before it admits more.
+        self.admission.known_backlog.remove(&who.invocation);
+        // The mails that were just admitted must not count as backlog too.
+        backlog.retain(|row| commit.before.get(&row.id).is_some_and(is_admitted));
         for (family, count) in &admitted {
             let family_backlog = backlog.iter().filter(|row| row.family == *family).count();
             self.check_capacity(family, *count, family_backlog, self.family_interval_ms(who, family));

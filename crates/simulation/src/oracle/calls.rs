@@ -41,6 +41,7 @@ pub struct Call {
 }
 
 impl Call {
+    /// Whether the Worker cannot tell if the provider accepted the call. Its mails are then "in doubt".
     pub fn is_unclear(&self) -> bool {
         matches!(self.learned, None | Some(KnownOutcome::Doubt))
     }
@@ -54,12 +55,11 @@ struct NewCall<'a> {
     key: &'a str,
     body: &'a str,
     provider: &'a str,
-    /// The account at the provider.
-    scope: &'a str,
+    provider_account: &'a str,
 }
 
 impl Oracle {
-    /// Checks and records a call that is starting. `scope` is the account at the provider.
+    /// Checks and records a call that is starting.
     pub fn check_call_start(
         &self,
         who: Invocation,
@@ -67,7 +67,7 @@ impl Oracle {
         key: &str,
         body: &str,
         provider: &'static str,
-        scope: &str,
+        provider_account: &str,
     ) -> CallId {
         let mut state = self.inner.borrow_mut();
         let state = &mut *state;
@@ -83,7 +83,7 @@ impl Oracle {
             key,
             body,
             provider,
-            scope,
+            provider_account,
         });
         state.check_rate_limits(who, now, key, provider);
         state.check_priority_order(who, key, provider);
@@ -114,12 +114,12 @@ impl Oracle {
     pub fn check_families_live(&self, policy: &Policy, key: &str) {
         let mut state = self.inner.borrow_mut();
         for row in state.rows_for_key(key) {
-            // This call's own attempt is already counted, so more than one means an earlier unresolved call. A `sent`
+            // This call's own attempt is already counted, so more than one means an earlier unclear call. A `sent`
             // mail has no new attempt: its batch is retried for the other members.
-            let unresolved_attempts = state.unclear_attempts(&row);
+            let unclear_attempts = state.unclear_attempts(&row);
             let may_send = match policy.family(&row.family) {
                 Some(family) => family.mode == Mode::Live,
-                None => unresolved_attempts > 1 || row.status == "sent",
+                None => unclear_attempts > 1 || row.status == "sent",
             };
             if !may_send {
                 let what = format!("a call for {} by a version that does not send its family", row.id);
@@ -148,7 +148,7 @@ impl Oracle {
         call.learned = Some(match call.provider {
             // The simulated SMTP server has already reported the outcome.
             "smtp" => call.learned.unwrap_or(KnownOutcome::Doubt),
-            _ => learned(response),
+            _ => classify_response(response),
         });
     }
 }
@@ -180,7 +180,10 @@ impl State {
         for row in rows {
             // Retrying a batch does not send its `sent` members again: the provider recognises the key and returns the
             // same ids.
-            if row.batch.is_some() && row.status == "sent" && self.claim_ended_by_proof(call.who, &row).is_none() {
+            if row.batch.is_some()
+                && row.status == "sent"
+                && self.token_of_claim_ended_by_proof(call.who, &row).is_none()
+            {
                 self.report.count_situation("batch: repeated with a mail that is sent");
                 continue;
             }
@@ -188,12 +191,26 @@ impl State {
         }
     }
 
+    /// Returns the token of this invocation's claim, if the row became `sent` while the invocation had an attempt open.
+    ///
+    /// Proof that an earlier call succeeded ends any claim, and the holder cannot notice without reading the database
+    /// again. Its call is harmless, because it repeats the same bytes under the same key, so it is checked against the
+    /// claim that ended.
+    fn token_of_claim_ended_by_proof(&self, who: Invocation, row: &OutboxRow) -> Option<String> {
+        let mut open = self
+            .attempts
+            .values()
+            .filter(|attempt| row.status == "sent" && attempt.outbox_id == row.id && attempt.outcome.is_none())
+            .map(|attempt| &attempt.claim_token);
+        open.find(|token| self.made_claim(who, token)).cloned()
+    }
+
     /// Checks a call for one of its rows: the claim, the account, the bytes, the time and the suppressions.
     fn check_call_allowed_for(&mut self, call: NewCall<'_>, row: &OutboxRow) {
         let token = row
             .claim_token
             .clone()
-            .or_else(|| self.claim_ended_by_proof(call.who, row));
+            .or_else(|| self.token_of_claim_ended_by_proof(call.who, row));
         let token = token.as_ref();
         self.check_frozen_bytes(call.body, row);
         self.check_resend_is_needed(call, row, token);
@@ -210,14 +227,17 @@ impl State {
     }
 
     fn check_frozen_bytes(&mut self, body: &str, row: &OutboxRow) {
-        let request_hash: String = hex::encode(Sha256::digest(body.as_bytes()));
         let assembled = row
             .request_hash
             .as_ref()
             .and_then(|request_hash| self.assembled.get(request_hash));
         // A frozen request with stored files has placeholders, so its hash differs from the body's. Compare such a body
         // with the request that the oracle assembled.
-        if assembled.map_or(row.request_hash != Some(request_hash), |assembled| assembled != body) {
+        let is_frozen_body = match assembled {
+            Some(assembled) => assembled == body,
+            None => row.request_hash == Some(hex::encode(Sha256::digest(body.as_bytes()))),
+        };
+        if !is_frozen_body {
             self.add_violation(
                 Invariant::SameBytesOnRetry,
                 format!("{} is called with bytes that were not sealed", row.id),
@@ -231,7 +251,7 @@ impl State {
             who,
             now,
             provider,
-            scope,
+            provider_account,
             ..
         } = call;
         let mut problems = Vec::new();
@@ -243,7 +263,7 @@ impl State {
         if end.is_some_and(|end| worker_now + self.settings.call_ms > end) {
             problems.push("that outlasts its claim");
         }
-        if row.provider_account.as_deref() != Some(scope) {
+        if row.provider_account.as_deref() != Some(provider_account) {
             problems.push("through another account than the seal's");
         }
         // Prefer the provider that the request had at the claim. The row's provider is overwritten if an
@@ -287,15 +307,15 @@ impl State {
     /// out is retried under its key, because only that reveals its outcome.
     fn check_resend_is_needed(&mut self, call: NewCall<'_>, row: &OutboxRow, token: Option<&String>) {
         let claim = self.claim_made_by(call.who, token);
-        let before_its_claim = |id: &str| match (self.sent_in_transaction.get(id), claim) {
+        let was_sent_before_claim = |id: &str| match (self.sent_in_transaction.get(id), claim) {
             (Some(sent_in_transaction), Some(claim)) => *sent_in_transaction < claim.transaction,
             _ => false,
         };
-        let in_doubt_at_claim = |token: &String| {
+        let was_in_doubt = token.is_some_and(|token| {
             self.claimed_with_unclear_request
                 .contains(&(token.clone(), row.id.clone(), call.key.to_owned()))
-        };
-        if self.original_was_proved_sent(&row.id, before_its_claim) && !token.is_some_and(in_doubt_at_claim) {
+        });
+        if self.original_was_proved_sent(&row.id, was_sent_before_claim) && !was_in_doubt {
             self.report.checked(Invariant::OneMailPerFact);
             let what = format!("a call for {}, whose first mail was proved before its claim", row.id);
             self.add_violation(Invariant::OneMailPerFact, what);
@@ -354,24 +374,10 @@ impl State {
         }
         problems
     }
-
-    /// Returns the token of this invocation's claim, if the row became `sent` while the invocation had an attempt open.
-    ///
-    /// Proof that an earlier call succeeded ends any claim, and the holder cannot notice without reading the database
-    /// again. Its call is harmless, because it repeats the same bytes under the same key, so it is checked against the
-    /// claim that ended.
-    fn claim_ended_by_proof(&self, who: Invocation, row: &OutboxRow) -> Option<String> {
-        let mut open = self
-            .attempts
-            .values()
-            .filter(|attempt| row.status == "sent" && attempt.outbox_id == row.id && attempt.outcome.is_none())
-            .map(|attempt| &attempt.claim_token);
-        open.find(|token| self.made_claim(who, token)).cloned()
-    }
 }
 
 /// Classifies a response. This is deliberately simple, and independent of the Worker's own classification.
-fn learned(response: &CallResult) -> KnownOutcome {
+fn classify_response(response: &CallResult) -> KnownOutcome {
     match response {
         CallResult::TimedOut | CallResult::Disconnected => KnownOutcome::Doubt,
         CallResult::Response { status, body, .. } => {

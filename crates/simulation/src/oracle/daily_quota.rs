@@ -5,8 +5,10 @@
 //! - A mail is held only by its own app's quota, and is released when quota is free.
 //!
 //! A row is a mail in `outbox`. It is "metered" if its app is the one with `per_day`, and "in doubt" if the provider
-//! may have accepted it. Its "share" is the part of the quota that its kind of mail may fill. A `DeployedLimits` holds
-//! the deployed limits.
+//! may have accepted it. Its "share" is the part of the quota that its kind of mail may fill.
+//!
+//! The oracle cannot know the Worker's exact count, so it keeps two bounds. Holding a mail is checked against the most
+//! that can have been used (`PossibleUse`), and sending one against the least (each accepted `Charge`).
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -19,7 +21,7 @@ use crate::store::OutboxRow;
 
 #[derive(Default)]
 pub(super) struct Tracker {
-    counted_attempts: Vec<CountedAttempt>,
+    possible_uses: Vec<PossibleUse>,
     /// The last call for each row that was not in doubt, if it was made under `per_day`.
     pub(super) charges: BTreeMap<String, Charge>,
     /// When `per_day` first held each row.
@@ -27,7 +29,7 @@ pub(super) struct Tracker {
 }
 
 /// An attempt that `per_day` may have counted.
-struct CountedAttempt {
+struct PossibleUse {
     row: String,
     /// The days on which it may have been counted. There are two if its invocation ran past midnight.
     days: RangeInclusive<i64>,
@@ -52,9 +54,9 @@ impl Oracle {
         let Some(held) = held.min_by_key(|row| (row.bulk, row.priority, row.seq)) else {
             return;
         };
-        let InvocationLimits { stage, first_day } = &state.limits.invocations[&who.invocation];
+        let InvocationLimits { deployed, first_day } = &state.limits.invocations[&who.invocation];
         let uses_quota = |row: &&OutboxRow| {
-            let had_attempt_today = state.daily_quota.counted_attempts.iter().any(|attempt| {
+            let had_attempt_today = state.daily_quota.possible_uses.iter().any(|attempt| {
                 attempt.row == row.id && attempt.days.end() >= first_day && *attempt.days.start() <= day(who, now)
             });
             let was_released = state.daily_quota.held_at.contains_key(&row.id) && !row.is_over_limit();
@@ -62,13 +64,16 @@ impl Oracle {
             had_attempt_today || (was_released && is_unfinished)
         };
         let quota_users = state.rows.values().filter(uses_quota);
-        let used: usize = quota_users.map(|row| state.recipients_of(row).len()).sum();
+        let used_at_most: usize = quota_users.map(|row| state.recipients_of(row).len()).sum();
         state.report.checked(NoFalseDailyLimit);
-        if stage
+        if deployed
             .per_day
-            .is_none_or(|mails| used < state.share_of(held, mails as usize, day(who, now)))
+            .is_none_or(|quota| used_at_most < state.share_of(held, quota as usize, day(who, now)))
         {
-            let what = format!("{} waits on with at most {used} of {:?} used", held.id, stage.per_day);
+            let what = format!(
+                "{} waits on with at most {used_at_most} of {:?} used",
+                held.id, deployed.per_day
+            );
             state.add_violation(NoFalseDailyLimit, what);
         }
     }
@@ -92,7 +97,7 @@ impl State {
     pub(super) fn record_metered_attempts(&mut self, commit: Commit<'_>, first_day: i64) {
         for (id, attempt) in self.attempts.iter() {
             if !commit.attempts_before.contains_key(id) && self.is_metered(&attempt.outbox_id) {
-                self.daily_quota.counted_attempts.push(CountedAttempt {
+                self.daily_quota.possible_uses.push(PossibleUse {
                     row: attempt.outbox_id.clone(),
                     days: first_day..=day(commit.who, commit.now),
                     claim_transaction: self
@@ -105,7 +110,7 @@ impl State {
     }
 
     /// Checks that `per_day` applies to each mail that a transaction began to hold.
-    pub(super) fn check_held_mails(&mut self, commit: Commit<'_>, stage: &DeployedLimits) {
+    pub(super) fn check_held_mails(&mut self, commit: Commit<'_>, deployed: &DeployedLimits) {
         let Commit { now, before, after, .. } = commit;
         for row in after.values().filter(|row| row.is_over_limit()) {
             let event = match before.get(&row.id) {
@@ -118,7 +123,7 @@ impl State {
             self.report.count_situation(event);
             self.daily_quota.held_at.entry(row.id.clone()).or_insert(now);
             // A mail in doubt (`doubts > 0`) must never be held, because only a prompt retry reveals its outcome.
-            if stage.per_day.is_none() || !self.is_metered(&row.id) || row.doubts > 0 {
+            if deployed.per_day.is_none() || !self.is_metered(&row.id) || row.doubts > 0 {
                 self.add_violation(
                     NoFalseDailyLimit,
                     format!("{} is held by a limit that does not apply to it", row.id),
@@ -132,7 +137,7 @@ impl State {
         let Some(invocation) = self.limits.invocations.get(&who.invocation) else {
             return;
         };
-        let per_day = invocation.stage.per_day;
+        let per_day = invocation.deployed.per_day;
         let rows = self.rows_for_key(key);
         // A member without a claim means that this call repeats an earlier batch.
         let is_in_doubt = rows.iter().any(|row| {
@@ -170,15 +175,17 @@ impl State {
         charge.is_accepted = true;
         let (day, per_day) = (charge.day, charge.per_day);
         self.report.checked(DailyLimitKept);
-        let mails = self.accepted_on(day).count();
+        // A mail needs only some room in its share, so its own recipients may take the total over the limit.
         let sent_before_claim = self.recipients_before_claim(row, day);
         let was_share_full = sent_before_claim >= self.share_of(row, per_day, day);
-        // A deployment may change the limit during the day.
+        // Each mail costs at least 1, so the number of mails may never exceed the limit. A deployment may change that
+        // limit during the day.
+        let mails = self.accepted_on(day).count();
         let highest_limit = self
             .accepted_on(day)
             .map(|(_, charge)| charge.per_day)
             .fold(per_day, usize::max);
-        if was_share_full || mails > highest_limit || self.is_share_exceeded(row, highest_limit, day) {
+        if was_share_full || mails > highest_limit || self.has_more_mails_than_share(row, highest_limit, day) {
             let what = format!(
                 "{} is mail {mails} of its day, after {sent_before_claim} recipients, with per_day={per_day}",
                 row.id
@@ -197,7 +204,7 @@ impl State {
 
     /// Counts the recipients of the day's accepted calls that began before this mail was first claimed on that day.
     fn recipients_before_claim(&self, row: &OutboxRow, day: i64) -> usize {
-        let mut attempts = self.daily_quota.counted_attempts.iter();
+        let mut attempts = self.daily_quota.possible_uses.iter();
         let first_attempt = attempts.find(|attempt| attempt.row == row.id && attempt.days.contains(&day));
         self.accepted_on(day)
             .filter(|(_, charge)| first_attempt.is_none_or(|attempt| charge.transaction < attempt.claim_transaction))
@@ -206,7 +213,7 @@ impl State {
     }
 
     /// Whether the day's mails with this row's share or a smaller one together exceed that share.
-    fn is_share_exceeded(&self, row: &OutboxRow, per_day: usize, day: i64) -> bool {
+    fn has_more_mails_than_share(&self, row: &OutboxRow, per_day: usize, day: i64) -> bool {
         let share = self.share_of(row, per_day, day);
         let shares = self
             .accepted_on(day)

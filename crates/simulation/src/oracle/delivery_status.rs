@@ -19,42 +19,52 @@ const RETENTION_MS: i64 = 604_800_000;
 /// stage of delivery.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Weight {
-    severity: u8,
+    severity: Severity,
     at: i64,
     stage: u8,
 }
 
+/// How bad an event is, from best to worst.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Severity {
+    Harmless,
+    Failed,
+    Suppressed,
+    Bounced,
+    Complained,
+}
+
 impl State {
-    /// Checks at the end of a run that each mail's delivery status follows from the acknowledged events, in whatever
-    /// order they arrived.
+    /// Checks at the end of a run that suppressions and delivery statuses follow from the acknowledged events, in
+    /// whatever order they arrived.
     ///
     /// An event of higher weight is also allowed, because the Worker may have stored it although the acknowledgement
     /// was lost.
     pub(super) fn check_final_deliveries(&mut self) {
         let mut problems = Vec::new();
-        for (message_id, reported) in &self.acknowledged_events {
+        for (message_id, acknowledged) in &self.acknowledged_events {
             let row = self
                 .rows
                 .values()
                 .find(|row| row.message_id.as_deref() == Some(message_id));
             let Some(row) = row else { continue };
             // An event without Sealpost's id waits for its mail only until retention deletes it.
-            let has_expired = |reported: &ReportedEvent| row.updated_at - reported.acknowledged_at > RETENTION_MS;
-            let retained_events = reported
-                .iter()
-                .filter(|reported| reported.tagged || !has_expired(reported));
-            let mut suppressed = retained_events
-                .clone()
-                .filter_map(|reported| reported.suppresses.clone());
-            if suppressed.any(|hash| !self.ever_suppressed.contains(&(hash, "*".to_owned()))) {
+            let has_expired = |event: &ReportedEvent| row.updated_at - event.acknowledged_at > RETENTION_MS;
+            let retained = Vec::from_iter(acknowledged.iter().filter(|event| event.tagged || !has_expired(event)));
+
+            let mut hashes_to_suppress = retained.iter().filter_map(|event| event.suppresses.clone());
+            if hashes_to_suppress.any(|hash| !self.ever_suppressed.contains(&(hash, "*".to_owned()))) {
                 problems.push((
                     Invariant::SuppressionsRespected,
                     format!("the news of {} suppressed nobody", row.id),
                 ));
             }
-            let has_arrived = retained_events.clone().any(is_delivery);
-            let relevant_events = retained_events.filter(|reported| !is_ignored_reply(reported, has_arrived));
-            let Some(deciding_event) = relevant_events.max_by_key(|reported| weight(reported)) else {
+
+            let has_arrived = retained.iter().copied().any(is_delivery);
+            let relevant_events = retained
+                .into_iter()
+                .filter(|event| !is_ignored_reply(event, has_arrived));
+            let Some(deciding_event) = relevant_events.max_by_key(|event| weight(event)) else {
                 continue;
             };
             self.report.checked(Invariant::NothingLost);
@@ -80,16 +90,16 @@ impl State {
                 .iter()
                 .filter(|event| event.message_id == deciding_event.message_id),
         );
-        let mut lowest_weight = weight(deciding_event);
-        // An unacknowledged delivery may have canceled an out-of-office reply.
+        let mut lowest_allowed_weight = weight(deciding_event);
+        // An unacknowledged delivery may have canceled an out-of-office reply, and then decides in its place.
         if deciding_event.may_be_out_of_office {
             for delivery in events.iter().filter(|event| is_delivery(event)) {
-                lowest_weight = lowest_weight.min(weight(delivery));
+                lowest_allowed_weight = lowest_allowed_weight.min(weight(delivery));
             }
         }
         events
             .iter()
-            .filter(|event| !is_ignored_reply(event, has_arrived) && weight(event) >= lowest_weight)
+            .filter(|event| !is_ignored_reply(event, has_arrived) && weight(event) >= lowest_allowed_weight)
             .map(|event| delivery_status(event.event_type))
             .collect()
     }
@@ -117,7 +127,7 @@ impl State {
         let severity = weight(deciding_event).severity;
         if is_delivery(other) {
             // A delivery wins, unless this copy had a real bounce or a complaint.
-            severity == 0 || is_dropped(deciding_event) || self.allows_delivered(deciding_event, id)
+            severity == Severity::Harmless || is_dropped(deciding_event) || self.allows_delivered(deciding_event, id)
         } else {
             // A worse failure wins, but a copy that the provider dropped never outweighs a delivered one.
             weight(other).severity > severity && !(is_dropped(other) && is_delivery(deciding_event))
@@ -126,9 +136,9 @@ impl State {
 
     /// Whether the mail `id` may still count as delivered despite this bounce.
     fn allows_delivered(&self, bounce: &ReportedEvent, id: &String) -> bool {
-        let opens_it = |reported: &ReportedEvent| {
-            ["opened", "clicked"].contains(&reported.event_type)
-                && self.row_by_message_id.get(&reported.message_id) == Some(id)
+        let opens_it = |event: &ReportedEvent| {
+            ["opened", "clicked"].contains(&event.event_type)
+                && self.row_by_message_id.get(&event.message_id) == Some(id)
         };
         bounce.may_be_out_of_office || (bounce.is_soft && self.occurred_events.iter().any(opens_it))
     }
@@ -146,8 +156,8 @@ impl State {
         // `delivered` may never replace a complaint, and may replace only a bounce that `allows_delivered`.
         let undone = |worse: &str| before.as_deref() == Some(worse) && delivery == "delivered";
         let message_id = self.rows.get(&event.outbox_id).and_then(|row| row.message_id.as_ref());
-        let allows_delivered = |reported: &ReportedEvent| {
-            self.allows_delivered(reported, &event.outbox_id) && Some(&reported.message_id) == message_id
+        let allows_delivered = |bounce: &ReportedEvent| {
+            self.allows_delivered(bounce, &event.outbox_id) && Some(&bounce.message_id) == message_id
         };
         if (undone("bounced") && !self.occurred_events.iter().any(allows_delivered)) || undone("complained") {
             let what = format!("{} was {before:?} and is {delivery} now", event.outbox_id);
@@ -157,34 +167,33 @@ impl State {
 }
 
 /// Whether this bounce counts as an out-of-office reply to a delivered mail.
-const fn is_ignored_reply(reported: &ReportedEvent, has_arrived: bool) -> bool {
-    reported.may_be_out_of_office && has_arrived
+const fn is_ignored_reply(event: &ReportedEvent, has_arrived: bool) -> bool {
+    event.may_be_out_of_office && has_arrived
 }
 
-fn is_delivery(reported: &ReportedEvent) -> bool {
-    delivery_status(reported.event_type) == "delivered"
+fn is_delivery(event: &ReportedEvent) -> bool {
+    delivery_status(event.event_type) == "delivered"
 }
 
-fn is_dropped(reported: &ReportedEvent) -> bool {
-    ["failed", "suppressed"].contains(&reported.event_type)
+fn is_dropped(event: &ReportedEvent) -> bool {
+    ["failed", "suppressed"].contains(&event.event_type)
 }
 
-fn weight(reported: &ReportedEvent) -> Weight {
-    // All harmless events have severity 0, so that time decides among them.
-    let (severity, stage) = match reported.event_type {
-        "scheduled" => (0, 0),
-        "sent" => (0, 1),
-        "delivery_delayed" => (0, 2),
-        "delivered" | "opened" | "clicked" => (0, 3),
-        "failed" => (4, 4),
-        "suppressed" => (5, 5),
-        "bounced" => (6, 6),
-        "complained" => (7, 7),
+fn weight(event: &ReportedEvent) -> Weight {
+    let (severity, stage) = match event.event_type {
+        "scheduled" => (Severity::Harmless, 0),
+        "sent" => (Severity::Harmless, 1),
+        "delivery_delayed" => (Severity::Harmless, 2),
+        "delivered" | "opened" | "clicked" => (Severity::Harmless, 3),
+        "failed" => (Severity::Failed, 4),
+        "suppressed" => (Severity::Suppressed, 5),
+        "bounced" => (Severity::Bounced, 6),
+        "complained" => (Severity::Complained, 7),
         other => panic!("no news: {other}"),
     };
     Weight {
         severity,
-        at: reported.at,
+        at: event.at,
         stage,
     }
 }

@@ -69,6 +69,7 @@ impl Oracle {
         };
         let is_fallback = provider != primary;
         if is_fallback {
+            // `check_fallback_outcome` needs these when the Worker saves its result.
             let claims = rows.iter().map(|row| (token.clone(), row.id.clone()));
             state.fallback.sent_to_fallback.extend(claims);
         }
@@ -78,21 +79,17 @@ impl Oracle {
         {
             return state.report.count_situation("fallback: a mail in doubt stayed");
         }
+        state.report.checked(NoNeedlessSwitch);
         if is_fallback {
             state.report.count_situation(coverage_name(provider));
+            if state.could_use_provider(primary, &rows, &token, body) {
+                let what = format!("{} goes to {provider} although its own provider works", rows[0].id);
+                state.add_violation(NoNeedlessSwitch, what);
+                state.check_no_needless_probe(provider, &rows, &token, who.clock_at(now));
+            }
+        } else if state.could_use_provider(fallback, &rows, &token, body) {
+            state.check_no_needless_probe(provider, &rows, &token, who.clock_at(now));
         }
-        state.report.checked(NoNeedlessSwitch);
-        let other = if is_fallback { primary } else { fallback };
-        if !state.could_use_provider(other, &rows, &token, body) {
-            return;
-        }
-        if is_fallback {
-            state.add_violation(
-                NoNeedlessSwitch,
-                format!("{} goes to {provider} although its own provider works", rows[0].id),
-            );
-        }
-        state.check_no_needless_probe(provider, &rows, &token, who.clock_at(now));
     }
 }
 
@@ -108,7 +105,7 @@ fn coverage_name(fallback: &str) -> &'static str {
 impl State {
     /// Whether the claim with this token had no reason to avoid `provider` for these rows.
     fn could_use_provider(&self, provider: &str, rows: &[OutboxRow], token: &str, body: &str) -> bool {
-        let was_paused = self
+        let was_ever_paused = self
             .pause_since_claim(token, &pause_scope(provider))
             .iter()
             .any(Option::is_some);
@@ -116,14 +113,15 @@ impl State {
         // After a crash, a mail can be in doubt and change its provider although the first one was never called.
         let was_abandoned = rows.iter().any(|row| self.fallback.second_copies.contains(&row.id));
         let is_unsupported = provider == "cloudflare" && has_two_reply_addresses(body);
-        !(was_paused || was_tried || was_abandoned || is_unsupported)
+        !(was_ever_paused || was_tried || was_abandoned || is_unsupported)
     }
 
     /// Checks a call that could have used the other provider. If `provider` was paused throughout, the call is a probe.
     /// Its mails must then be untried, and the pause must allow a real mail to probe.
     fn check_no_needless_probe(&mut self, provider: &str, rows: &[OutboxRow], token: &str, worker_now: i64) {
         let snapshots = self.pause_since_claim(token, &pause_scope(provider));
-        if snapshots.iter().any(Option::is_none) {
+        let was_always_paused = snapshots.iter().all(Option::is_some);
+        if !was_always_paused {
             return;
         }
         // `strikes` is 0 if the pause was lifted and no call has failed since.

@@ -22,7 +22,7 @@ pub(super) struct Tracker {
 #[derive(Clone)]
 pub(super) struct InvocationLimits {
     /// The limits that were deployed when it began.
-    pub(super) stage: DeployedLimits,
+    pub(super) deployed: DeployedLimits,
     pub(super) first_day: i64,
 }
 
@@ -42,12 +42,12 @@ impl OutboxRow {
 }
 
 impl Oracle {
-    pub fn record_limits(&self, who: Invocation, now: i64, stage: &DeployedLimits) {
+    pub fn record_limits(&self, who: Invocation, now: i64, deployed: &DeployedLimits) {
         let invocations = &mut self.inner.borrow_mut().limits.invocations;
         invocations.insert(
             who.invocation,
             InvocationLimits {
-                stage: stage.clone(),
+                deployed: deployed.clone(),
                 first_day: day(who, now),
             },
         );
@@ -81,17 +81,17 @@ impl State {
         let Some(invocation) = self.limits.invocations.get(&commit.who.invocation).cloned() else {
             return;
         };
-        if invocation.stage.per_day.is_some() {
+        if invocation.deployed.per_day.is_some() {
             self.record_metered_attempts(commit, invocation.first_day);
         }
-        self.check_new_mails(commit, &invocation.stage);
-        self.check_held_mails(commit, &invocation.stage);
+        self.check_new_mails(commit, &invocation.deployed);
+        self.check_held_mails(commit, &invocation.deployed);
     }
 
     /// Checks both limits when the provider has accepted this mail for the addresses `to`.
     pub(super) fn check_limits_on_acceptance(&mut self, call: CallId, row: &OutboxRow, to: &[String]) {
         if self.is_subject_to_limits(&row.id) {
-            self.check_max_per_recipient(row, to);
+            self.check_accepted_within_recipient_limit(row, to);
             self.check_per_day(row);
             self.count_coverage(call, row);
         }

@@ -37,8 +37,13 @@ pub(super) struct Tracker {
     /// Each invocation's last database request.
     last_requests: BTreeMap<u64, DatabaseRequest>,
     buckets: BTreeMap<String, Vec<SlotUse>>,
-    /// Each invocation's last call to each provider: when the slot was requested, and when the call was made.
-    last: BTreeMap<(u64, &'static str), (i64, i64)>,
+    /// Each invocation's last call to each provider.
+    last_calls: BTreeMap<(u64, &'static str), LastCall>,
+}
+
+struct LastCall {
+    requested_at: i64,
+    called_at: i64,
 }
 
 struct DatabaseRequest {
@@ -47,25 +52,25 @@ struct DatabaseRequest {
     has_succeeded: bool,
 }
 
-/// One call's use of a bucket: `mails` slots, the first of which lies between `requested_at` and `called_at`.
+/// One call's use of a bucket: a number of `slots`, the first of which lies between `requested_at` and `called_at`.
 #[derive(Clone, Copy)]
 struct SlotUse {
     requested_at: i64,
     called_at: i64,
-    mails: i64,
+    slots: i64,
 }
 
 impl SlotUse {
     /// Whether this call waited, and an earlier call's slots ended during that wait.
     fn has_waited_for(self, earlier: &[Self], interval_ms: i64) -> bool {
-        let mut ends = earlier.iter().map(|call| call.called_at + call.mails * interval_ms);
+        let mut ends = earlier.iter().map(|call| call.called_at + call.slots * interval_ms);
         self.called_at - self.requested_at > WAITED_MS
             && ends.any(|end| (self.requested_at..=self.called_at).contains(&end))
     }
 }
 
 struct Period {
-    mails: i64,
+    slots: i64,
     ms: i64,
 }
 
@@ -137,7 +142,7 @@ impl Oracle {
 
     /// Forgets each Worker's last call after the whole machine has stalled, because overdue timers then fire together.
     pub fn record_standstill(&self) {
-        self.inner.borrow_mut().rate_limit.last.clear();
+        self.inner.borrow_mut().rate_limit.last_calls.clear();
     }
 
     /// Checks a lookup at the provider, which counts against the same rate limit as sending.
@@ -190,6 +195,7 @@ impl State {
             .collect();
         let intervals = self.rate_limit.intervals.clone();
         let is_urgent = self.rows_for_key(key).iter().any(|row| intervals.is_urgent(row));
+        // If no rate is reserved for urgent calls, they share the ordinary lane.
         let uses_urgent_lane = is_urgent && intervals.urgent > 0;
         if !uses_urgent_lane {
             self.check_bucket(who, now, Bucket::Provider(provider), intervals.provider, 1);
@@ -215,34 +221,34 @@ impl State {
         }
     }
 
-    /// Adds a call that needs `mails` slots to a bucket, and checks that it fits. An `interval_ms` of 0 means no limit.
-    fn check_bucket(&mut self, who: Invocation, now: i64, bucket: Bucket<'_>, interval_ms: i64, mails: i64) {
+    /// Adds a call's `slots` to a bucket, and checks that they fit. An `interval_ms` of 0 means no limit.
+    fn check_bucket(&mut self, who: Invocation, now: i64, bucket: Bucket<'_>, interval_ms: i64, slots: i64) {
         if interval_ms == 0 {
             return;
         }
         self.report.checked(Invariant::RateLimitsRespected);
-        let slot_use = self.slot_use(who, now, mails);
+        let slot_use = self.slot_use(who, now, slots);
         let name = bucket.name();
-        let slots = self.rate_limit.buckets.entry(name.clone()).or_default();
-        if slot_use.has_waited_for(slots, interval_ms) {
+        let uses = self.rate_limit.buckets.entry(name.clone()).or_default();
+        if slot_use.has_waited_for(uses, interval_ms) {
             self.report.count_situation(bucket.delay_event());
         }
-        slots.push(slot_use);
-        if mails > 1 {
+        uses.push(slot_use);
+        if slots > 1 {
             self.report.count_situation("pace: a batch took its slots");
         }
-        if let Some(Period { mails, ms }) = find_overfull_period(slots, slot_use, |ms| ms / interval_ms) {
-            let what = format!("{name}: {mails} within {ms} ms, and there is a slot every {interval_ms} ms");
+        if let Some(Period { slots, ms }) = find_overfull_period(uses, slot_use, &[interval_ms]) {
+            let what = format!("{name}: {slots} within {ms} ms, and there is a slot every {interval_ms} ms");
             self.add_violation(Invariant::RateLimitsRespected, what);
         }
     }
 
-    fn slot_use(&self, who: Invocation, now: i64, mails: i64) -> SlotUse {
+    fn slot_use(&self, who: Invocation, now: i64, slots: i64) -> SlotUse {
         let called_at = who.clock_at(now);
         SlotUse {
             requested_at: self.slots_requested_at(who).min(called_at),
             called_at,
-            mails,
+            slots,
         }
     }
 
@@ -254,13 +260,10 @@ impl State {
         }
         self.report.checked(Invariant::RateLimitsRespected);
         let slot_use = self.slot_use(who, now, 1);
-        let slots = self.rate_limit.buckets.entry(format!("all of {provider}")).or_default();
-        slots.push(slot_use);
-        // The `+ 1` is for the second lane's last call, which needs no interval after it either.
-        if let Some(Period { mails: calls, ms }) =
-            find_overfull_period(slots, slot_use, |ms| ms / ordinary + ms / urgent + 1)
-        {
-            let what = format!("{provider}: {calls} within {ms} ms, with slots every {ordinary} and {urgent} ms");
+        let uses = self.rate_limit.buckets.entry(format!("all of {provider}")).or_default();
+        uses.push(slot_use);
+        if let Some(Period { slots, ms }) = find_overfull_period(uses, slot_use, &[ordinary, urgent]) {
+            let what = format!("{provider}: {slots} within {ms} ms, with slots every {ordinary} and {urgent} ms");
             self.add_violation(Invariant::RateLimitsRespected, what);
         }
     }
@@ -268,46 +271,52 @@ impl State {
     /// Checks that calls whose slots one Worker requested together are at least the provider's interval apart.
     fn check_call_spacing(&mut self, who: Invocation, now: i64, provider: &'static str) {
         let requested_at = self.slots_requested_at(who);
-        let before = self
-            .rate_limit
-            .last
-            .insert((who.invocation, provider), (requested_at, now));
+        let before = self.rate_limit.last_calls.insert(
+            (who.invocation, provider),
+            LastCall {
+                requested_at,
+                called_at: now,
+            },
+        );
         let interval_ms = self.rate_limit.intervals.provider;
-        if let Some((last_requested_at, last_called_at)) = before
-            && last_requested_at == requested_at
-            && now - last_called_at < interval_ms
+        if let Some(last) = before
+            && last.requested_at == requested_at
+            && now - last.called_at < interval_ms
         {
             let what = format!(
                 "two calls of one worker are {} ms apart, and not {interval_ms} ms",
-                now - last_called_at
+                now - last.called_at
             );
             self.add_violation(Invariant::RateLimitsRespected, what);
         }
     }
 }
 
-/// Finds a period around the `new` call that has more mails than slots.
-/// `capacity` returns how many intervals fit into a length.
-fn find_overfull_period(slots: &[SlotUse], new: SlotUse, capacity: impl Fn(i64) -> i64) -> Option<Period> {
-    let ends = slots
+/// Finds a period around the `new` call that uses more slots than its lanes have.
+fn find_overfull_period(uses: &[SlotUse], new: SlotUse, lane_intervals_ms: &[i64]) -> Option<Period> {
+    let ends = uses
         .iter()
-        .map(|slot| slot.called_at)
+        .map(|call| call.called_at)
         .filter(|end| *end >= new.called_at);
     for end in ends {
-        let starts = slots
+        let starts = uses
             .iter()
-            .map(|slot| slot.requested_at)
+            .map(|call| call.requested_at)
             .filter(|start| *start <= new.requested_at);
         for start in starts {
-            let calls = slots
+            let calls = uses
                 .iter()
-                .filter(|slot| slot.requested_at >= start && slot.called_at <= end);
-            let mails = calls.clone().map(|call| call.mails).sum();
-            let largest_call = calls.map(|call| call.mails).max().unwrap_or(0);
-            // The last call's intervals may extend past the period. Any call could be the last, so subtract the
-            // largest.
-            if mails - largest_call > capacity(end - start) {
-                return Some(Period { mails, ms: end - start });
+                .filter(|call| call.requested_at >= start && call.called_at <= end);
+            let slots: i64 = calls.clone().map(|call| call.slots).sum();
+            let largest_call = calls.map(|call| call.slots).max().unwrap_or(0);
+            // Only the first slot of the last call must lie within the period. Any call could be the last, so assume
+            // the largest.
+            let needed = slots - largest_call + 1;
+            // A lane can have a slot at the start, and another after each interval.
+            let ms = end - start;
+            let available: i64 = lane_intervals_ms.iter().map(|interval| 1 + ms / interval).sum();
+            if needed > available {
+                return Some(Period { slots, ms });
             }
         }
     }

@@ -4,8 +4,7 @@
 //! - Providers accept no more mails for a person than the limit allows.
 //! - A mail is withheld ("stopped") only from a person who has reached the limit.
 //!
-//! A fact is a business event that should cause one mail, and a row is that mail in `outbox`. A `DeployedLimits` holds
-//! the deployed limits.
+//! A fact is a business event that should cause one mail, and a row is that mail in `outbox`.
 
 use std::collections::BTreeSet;
 
@@ -35,7 +34,7 @@ struct CountedMail {
     family_and_hash: (String, String),
     due_at: i64,
     /// The limit when the mail was recorded: this many mails within `window_ms`.
-    mails: usize,
+    mails_max: usize,
     window_ms: i64,
     is_accepted: bool,
     /// Whether an operator has purged (bulk-canceled) the mail. It then stops counting, even if the purge is undone.
@@ -52,19 +51,19 @@ impl CountedMail {
         let times = Vec::from_iter(others.chain([self.due_at]));
         let mut windows = times.iter().map(|from| *from..from + self.window_ms + slack_ms);
         windows.any(|window| {
-            window.contains(&self.due_at) && times.iter().filter(|at| window.contains(at)).count() > self.mails
+            window.contains(&self.due_at) && times.iter().filter(|at| window.contains(at)).count() > self.mails_max
         })
     }
 }
 
 impl State {
     /// Checks a transaction's new mails against `max_per_recipient`, in recording order.
-    pub(super) fn check_new_mails(&mut self, commit: Commit<'_>, stage: &DeployedLimits) {
+    pub(super) fn check_new_mails(&mut self, commit: Commit<'_>, deployed: &DeployedLimits) {
         let Commit { before, after, .. } = commit;
         let mut new = Vec::from_iter(after.values().filter(|row| !before.contains_key(&row.id)));
         new.sort_by_key(|row| row.seq);
         for row in &new {
-            self.check_recipient_limit(row, stage, commit.store);
+            self.count_mail_and_check_stops(row, deployed, commit.store);
             // A simulated request has one mail or three, so any other number means a group commit.
             if row.cause == "recipient_limit" && ![1, 3].contains(&new.len()) {
                 self.report.count_situation("max_per_recipient: stopped in a group");
@@ -72,16 +71,16 @@ impl State {
         }
     }
 
-    /// Checks that a new mail is withheld only from recipients in `to` who have reached their limit. Other invariants
-    /// ensure that the rest get it.
-    fn check_recipient_limit(&mut self, row: &OutboxRow, stage: &DeployedLimits, store: &Store) {
+    /// Counts a new mail for each recipient in `to`, and checks that it is withheld only from those of them who have
+    /// reached their limit. Other invariants ensure that the rest get it.
+    fn count_mail_and_check_stops(&mut self, row: &OutboxRow, deployed: &DeployedLimits, store: &Store) {
         const STOPPED: &str = "SELECT group_concat(recipient_hash) FROM outbox_recipient_counts
           WHERE outbox_id = ?1 AND stopped_at IS NOT NULL";
-        let stopped = store.one_text(STOPPED, &row.id).unwrap_or_default();
+        let stopped_hashes = store.one_text(STOPPED, &row.id).unwrap_or_default();
         let is_limited = self.is_subject_to_limits(&row.id) && !row.is_sent_again();
-        let limit = stage.per_recipient.filter(|_| is_limited);
-        let (Some((mails, window_s)), Some(expected_mail)) = (limit, self.expected_mail_of(row).cloned()) else {
-            if !stopped.is_empty() {
+        let limit = deployed.per_recipient.filter(|_| is_limited);
+        let (Some((mails_max, window_s)), Some(expected_mail)) = (limit, self.expected_mail_of(row).cloned()) else {
+            if !stopped_hashes.is_empty() {
                 self.add_violation(
                     NoFalseRecipientLimit,
                     format!("{} is stopped by a limit that does not apply to it", row.id),
@@ -90,7 +89,7 @@ impl State {
             return;
         };
         for recipient in expected_mail.recipients {
-            let is_stopped = stopped.contains(&recipient.hash);
+            let is_stopped = stopped_hashes.contains(&recipient.hash);
             if recipient.field != "to" {
                 if is_stopped {
                     self.add_violation(
@@ -105,7 +104,7 @@ impl State {
                 address: recipient.address,
                 family_and_hash: (row.family.clone(), recipient.hash),
                 due_at: row.created_at.max(expected_mail.times.opens.unwrap_or_default()),
-                mails: mails as usize,
+                mails_max: mails_max as usize,
                 window_ms: i64::from(window_s) * 1_000,
                 is_accepted: false,
                 was_purged: false,
@@ -140,23 +139,19 @@ impl State {
 
     /// Checks `RecipientLimitKept`. Each accepted mail is counted with those recorded before it, against the limit that
     /// applied when it was recorded.
-    pub(super) fn check_max_per_recipient(&mut self, row: &OutboxRow, to: &[String]) {
+    pub(super) fn check_accepted_within_recipient_limit(&mut self, row: &OutboxRow, to: &[String]) {
         let Tracker { counted_mails, stopped } = &mut self.recipient_limit;
         for mail in counted_mails.iter_mut().filter(|mail| mail.row == row.id) {
             self.report.checked(RecipientLimitKept);
             mail.is_accepted |= to.iter().any(|recipient| recipient.contains(&mail.address));
         }
         let accepted = Vec::from_iter(counted_mails.iter().filter(|mail| mail.is_accepted));
-        let is_over = |at: &usize| {
-            stopped.contains(&accepted[*at].address)
-                || accepted[*at].exceeds_limit(
-                    accepted[..*at].iter().copied().filter(|other| !other.was_purged),
-                    -SLACK_MS,
-                )
-        };
-        if let Some(at) = (0..accepted.len()).find(is_over) {
-            let what = format!("{} went to somebody beyond their limit", accepted[at].row);
-            self.add_violation(RecipientLimitKept, what);
+        for (index, mail) in accepted.iter().enumerate() {
+            let earlier = accepted[..index].iter().copied().filter(|other| !other.was_purged);
+            if stopped.contains(&mail.address) || mail.exceeds_limit(earlier, -SLACK_MS) {
+                let what = format!("{} went to somebody beyond their limit", mail.row);
+                return self.add_violation(RecipientLimitKept, what);
+            }
         }
     }
 

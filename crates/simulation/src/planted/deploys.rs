@@ -12,136 +12,136 @@ use super::{Planted, in_sql};
 use crate::invariant::Invariant::{
     CorrectionReplacesNotice, OneMailPerFact, RepeatGetsFirstResponse, SameBytesOnRetry,
 };
-use crate::store::Rewrite;
 
 /// The join condition that matches a submitted mail's key with a stored one. A request is looked up under several
 /// keys, to cover earlier settings.
 const KEY_MATCHES: &str = "known.key = k.value ->> 'key'";
-
-/// Exempts `/emails` from the guard that a known key must come with the same content.
-const ALLOW_CHANGED_CONTENT: Rewrite = (
-    "SELECT 'meaning' FROM json_each(:intents) requested CROSS JOIN outbox existing ON ",
-    "SELECT 'meaning' FROM json_each(:intents) requested CROSS JOIN outbox existing ON NOT existing.via_emails AND ",
-);
-
-/// Removes the guard that a batch is entirely known or entirely new.
-const ALLOW_PARTLY_KNOWN_BATCH: Rewrite = ("WHERE known NOT IN (0, mails)", "WHERE false");
-
-/// Before `/emails` refuses a request, it looks for a recent mail with its key. This finds none.
-const FIND_NO_EARLIER_EMAIL: Rewrite = (
-    "WHERE o.created_at > :recorded_until",
-    "WHERE false AND :recorded_until",
-);
-
-/// The intake looks for an earlier mail before it refuses, too. This finds none.
-const FIND_NO_EARLIER_INTENT: Rewrite = (
-    "AS is_own FROM json_each(:intents) requested CROSS JOIN outbox existing ON ",
-    "AS is_own FROM json_each(:intents) requested CROSS JOIN outbox existing ON false AND ",
-);
-
-/// Empties the list of keys that a form's mails would have if another app or a web page had submitted the form. The
-/// JSON path `$.none` does not exist.
-const NO_KEYS_OF_OTHER_SUBMITTERS: Rewrite = ("'$.other_route_keys'", "'$.none'");
-
-/// Skips the keys from the time when the app still shared its keys with other apps.
-const SKIP_SHARED_KEYS: Rewrite = (
-    "WHERE NOT j.value ->> 'is_shared' OR ",
-    "WHERE NOT j.value ->> 'is_shared' OR false AND ",
-);
-
-/// Empties the list of earlier hashes of a mail's key, by which a revision finds the secret link to reuse.
-const NO_FORMER_KEY_HASHES: Rewrite = ("'$.former_secret_lookup_keys'", "'$.none'");
-
-const ONLY_FIRST_OWN_NAME: Rewrite = (
-    "json_each(:owners, '$.own')",
-    "json_each(:owners, '$.own') WHERE key = 0",
-);
-
-const OWN_ONLY_MAILS_WITHOUT_APP: Rewrite = (
-    "coalesce(existing.app, '') NOT IN",
-    "existing.app IS NULL AND '' NOT IN",
-);
-
-/// Skips the keys that have no content hash, except those that are only looked up and never stored (`is_lookup_only`).
-const SKIP_KEYS_WITHOUT_FINGERPRINT: Rewrite = (
-    KEY_MATCHES,
-    "known.key = k.value ->> 'key' AND coalesce(k.value ->> 'fingerprint', k.value ->> 'is_lookup_only') IS NOT NULL",
-);
-
-/// Skips the keys that are only looked up.
-const SKIP_LOOKUP_ONLY_KEYS: Rewrite = (
-    KEY_MATCHES,
-    "known.key = k.value ->> 'key' AND k.value ->> 'is_lookup_only' IS NULL",
-);
-
-/// Disables the guard that recognises an invitation which was already recorded.
-const FIND_NO_EARLIER_INVITATION: Rewrite = (
-    "SELECT 'invitation' FROM json_each(:invited) requested WHERE ",
-    "SELECT 'invitation' FROM json_each(:invited) requested WHERE false AND ",
-);
-
-/// Empties the list of other apps' names, one sign that a stored mail has another owner.
-const NO_NAMES_OF_OTHER_APPS: Rewrite = ("'$.others'", "'$.none'");
-
-/// Ignores the other sign: the tokens that are stored with the mail.
-const IGNORE_TOKENS_OF_MAIL: Rewrite = ("existing.app_tokens IS NULL AND ", "");
 
 pub static ALL: [Planted; 11] = [
     // If new settings refuse one mail of a repeated batch, the others shift to new positions and keys.
     in_sql(
         "deploys: a batch is numbered by what is accepted today",
         OneMailPerFact,
-        &[ALLOW_CHANGED_CONTENT, ALLOW_PARTLY_KNOWN_BATCH],
+        &[
+            // Exempts `/emails` from the guard that a known key must come with the same content.
+            (
+                "SELECT 'meaning' FROM json_each(:intents) requested CROSS JOIN outbox existing ON ",
+                "SELECT 'meaning' FROM json_each(:intents) requested CROSS JOIN outbox existing ON \
+                 NOT existing.via_emails AND ",
+            ),
+            // Removes the guard that a batch is entirely known or entirely new.
+            ("WHERE known NOT IN (0, mails)", "WHERE false"),
+        ],
     ),
     in_sql(
         "deploys: /emails refuses before it looks for the key",
         RepeatGetsFirstResponse,
-        &[FIND_NO_EARLIER_EMAIL],
+        &[
+            // Before `/emails` refuses a request, it looks for a recent mail with its key. This finds none.
+            (
+                "WHERE o.created_at > :recorded_until",
+                "WHERE false AND :recorded_until",
+            ),
+        ],
     ),
     in_sql(
         "deploys: the intake refuses before it looks for the key",
         RepeatGetsFirstResponse,
-        &[FIND_NO_EARLIER_INTENT],
+        &[
+            // The intake looks for an earlier mail before it refuses, too. This finds none.
+            (
+                "AS is_own FROM json_each(:intents) requested CROSS JOIN outbox existing ON ",
+                "AS is_own FROM json_each(:intents) requested CROSS JOIN outbox existing ON false AND ",
+            ),
+        ],
     ),
     in_sql(
         "deploys: a form's mails have the keys of their sender",
         OneMailPerFact,
-        &[NO_KEYS_OF_OTHER_SUBMITTERS],
+        &[
+            // Empties the list of keys that a form's mails would have if another app or a web page had submitted the
+            // form. The JSON path `$.none` does not exist.
+            ("'$.other_route_keys'", "'$.none'"),
+        ],
     ),
     in_sql(
         "deploys: a correction misses a notice from before the rule",
         CorrectionReplacesNotice,
-        &[SKIP_SHARED_KEYS],
+        &[
+            // Skips the keys from the time when the app still shared its keys with other apps.
+            (
+                "WHERE NOT j.value ->> 'is_shared' OR ",
+                "WHERE NOT j.value ->> 'is_shared' OR false AND ",
+            ),
+        ],
     ),
     in_sql(
         "deploys: a revision misses a secret from before the rule",
         SameBytesOnRetry,
-        &[NO_FORMER_KEY_HASHES],
+        &[
+            // Empties the list of earlier hashes of a mail's key, by which a revision finds the secret link to reuse.
+            ("'$.former_secret_lookup_keys'", "'$.none'"),
+        ],
     ),
-    // Of the names under which the app may have recorded mails, only the first is recognised.
     in_sql(
         "deploys: a token with a name disowns its earlier mails",
         OneMailPerFact,
-        &[ONLY_FIRST_OWN_NAME, OWN_ONLY_MAILS_WITHOUT_APP],
+        &[
+            // Of the names under which the app may have recorded mails, only the first is recognised.
+            (
+                "json_each(:owners, '$.own')",
+                "json_each(:owners, '$.own') WHERE key = 0",
+            ),
+            // Nor does the app recognise a mail under a name that no other app has. Only a mail without a name passes.
+            (
+                "coalesce(existing.app, '') NOT IN",
+                "existing.app IS NULL AND '' NOT IN",
+            ),
+        ],
     ),
     in_sql(
         "deploys: a token with a name forgets its earlier keys",
         OneMailPerFact,
-        &[SKIP_KEYS_WITHOUT_FINGERPRINT],
+        &[
+            // Skips the keys that have no content hash, except those that are only looked up and never stored
+            // (`is_lookup_only`).
+            (
+                KEY_MATCHES,
+                "known.key = k.value ->> 'key' AND \
+                 coalesce(k.value ->> 'fingerprint', k.value ->> 'is_lookup_only') IS NOT NULL",
+            ),
+        ],
     ),
     in_sql(
         "deploys: an app that loses mails=own loses its keys",
         OneMailPerFact,
-        &[SKIP_LOOKUP_ONLY_KEYS],
+        &[
+            // Skips the keys that are only looked up.
+            (
+                KEY_MATCHES,
+                "known.key = k.value ->> 'key' AND k.value ->> 'is_lookup_only' IS NULL",
+            ),
+        ],
     ),
     in_sql(
         "deploys: a colleague is invited again under a new id",
         OneMailPerFact,
-        &[FIND_NO_EARLIER_INVITATION],
+        &[
+            // Disables the guard that recognises an invitation which was already recorded.
+            (
+                "SELECT 'invitation' FROM json_each(:invited) requested WHERE ",
+                "SELECT 'invitation' FROM json_each(:invited) requested WHERE false AND ",
+            ),
+        ],
     ),
     in_sql(
         "deploys: an app takes another's mail for its own",
         OneMailPerFact,
-        &[NO_NAMES_OF_OTHER_APPS, IGNORE_TOKENS_OF_MAIL],
+        &[
+            // Empties the list of other apps' names, one sign that a stored mail has another owner.
+            ("'$.others'", "'$.none'"),
+            // Ignores the other sign: the tokens that are stored with the mail.
+            ("existing.app_tokens IS NULL AND ", ""),
+        ],
     ),
 ];
