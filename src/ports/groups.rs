@@ -85,10 +85,10 @@ pub(crate) enum Turn {
 #[derive(Default)]
 struct Group {
     calls: Vec<Call>,
-    /// For each waiting member, the function that wakes it.
+    /// For each waiting member, the function that wakes it. Waking a member uses its function up.
     wakers: Vec<Option<Waker>>,
-    /// The leader's heartbeats; 0 until there is a leader.
-    beats: u64,
+    /// The number of the leader's latest heartbeat; `None` while the group is still gathering members.
+    leader_heartbeat: Option<u64>,
     outcome: Option<Rc<dyn Any>>,
 }
 
@@ -235,27 +235,31 @@ impl Member {
     /// Waits until this member becomes the leader or the group has ended. A leader must call [`Self::lead`] before any
     /// other await.
     pub(crate) async fn turn(&self, clock: &impl Clock) -> Turn {
-        // Whether the last wait ran out with neither a wake-up nor a new heartbeat from a leader.
-        let mut timed_out_in_silence = false;
+        let mut has_timed_out = false;
         loop {
             let until_due = self.lane.borrow().due_at.since(clock.now()).min(GATHER_IN_BACKGROUND);
             if let Some(outcome) = &self.group.borrow().outcome {
                 return Turn::Served(Rc::clone(outcome));
             }
-            let beats = self.group.borrow().beats;
-            let has_leader = beats > 0;
-            if has_leader && timed_out_in_silence {
-                return Turn::LeaderLost;
-            }
-            // Without a leader, a wait that ran out has lasted until the group was due.
-            let is_due = timed_out_in_silence || until_due.is_zero();
-            if !has_leader && (is_due || self.is_group_complete()) {
-                let group = self.group.borrow();
-                return Turn::Leads(group.calls.iter().map(|call| Rc::clone(&call.part)).collect());
-            }
-            let timeout = if has_leader { SILENCE_MAX } else { until_due };
+            let heartbeat = self.group.borrow().leader_heartbeat;
+            let has_leader = heartbeat.is_some();
+            let timeout = if has_leader {
+                // Wait for the outcome, as long as the leader shows signs of life.
+                if has_timed_out {
+                    return Turn::LeaderLost;
+                }
+                SILENCE_MAX
+            } else {
+                // Wait for more members, and lead if nobody else does by the time that the group is due.
+                if has_timed_out || until_due.is_zero() || self.is_group_complete() {
+                    let group = self.group.borrow();
+                    return Turn::Leads(group.calls.iter().map(|call| Rc::clone(&call.part)).collect());
+                }
+                until_due
+            };
             let was_woken = self.wait(clock, timeout).await;
-            timed_out_in_silence = !was_woken && self.group.borrow().beats == beats;
+            // A new heartbeat wakes nobody, but it restarts the timeout.
+            has_timed_out = !was_woken && self.group.borrow().leader_heartbeat == heartbeat;
         }
     }
 
@@ -271,12 +275,11 @@ impl Member {
         let Signal { raise, raised } = (self.signal)();
         self.replace_waker(Some(raise));
         select(raised, pin!(clock.sleep(timeout))).await;
-        // Whoever wakes a member removes its waker.
-        let Some(raise) = self.replace_waker(None) else {
+        let Some(unused_waker) = self.replace_waker(None) else {
             return true;
         };
-        // A signal that is never raised leaks its memory.
-        raise();
+        // Nobody has woken this member. A signal that is never raised leaks its memory.
+        unused_waker();
         false
     }
 
@@ -291,8 +294,8 @@ impl Member {
         // This future never completes, so the `select` below always ends with the transaction.
         let heartbeats = async {
             if members > 1 {
-                for beats in 1..u64::MAX {
-                    self.group.borrow_mut().beats = beats;
+                for beat in 1..u64::MAX {
+                    self.group.borrow_mut().leader_heartbeat = Some(beat);
                     clock.sleep(HEARTBEAT).await;
                 }
             }
