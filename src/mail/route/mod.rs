@@ -1,7 +1,8 @@
 //! Chooses the provider for a mail that is due, or returns why the mail has to wait. It does no IO.
 //!
 //! A mail can use the provider of its *family* (kind of mail) and, if configured, a fallback. It takes the first that
-//! is not blocked by a *pause*, a circuit breaker for all mail, one family or one provider.
+//! is not blocked by a *pause*, a circuit breaker for all mail, one family or one provider. A *partial* pause follows
+//! refusals that a few bad addresses could explain. It blocks only bulk mail, and refused mails that are not urgent.
 //!
 //! When a pause expires, one real mail, the *probe*, may test whether sending works again. `probe.rs` decides whether a
 //! mail should take that risk. A mail is *in doubt* if a provider may have accepted it, as after a timeout.
@@ -110,12 +111,16 @@ impl<'a> Route<'_, 'a> {
             }
         }
         let shortest_wait = waits.into_iter().min_by_key(|waiting| waiting.until);
+        // A provider is only passed over for a safer one, so there is a wait unless there was no candidate at all.
         shortest_wait.map_or(Ok(current_provider), Err)
     }
 
     /// Judges one of the mail's `candidates`.
     fn verdict(&self, provider: &str, candidates: &[&str]) -> Verdict<'a> {
-        if let Some(waiting) = self.family_wait(provider) {
+        if let Some(waiting) = self
+            .family_or_global_pause_wait(provider)
+            .or_else(|| self.settings_wait())
+        {
             return Verdict::Wait(waiting);
         }
         let Some(pause) = self.conditions.pause(&pause_scope(provider)) else {
@@ -144,16 +149,17 @@ impl<'a> Route<'_, 'a> {
         })
     }
 
-    /// Returns the wait caused by a pause of all mail or of the family, by the family's mode, or by a change of the
-    /// provider account. `None` means that none of them blocks the mail.
-    fn family_wait(&self, provider: &str) -> Option<Waiting<'a>> {
+    /// Returns the longer of the waits caused by a pause of the family and by one of all mail. The latter wins a tie.
+    fn family_or_global_pause_wait(&self, provider: &str) -> Option<Waiting<'a>> {
+        [self.mail.family.as_str(), "*"]
+            .into_iter()
+            .filter_map(|scope| self.pause_wait(Wait::Paused, self.conditions.pause(scope)?, provider))
+            .max_by_key(|waiting| waiting.until)
+    }
+
+    /// Returns the wait of a mail whose family is not live, or whose provider account has been replaced.
+    fn settings_wait(&self) -> Option<Waiting<'a>> {
         let (mail, settings) = (self.mail, &self.conditions.settings);
-        let waits = [mail.family.as_str(), "*"]
-            .map(|scope| self.pause_wait(Wait::Paused, self.conditions.pause(scope)?, provider));
-        // In a tie, the last one wins: the pause of all mail.
-        if let Some(longest) = waits.into_iter().flatten().max_by_key(|waiting| waiting.until) {
-            return Some(longest);
-        }
         let reuses_stored_request = settings.keeps_request_of(mail);
         let is_on_hold = match settings.mode_of(&mail.family) {
             Some(mode) => mode != Mode::Live,
@@ -169,7 +175,7 @@ impl<'a> Route<'_, 'a> {
     }
 
     /// Returns the wait caused by one pause, or `None` if the mail is exempt from the pause or may be its probe.
-    fn pause_wait(&self, wait: Wait, pause: &'a Pause, provider: &str) -> Option<Waiting<'a>> {
+    fn pause_wait(&self, wait_if_full: Wait, pause: &'a Pause, provider: &str) -> Option<Waiting<'a>> {
         let (mail, settings) = (self.mail, &self.conditions.settings);
         if pause.is_partial() && settings.passes_partial_pause(mail, provider) {
             return None;
@@ -178,17 +184,17 @@ impl<'a> Route<'_, 'a> {
             let wait = if pause.is_partial() {
                 Wait::ProviderRefuses
             } else {
-                wait
+                wait_if_full
             };
             return Some(Waiting::for_pause(wait, pause, until));
         }
         // The pause has expired, but a mail that may have a bad address is a poor probe: it would renew the pause
-        // although the provider works. Such a mail lets others probe first, for one `PAUSE_MS` per refusal.
+        // although the provider works. Such a mail lets others probe first, for one `PAUSE_MS` per refusal. A
+        // deferral, such as greylisting, casts no doubt on the address.
         let may_have_bad_address =
             pause.is_partial() || mail.last_error.as_deref().is_some_and(ProviderCode::is_partial_pause);
         let refusals = mail.refusals_unless_deferred_by(provider).min(YIELDED_PAUSES_MAX);
-        let pause_length = settings.pause;
-        let may_probe_at = Millis::new(pause.until).plus(pause_length.saturating_mul(refusals));
+        let may_probe_at = Millis::new(pause.until).plus(settings.pause.saturating_mul(refusals));
         let lets_others_probe = may_have_bad_address && !pause.is_lifted() && may_probe_at > self.now;
         lets_others_probe.then_some(Waiting::for_pause(Wait::ProviderRefuses, pause, may_probe_at))
     }

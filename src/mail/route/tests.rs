@@ -169,11 +169,13 @@ fn a_mail_takes_the_provider_that_is_not_paused_and_whose_turn_it_is() {
         ],
         "resend",
     );
+    // A provider that has refused the mail is still better than a paused one.
     assert_route(&[Refused(RESEND), Paused(SMTP)], "resend");
     assert_route(&[Paused(RESEND), Refused(SMTP)], "smtp");
     // A permanent refusal rules out the fallback, but not the primary provider.
     assert_route(&[Paused(RESEND), RefusedForGood(SMTP)], "provider_down 9s");
     assert_route(&[RefusedForGood(RESEND), Paused(SMTP)], "resend");
+    // If both are paused, the shorter wait applies.
     assert_route(&[Paused(RESEND), Paused(SMTP)], "provider_down 7s");
     assert_route(&[Probing(RESEND), Paused(SMTP)], "provider_down 2s");
 }
@@ -184,22 +186,34 @@ fn a_mail_probes_only_if_there_is_no_safer_option() {
     assert_route(&[PauseExpired(RESEND)], "smtp");
     assert_route(&[NeedsProbeSoon(RESEND)], "smtp");
     assert_route(&[NeedsProbe(RESEND)], "resend");
+    // After 45 minutes, the health check itself may be what is broken.
     assert_route(&[PauseExpired(RESEND), DownForLong(RESEND)], "resend");
     assert_route(
         &[Paused(RESEND), PauseExpired(SMTP), TimedOut(SMTP), DownForLong(SMTP)],
         "smtp",
     );
+    // A mail volunteers only on its first pick-up.
     assert_route(&[NeedsProbe(RESEND), Claimed(2)], "smtp");
+    // A mail that Resend may have accepted cannot switch.
     assert_route(&[Paused(RESEND), MaybeAccepted], "provider_down 9s");
+    // SMTP's pause is in force again, so it is no alternative.
     assert_route(&[PauseExpired(RESEND), NeedsProbe(SMTP), Renewed(SMTP)], "resend");
+    // One probe is enough.
     assert_route(&[NeedsProbe(RESEND), ProbeTaken], "smtp");
-    // SMTP is not healthy either, so the mail takes the less risky provider.
+}
+
+#[test]
+fn without_a_healthy_provider_a_mail_takes_the_less_risky_one() {
     assert_route(&[PauseExpired(RESEND), Refused(SMTP)], "resend");
     assert_route(&[PauseExpired(RESEND), PauseExpired(SMTP)], "resend");
+    // A provider that awaits a mail as its probe is safer than one that fails health checks, and sooner is safer.
     assert_route(&[PauseExpired(RESEND), NeedsProbeSoon(SMTP)], "smtp");
     assert_route(&[NeedsProbeSoon(RESEND), NeedsProbe(SMTP)], "smtp");
     assert_route(&[PauseExpired(RESEND), Paused(SMTP), ProbeTaken], "provider_down 2s");
-    // After a timeout, a mail that has another provider leaves the probing to health checks.
+}
+
+#[test]
+fn after_a_timeout_a_mail_with_another_provider_leaves_probing_to_health_checks() {
     assert_route(
         &[PauseExpired(RESEND), TimedOut(RESEND), Refused(SMTP), Claimed(5)],
         "smtp",
@@ -213,6 +227,7 @@ fn a_mail_probes_only_if_there_is_no_safer_option() {
         ],
         "provider_down 15s",
     );
+    // This mail has no other provider.
     assert_route(
         &[PauseExpired(RESEND), TimedOut(RESEND), RefusedForGood(SMTP)],
         "resend",
@@ -226,14 +241,20 @@ fn a_mail_probes_only_if_there_is_no_safer_option() {
         &[NeedsProbeSoon(RESEND), TimedOut(RESEND), Paused(SMTP), Claimed(5)],
         "resend",
     );
+    // Once a real mail is needed, it probes at once.
     assert_route(
         &[NeedsProbe(RESEND), TimedOut(RESEND), Paused(SMTP), FamilyPauseExpired],
         "resend",
     );
+    // If health checks can detect the fault, no number of pick-ups makes it probe.
     assert_route(
         &[PauseExpired(RESEND), TimedOut(RESEND), Refused(SMTP), Claimed(121)],
         "smtp",
     );
+}
+
+#[test]
+fn one_mail_probes_an_expired_pause_unless_its_address_is_suspect() {
     assert_route(&[FamilyPauseExpired], "resend");
     assert_route(&[FamilyPauseExpired, ProbeTaken], "paused 2s");
     assert_route(
@@ -253,8 +274,6 @@ fn a_mail_probes_only_if_there_is_no_safer_option() {
 
 #[test]
 fn a_partial_pause_holds_only_bulk_mail_and_retries_that_are_not_urgent() {
-    let mut refused_nine_times = vec![PauseExpired(RESEND), Partial(RESEND), RefusedForGood(SMTP)];
-    refused_nine_times.extend([Refused(RESEND); 9]);
     assert_route(&[Paused(RESEND), Partial(RESEND)], "smtp");
     assert_route(&[Paused(RESEND), Partial(RESEND), Refused(SMTP)], "resend");
     assert_route(
@@ -262,6 +281,7 @@ fn a_partial_pause_holds_only_bulk_mail_and_retries_that_are_not_urgent() {
         "resend",
     );
     assert_route(&[Paused(RESEND), Partial(RESEND), NeedsProbeSoon(SMTP)], "resend");
+    // With only Resend left, deferred and urgent mails pass, while refused and bulk mails wait.
     assert_route(
         &[Paused(RESEND), Partial(RESEND), RefusedForGood(SMTP), Deferred(RESEND)],
         "resend",
@@ -284,6 +304,10 @@ fn a_partial_pause_holds_only_bulk_mail_and_retries_that_are_not_urgent() {
         &[Paused(RESEND), Partial(RESEND), RefusedForGood(SMTP), Bulk],
         "provider_refuses 9s",
     );
+}
+
+#[test]
+fn a_refused_mail_lets_others_probe_a_partial_pause_first() {
     assert_route(
         &[PauseExpired(RESEND), Partial(RESEND), RefusedForGood(SMTP), Bulk],
         "resend",
@@ -307,6 +331,7 @@ fn a_partial_pause_holds_only_bulk_mail_and_retries_that_are_not_urgent() {
         ],
         "provider_refuses 60s",
     );
+    // It need not if an operator has lifted the pause.
     assert_route(
         &[
             PauseExpired(RESEND),
@@ -317,10 +342,15 @@ fn a_partial_pause_holds_only_bulk_mail_and_retries_that_are_not_urgent() {
         ],
         "resend",
     );
+    // A provider whose pause was lifted is still untested, so the partly paused one is safer.
     assert_route(
         &[Paused(RESEND), Partial(RESEND), PauseExpired(SMTP), Lifted(SMTP)],
         "resend",
     );
+    // The wait stops growing at two refusals.
+    let mut refused_nine_times = vec![PauseExpired(RESEND), Partial(RESEND), RefusedForGood(SMTP)];
+    refused_nine_times.extend([Refused(RESEND); 9]);
+    // A healthy provider is preferred, but a partly paused one beats the other choices.
     assert_route(&refused_nine_times, "provider_refuses 120s");
 }
 
