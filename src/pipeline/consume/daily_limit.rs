@@ -3,7 +3,7 @@
 //!
 //! The limit counts recipients. A mail's *position* is how much of the day's quota its app had used before it. With a
 //! limit of 100, a mail at position 99 goes out however many recipients it has, and the next one waits. A mail keeps
-//! the position of an earlier attempt (`Allowance::place`), so a retry is not counted twice.
+//! the position of an earlier attempt, so a retry is not counted twice.
 
 use std::collections::BTreeMap;
 

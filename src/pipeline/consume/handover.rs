@@ -49,7 +49,7 @@ pub(super) struct Group {
     recorded: Rc<Mutex<Option<Vec<String>>>>,
 }
 
-/// The callbacks that the SMTP client uses during one dialogue. `claim` is the consumer's lease on the mail.
+/// The callbacks that the SMTP client uses during one dialogue.
 pub(super) struct Dialogue<'a, W> {
     pub(super) world: &'a W,
     pub(super) timing: &'a Timing,

@@ -150,7 +150,7 @@ pub(super) fn log_pauses(world: &impl World, pause_changes: &PauseChanges, settl
         let provider = provider::named(scope.strip_prefix(PAUSE_PREFIX)?)?;
         Some(("provider", Field::Code(provider.name())))
     };
-    // `begun` has a flag for each pause: whether this transaction started it.
+    // `is_new_pause` has a flag for each pause: whether this transaction started it.
     for (pause, is_new) in pause_changes.pauses.iter().zip(&settled.is_new_pause) {
         let reason = ("reason", Field::Code(pause.reason));
         // `Some` is the pause of one provider, which a fallback covers. `None` pauses all mail or some kinds of mail.

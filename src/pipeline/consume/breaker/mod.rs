@@ -205,13 +205,14 @@ impl<'a> Breaker<'a> {
         }
     }
 
-    /// Adds the refusal to the provider's streak, and starts a pause if the streak is long enough.
+    /// Adds the refusal to the provider's streak, and starts a pause if the streak is long enough:
+    ///
+    /// | The streak has | under 20 mails | 20 mails or more                                     |
+    /// |----------------|----------------|------------------------------------------------------|
+    /// | 0-2 recipients | no pause       | partial pause without an alarm                       |
+    /// | 3 recipients   | partial pause  | the refusal's full pause if it has one, else partial |
     fn observe_unexplained(&mut self, refusal: UnexplainedRefusal, mail: &Mail, provider: &'static str, now: Millis) {
-        // Retries that bypass a partial pause must not renew it. Otherwise an urgent mail to an invalid address would
-        // keep renewing the pause before any other mail could probe.
-        let is_exempt_retry =
-            !refusal.is_first_refusal && self.conditions.settings.passes_partial_pause(mail, provider);
-        let was_refused_before_streak = self.has_accepted_others_since(mail, provider);
+        let has_accepted_others_since = self.has_accepted_others_since(mail, provider);
         let mut streak = self.streak(provider).cloned().unwrap_or_else(|| Streak {
             provider: provider.to_owned(),
             since: now.get(),
@@ -222,11 +223,17 @@ impl<'a> Breaker<'a> {
             streak.recipients.push(mail.recipient_hash.clone());
         }
         streak.recipients.truncate(STREAK_RECIPIENTS);
+
+        // Retries that bypass a partial pause must not renew it. Otherwise an urgent mail to an invalid address would
+        // keep renewing the pause before any other mail could probe.
+        let is_exempt_retry =
+            !refusal.is_first_refusal && self.conditions.settings.passes_partial_pause(mail, provider);
         if is_exempt_retry {
             return self.set_streak(provider, Some(streak));
         }
-        // Each mail counts once in a streak.
-        if refusal.is_first_refusal || was_refused_before_streak {
+
+        // Each mail counts once in a streak. A retry is new to it if an acceptance has ended the mail's last streak.
+        if refusal.is_first_refusal || has_accepted_others_since {
             streak.mails = streak.mails.saturating_add(1);
         }
         let has_several_recipients = streak.recipients.len() >= STREAK_RECIPIENTS;
@@ -234,16 +241,18 @@ impl<'a> Breaker<'a> {
         self.set_streak(provider, Some(streak));
 
         let mut partial_pause = refusal.partial_pause;
-        if has_several_recipients {
-            match refusal.full_pause {
-                Some(full_pause) if has_many_mails => self.observe_failure(full_pause, mail, provider, now),
-                _ => self.start_pause(partial_pause, mail, provider, now),
-            }
+        if has_several_recipients
+            && has_many_mails
+            && let Some(full_pause) = refusal.full_pause
+        {
+            self.observe_failure(full_pause, mail, provider, now);
+        } else if has_several_recipients {
+            self.start_pause(partial_pause, mail, provider, now);
         } else if has_many_mails {
             // A few invalid addresses could explain this, so the pause gets a reason that raises no alarm.
             partial_pause.reason = Cause::ProviderRefuses.as_str();
             self.start_pause(partial_pause, mail, provider, now);
-        } else if was_refused_before_streak {
+        } else if has_accepted_others_since {
             // The mail itself is at fault, so a partial pause that it has probed can end.
             let partial = self.probed_by(mail, provider).filter(|pause| pause.is_partial());
             self.pause_changes
@@ -307,6 +316,14 @@ impl<'a> Breaker<'a> {
         let scopes = self.scopes_to_pause(plan.reason, mail, provider);
         let mail_probes_at = plan.mail_probes_after.map(|time| now.plus(time).get());
         let new = plan.pause(scopes, mail, mail_probes_at);
+        // Drop the weaker pauses, and add the new one unless a remaining pause covers all its scopes.
+        let pauses = &mut self.pause_changes.pauses;
+        pauses.retain(|other| other.scopes != new.scopes || strictness(other) >= strictness(&new));
+        let covers_new = |other: &NewPause| new.scopes.iter().all(|scope| other.scopes.contains(scope));
+        if pauses.iter().any(covers_new) {
+            return;
+        }
+
         let wait = if Code::is_partial_pause(plan.reason) {
             // A mail that a partial pause blocks is due again at once, so that the next claim can route it.
             (PARTIAL_PAUSE, now)
@@ -315,15 +332,9 @@ impl<'a> Breaker<'a> {
         } else {
             (Wait::Paused, now.plus(plan.initial_length))
         };
-        // Drop the weaker pauses, and add the new one unless a remaining pause covers all its scopes.
-        let pauses = &mut self.pause_changes.pauses;
-        pauses.retain(|other| other.scopes != new.scopes || strictness(other) >= strictness(&new));
-        let covers_new = |other: &NewPause| new.scopes.iter().all(|scope| other.scopes.contains(scope));
-        if !pauses.iter().any(covers_new) {
-            self.newly_paused
-                .extend(new.scopes.iter().map(|scope| (scope.clone(), wait)));
-            pauses.push(new);
-        }
+        self.newly_paused
+            .extend(new.scopes.iter().map(|scope| (scope.clone(), wait)));
+        pauses.push(new);
     }
 
     fn scopes_to_pause(&self, reason: &'static str, mail: &Mail, provider: &str) -> Vec<String> {

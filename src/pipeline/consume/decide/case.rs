@@ -135,8 +135,7 @@ impl History {
 }
 
 impl Case {
-    /// Whether the mail could switch to its other provider right now.
-    pub(super) fn can_switch_provider(&self) -> bool {
+    pub(super) fn is_other_provider_available(&self) -> bool {
         self.other_provider_in == Some(Duration::ZERO)
     }
 }

@@ -230,36 +230,20 @@ fn after_throttling(kind: ThrottleKind, mut wait: Duration, case: &Case, timing:
         if case.role.has_fallback() {
             wait = wait.min(PAUSE_MAX);
         }
+        // The provider has named the length, so this pause does not grow.
         let plan = PausePlan::of_account(kind.cause().as_str(), wait, wait, timing);
         return after_provider_failure(Outcome::Throttled, plan, case, timing);
     }
     let code = Cause::ProviderRateLimited.as_str();
     // A mail that will switch to its other provider after a few rate limits needs no back-off.
-    let retry_wait = if case.can_switch_provider() && case.history.uncounted_attempts < RATE_LIMITS_PER_REFUSAL {
+    let retry_wait = if case.is_other_provider_available() && case.history.uncounted_attempts < RATE_LIMITS_PER_REFUSAL
+    {
         wait.max(SHORT_WAIT)
     } else {
         case.history.throttled_wait(wait, timing)
     };
     let decision = Decision::new(Next::Waits(retry_wait), Outcome::Throttled, code).with_refusal(Refusal::RateLimit);
     (decision, Signal::SlowDown(outage_plan(code, wait)))
-}
-
-/// Describes a refusal that may be caused by the recipient or by our account. The breaker distinguishes the two by
-/// the responses to other mails.
-///
-/// A long series of such refusals starts a *partial* pause, which blocks only bulk mail and retries of refused mails.
-fn unexplained_refusal(code: Code, case: &Case, timing: &Timing) -> UnexplainedRefusal {
-    // A pause's reason determines whether it is partial, so replace a code that would make it a full pause.
-    let reason = if Code::is_partial_pause(code.as_str()) {
-        code
-    } else {
-        Code::RefusalUnexplained
-    };
-    UnexplainedRefusal {
-        partial_pause: PausePlan::of_account(reason.as_str(), timing.pause, timing.pause, timing),
-        full_pause: None,
-        is_first_refusal: !case.was_refused && !case.history.is_a_batch,
-    }
 }
 
 /// Decides about a mail whose provider accepts nothing at present and is being paused.
@@ -286,9 +270,9 @@ fn after_ambiguous_result(
     timing: &Timing,
 ) -> (Decision, Signal) {
     let next = case.history.retry_while_key_is_valid(requested_wait, timing);
-    let is_repeated = matches!(next, Next::Waits(_));
+    let can_retry_safely = matches!(next, Next::Waits(_));
     // With `at_least_once`, send a second copy if a safe retry is impossible or the other provider is available.
-    let decision = if case.may_go_twice && (!is_repeated || case.can_switch_provider()) {
+    let decision = if case.may_go_twice && (!can_retry_safely || case.is_other_provider_available()) {
         let with_new_request = Decision::with_new_request(DiscardReason::FirstCopy, Outcome::Ambiguous, code);
         with_new_request.with_cause(Cause::SecondCopy)
     } else {
@@ -297,23 +281,25 @@ fn after_ambiguous_result(
     (decision.counting_as_attempt(), ambiguous_signal(code, case, timing))
 }
 
-/// An ambiguous result starts a pause only if further mails would be harmed by the same result.
+/// An ambiguous result starts a pause only if further mails would be harmed by the same result: left in doubt, they
+/// would lose their fallback, or become `unknown` because the provider has no idempotency keys.
 fn ambiguous_signal(code: &'static str, case: &Case, timing: &Timing) -> Signal {
-    let mut plan = outage_plan(code, OUTAGE_PAUSE);
-    if case.role.has_fallback() && !case.history.is_in_doubt {
-        // Each further mail would be left in doubt, and so lose its fallback. Only a request's first ambiguous result
-        // counts, since repeated ones may be caused by the request itself. Health checks might miss this fault, so a
-        // real mail has to probe eventually.
-        plan.mail_probes_after = Some(timing.pause.saturating_mul(UNCLEAR_PAUSES));
-    } else if timing.key_lifetime.usable().is_zero() {
-        // This provider has no idempotency keys, so each further mail would become `unknown`.
-        plan.max_length = PAUSE_MAX;
-    } else {
+    // Only a request's first ambiguous result counts here, since repeated ones may be caused by the request itself.
+    let others_would_lose_fallback = case.role.has_fallback() && !case.history.is_in_doubt;
+    let others_would_be_unknown = timing.key_lifetime.usable().is_zero();
+    if !others_would_lose_fallback && !others_would_be_unknown {
         return Signal::StillFails(PausePlan {
-            initial_length: PROBE_PAUSE,
             max_length: PROBE_PAUSE_MAX,
-            ..plan
+            ..outage_plan(code, PROBE_PAUSE)
         });
+    }
+
+    let mut plan = outage_plan(code, OUTAGE_PAUSE);
+    if others_would_lose_fallback {
+        // Health checks might miss this fault, so a real mail has to probe eventually.
+        plan.mail_probes_after = Some(timing.pause.saturating_mul(UNCLEAR_PAUSES));
+    } else {
+        plan.max_length = PAUSE_MAX;
     }
     // `UnclearDelivery` may be caused by a single recipient, so the breaker pauses only after a series of them.
     if Code::UnclearDelivery == code {
@@ -323,6 +309,24 @@ fn ambiguous_signal(code: &'static str, case: &Case, timing: &Timing) -> Signal 
         Signal::Unexplained(refusal)
     } else {
         Signal::Fails(plan)
+    }
+}
+
+/// Describes a refusal that may be caused by the recipient or by our account. The breaker distinguishes the two by
+/// the responses to other mails.
+///
+/// A long series of such refusals starts a *partial* pause, which blocks only bulk mail and retries of refused mails.
+fn unexplained_refusal(code: Code, case: &Case, timing: &Timing) -> UnexplainedRefusal {
+    // A pause's reason determines whether it is partial, so replace a code that would make it a full pause.
+    let reason = if Code::is_partial_pause(code.as_str()) {
+        code
+    } else {
+        Code::RefusalUnexplained
+    };
+    UnexplainedRefusal {
+        partial_pause: PausePlan::of_account(reason.as_str(), timing.pause, timing.pause, timing),
+        full_pause: None,
+        is_first_refusal: !case.was_refused && !case.history.is_a_batch,
     }
 }
 

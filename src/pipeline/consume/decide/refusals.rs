@@ -20,31 +20,32 @@ pub(super) enum Blame {
 
 /// Decides after a permanent refusal: the provider will never accept this request.
 pub(super) fn after_permanent_refusal(code: Code, case: &Case) -> Decision {
-    let with_new_request =
-        |discards_request, cause: Cause| Decision::with_new_request(discards_request, Outcome::Refused, cause.as_str());
+    let render_again = |reason, cause: Cause| Decision::with_new_request(reason, Outcome::Refused, cause.as_str());
     let failed = Decision::new(Next::Ends(Status::Failed), Outcome::Refused, code.as_str()).counting_as_attempt();
-    match (code, case.recipients) {
+    if case.history.is_in_doubt {
         // The database stores this as `unknown` (see `Next::Ends`).
-        _ if case.history.is_in_doubt => failed,
+        return failed;
+    }
+    if case.history.is_a_batch {
         // Any mail of the batch may be the cause, so each is retried alone.
-        _ if case.history.is_a_batch => {
-            Decision::with_new_request(DiscardReason::Refused, Outcome::Refused, code.as_str())
-        }
-        (Code::RecipientUnknown, _) => failed,
+        return Decision::with_new_request(DiscardReason::Refused, Outcome::Refused, code.as_str());
+    }
+    match (code, case.role, case.recipients) {
+        (Code::RecipientUnknown, ..) => failed,
         // The primary provider may still accept the mail.
-        _ if case.role == Role::Fallback => {
-            with_new_request(DiscardReason::Outdated, Cause::FallbackRefused).with_refusal(Refusal::ForGood)
+        (_, Role::Fallback, _) => {
+            render_again(DiscardReason::Outdated, Cause::FallbackRefused).with_refusal(Refusal::ForGood)
         }
         // The family's current provider may accept the mail. `FrozenAnew` means that a new request is stored for it.
-        _ if case.role == Role::Former => with_new_request(DiscardReason::Outdated, Cause::FrozenAnew),
+        (_, Role::Former, _) => render_again(DiscardReason::Outdated, Cause::FrozenAnew),
         // The provider does not report which recipient it suppresses. Retry without `cc` and `bcc`; if several `to`
         // recipients remain, an operator has to find out.
-        (Code::SuppressedByProvider, Recipients::WithCcOrBcc) => {
-            with_new_request(DiscardReason::Copies, Cause::CopiesLeftOut)
+        (Code::SuppressedByProvider, _, Recipients::WithCcOrBcc) => {
+            render_again(DiscardReason::Copies, Cause::CopiesLeftOut)
         }
-        (Code::SuppressedByProvider, Recipients::Several) => Decision {
+        (Code::SuppressedByProvider, _, Recipients::Several) => Decision {
             next: Next::Ends(Status::DeadLetter),
-            ..with_new_request(DiscardReason::Outdated, Cause::SuppressedRecipientUnclear).counting_as_attempt()
+            ..render_again(DiscardReason::Outdated, Cause::SuppressedRecipientUnclear).counting_as_attempt()
         },
         _ => failed,
     }
@@ -76,31 +77,31 @@ pub(super) fn after_temporary_refusal(code: Code, blame: Blame, case: &Case, tim
             .backoff(timing.backoff_base, history.uncounted_attempts)
             .min(OUTAGE_WAIT_MAX)
     };
+
+    // A refused mail prefers its other provider. If it is back here although that one is available, then that one does
+    // not support it, and is not worth waiting for.
+    let came_back_anyway = case.was_refused && case.is_other_provider_available();
+    let (next, counts_as_attempt) = match case.other_provider_in {
+        Some(available_in) if !came_back_anyway => {
+            let wait = usual_wait.min(available_in).max(SHORT_WAIT);
+            // Retries that are brought forward do not count, or they would exhaust the limit within minutes.
+            let is_early_retry = case.was_refused && wait < usual_wait;
+            (Next::Waits(wait), counts_against_mail && !is_early_retry)
+        }
+        _ if counts_against_mail && case.is_last_attempt => (Next::Ends(Status::DeadLetter), true),
+        _ => (Next::Waits(usual_wait), counts_against_mail),
+    };
+
+    // The next attempt may use another provider, or the fix may be to configure another sender.
+    let renders_again = case.role.has_fallback() || !counts_against_mail;
     let refusal = if code == Code::DeferredByServer {
         Refusal::Deferral
     } else {
         Refusal::ForNow
     };
-    let mut decision = Decision::new(Next::Waits(usual_wait), Outcome::Refused, code.as_str()).with_refusal(refusal);
-    decision.counts_as_attempt = counts_against_mail;
-    // Render the mail again if its next attempt may use another provider, or if the fix may be to configure another
-    // sender.
-    if case.role.has_fallback() || !counts_against_mail {
-        decision.discards_request = Some(DiscardReason::Outdated);
+    Decision {
+        counts_as_attempt,
+        discards_request: renders_again.then_some(DiscardReason::Outdated),
+        ..Decision::new(next, Outcome::Refused, code.as_str()).with_refusal(refusal)
     }
-
-    // If a refused mail came back here although its other provider is available, that one does not support it.
-    let is_other_unsuitable = case.was_refused && case.can_switch_provider();
-    if !is_other_unsuitable && let Some(available_in) = case.other_provider_in {
-        // Retry as soon as the other provider is available.
-        let wait = usual_wait.min(available_in).max(SHORT_WAIT);
-        decision.next = Next::Waits(wait);
-        // Retries that are brought forward do not count, or they would exhaust the limit within minutes.
-        if case.was_refused && wait < usual_wait {
-            decision.counts_as_attempt = false;
-        }
-    } else if counts_against_mail && case.is_last_attempt {
-        decision.next = Next::Ends(Status::DeadLetter);
-    }
-    decision
 }

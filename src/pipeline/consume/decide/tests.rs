@@ -90,7 +90,7 @@ fn check_and_describe((decision, signal): (Decision, Signal)) -> String {
         refusal,
         proves_unsent,
     } = decision;
-    let format_plan = |name, plan| {
+    let format_plan = |name: &str, plan| {
         let PausePlan {
             reason,
             initial_length,
@@ -99,10 +99,14 @@ fn check_and_describe((decision, signal): (Decision, Signal)) -> String {
         } = plan;
         // The table omits the reason of the pause, so check it here. It is the mail's error, except that most
         // unexplained refusals share one reason.
-        let is_partial = matches!(name, "Unexplained" | "UnexplainedAgain") && error != Some("testing_recipient");
+        let has_shared_reason = matches!(signal, Signal::Unexplained(_)) && error != Some("testing_recipient");
         assert_eq!(
             Some(reason),
-            if is_partial { Some("refusal_unexplained") } else { error }
+            if has_shared_reason {
+                Some("refusal_unexplained")
+            } else {
+                error
+            }
         );
         format!(
             "{name} {initial_length:?}..{max_length:?}{}",
@@ -146,12 +150,15 @@ fn each_response_has_one_decision() {
     let table: &[(ProviderResponse, &[(&str, &str)])] = &[
         (ProviderResponse::Accepted { message_id: "a".to_owned() }, &[
             ("", "accepted: Ends(Sent) accepted counted; Accepted"),
+            // A provider that is no longer configured neither starts nor ends pauses.
             ("former_provider", "accepted: Ends(Sent) accepted counted; NoEvidence"),
         ]),
         (ProviderResponse::Refused { code: Code::BadRequest }, &[
             ("primary other_free copies", "refused: Ends(Failed) bad_request counted; MailRefused"),
+            // Another mail of the batch may be at fault, or the primary provider may still accept this one.
             ("batch", "refused: Waits(1s) bad_request discard=Refused; MailRefused"),
             ("fallback", "refused: Waits(1s) fallback_refused discard=Outdated refusal=ForGood; MailRefused"),
+            // A request in doubt cannot be changed. The database stores this `Failed` as `unknown`.
             ("fallback batch in_doubt", "refused: Ends(Failed) bad_request counted; MailRefused"),
         ]),
         (ProviderResponse::Refused { code: Code::RecipientUnknown }, &[
@@ -159,11 +166,13 @@ fn each_response_has_one_decision() {
         ]),
         (ProviderResponse::Refused { code: Code::SuppressedByProvider }, &[
             ("", "refused: Ends(Failed) suppressed_by_provider counted; MailRefused"),
+            // The provider does not say which recipient it suppresses.
             ("copies", "refused: Waits(1s) copies_left_out discard=Copies; MailRefused"),
             ("several", "refused: Ends(DeadLetter) suppressed_recipient_unclear counted discard=Outdated; MailRefused"),
         ]),
         (ProviderResponse::Malformed { code: Code::BadRequest }, &[
             ("", "refused: Ends(Failed) bad_request counted; MailRefused"),
+            // Earlier calls sent the same malformed bytes, which removes the doubt.
             ("batch in_doubt", "refused: Waits(1s) bad_request discard=Refused proven_unsent; MailRefused"),
             ("former_provider in_doubt", "refused: Waits(1s) frozen_anew discard=Outdated proven_unsent; NoEvidence"),
             ("batch in_doubt shows_acceptance", "refused: Ends(Failed) bad_request counted; MailRefused"),
@@ -172,20 +181,24 @@ fn each_response_has_one_decision() {
             ("", "refused: Waits(5s) security_error counted refusal=ForNow; MailRefused"),
             ("8_counted", "refused: Waits(1280s) security_error counted refusal=ForNow; MailRefused"),
             ("last_attempt", "refused: Ends(DeadLetter) security_error counted refusal=ForNow; MailRefused"),
+            // The retry limit ends no mail that is in doubt, or that its other provider may still accept.
             ("last_attempt in_doubt", "refused: Waits(5s) security_error counted; MailRefused"),
             ("last_attempt primary other_free",
              "refused: Waits(1s) security_error counted discard=Outdated refusal=ForNow; MailRefused"),
             ("last_attempt fallback", "refused: Waits(5s) security_error discard=Outdated refusal=ForNow; MailRefused"),
+            // It came back although the other provider is free, so that one is no reason to hurry.
             ("refused_before primary other_free",
              "refused: Waits(5s) security_error counted discard=Outdated refusal=ForNow; MailRefused"),
             ("refused_before fallback other_paused",
              "refused: Waits(3s) security_error discard=Outdated refusal=ForNow; MailRefused"),
         ]),
         (ProviderResponse::Declined { code: Code::DeferredByServer }, &[
+            // A retry that is brought forward for the other provider does not count.
             ("refused_before primary other_paused",
              "refused: Waits(3s) deferred_by_server discard=Outdated refusal=Deferral; MailRefused"),
         ]),
         (ProviderResponse::Unexplained { code: Code::RefusalUnexplained }, &[
+            // The mail is blamed only once other mails have been accepted.
             ("last_attempt",
              "refused: Waits(5s) refusal_unexplained discard=Outdated refusal=ForNow; Unexplained 60s..60s mail_probe=180s"),
             ("primary other_free",
@@ -198,14 +211,17 @@ fn each_response_has_one_decision() {
              "refused: Ends(DeadLetter) refusal_unexplained counted refusal=ForNow; UnexplainedAgain 60s..60s mail_probe=180s"),
         ]),
         (ProviderResponse::Unexplained { code: Code::Forbidden }, &[
+            // A fault of the account never counts against the mail.
             ("others_accepted last_attempt",
              "refused: Waits(30s) forbidden discard=Outdated refusal=ForNow; UnexplainedAgain 60s..60s mail_probe=180s"),
         ]),
         (ProviderResponse::Misconfigured { code: Code::DomainNotVerified }, &[
+            // The configured sender is refused, which pauses sending.
             ("", "not_sent: Waits(60s) paused; Fails 60s..900s mail_probe=180s"),
             ("primary", "not_sent: Waits(1s) provider_down discard=Outdated; Fails 60s..900s mail_probe=180s"),
             ("primary in_doubt", "not_sent: Waits(60s) provider_down; Fails 60s..900s mail_probe=180s"),
             ("former_provider", "not_sent: Waits(60s) domain_not_verified; NoEvidence"),
+            // The refusal of any other sender pauses nothing.
             ("former_sender", "not_sent: Waits(1s) sender_changed discard=Outdated; NoEvidence"),
             ("former_sender in_doubt", "refused: Waits(5s) domain_not_verified counted; NoEvidence"),
             ("custom_domain", "refused: Ends(Failed) domain_not_verified counted; MailRefused"),
@@ -219,6 +235,7 @@ fn each_response_has_one_decision() {
              "refused: Waits(1s) domain_not_verified discard=Outdated refusal=ForNow; NoEvidence"),
         ]),
         (ProviderResponse::Misconfigured { code: Code::TestingRecipient }, &[
+            // A fault of the account gets the longer back-off only if there is no second provider.
             ("8_uncounted",
              "refused: Waits(900s) testing_recipient discard=Outdated refusal=ForNow; Unexplained 60s..60s mail_probe=180s"),
             ("8_uncounted fallback",
@@ -233,12 +250,14 @@ fn each_response_has_one_decision() {
             ("fallback", "not_sent: Waits(1s) provider_down discard=Outdated; Fails 5s..300s"),
         ]),
         (throttled(ThrottleKind::Rate, 9), &[
+            // A rate limit under 10 s starts no pause.
             ("primary", "throttled: Waits(9s) provider_rate_limited refusal=RateLimit; SlowDown 9s..300s"),
             ("8_uncounted", "throttled: Waits(120s) provider_rate_limited refusal=RateLimit; SlowDown 9s..300s"),
             ("8_uncounted expiring",
              "throttled: Waits(20s) provider_rate_limited refusal=RateLimit; SlowDown 9s..300s"),
         ]),
         (throttled(ThrottleKind::Rate, 2), &[
+            // A mail that will soon switch providers needs no back-off.
             ("primary other_free", "throttled: Waits(2s) provider_rate_limited refusal=RateLimit; SlowDown 2s..300s"),
             ("primary other_paused", "throttled: Waits(5s) provider_rate_limited refusal=RateLimit; SlowDown 2s..300s"),
             ("primary other_free 3_uncounted",
@@ -247,12 +266,14 @@ fn each_response_has_one_decision() {
         (throttled(ThrottleKind::Rate, 10), &[("", "throttled: Waits(10s) paused; Fails 10s..10s mail_probe=130s")]),
         (throttled(ThrottleKind::Rate, 7_200), &[
             ("", "throttled: Waits(7200s) paused; Fails 7200s..7200s mail_probe=7320s"),
+            // With a fallback, probes delay no mail, so the pause is capped.
             ("primary", "throttled: Waits(1s) provider_down discard=Outdated; Fails 900s..900s mail_probe=1020s"),
         ]),
         (ProviderResponse::InProgress { wait: seconds(86_400) }, &[
             ("", "in_progress: Waits(3600s) provider_in_progress; NoEvidence"),
         ]),
         (ProviderResponse::Ambiguous { code: Code::UnclearDelivery, wait: None }, &[
+            // One recipient may be the cause, so only a series of these starts a pause.
             ("no_idempotency", "ambiguous: Ends(Unknown) unclear_delivery counted; Unexplained 60s..60s"),
             ("no_idempotency primary",
              "ambiguous: Ends(Unknown) unclear_delivery counted; Unexplained 60s..60s mail_probe=1800s"),
@@ -261,12 +282,15 @@ fn each_response_has_one_decision() {
             ("", "payload_conflict: Ends(Unknown) payload_conflict counted; MailRefused"),
         ]),
         (ProviderResponse::Ambiguous { code: Code::TimedOut, wait: None }, &[
+            // The idempotency key makes a retry safe, so no pause starts.
             ("last_attempt", "ambiguous: Waits(5s) timed_out counted; StillFails 2s..45s"),
             ("probe", "ambiguous: Waits(2s) timed_out counted; StillFails 2s..45s"),
             ("key_ending", "ambiguous: Waits(3s) timed_out counted; StillFails 2s..45s"),
+            // A pause starts if further mails would become unknown, or lose their fallback.
             ("no_idempotency", "ambiguous: Ends(Unknown) timed_out counted; Fails 5s..900s"),
             ("primary other_free", "ambiguous: Waits(5s) timed_out counted; Fails 5s..300s mail_probe=1800s"),
             ("primary in_doubt", "ambiguous: Waits(5s) timed_out counted; StillFails 2s..45s"),
+            // A second copy goes out if the other provider is free, or if no safe retry is possible.
             ("primary at_least_once other_free",
              "ambiguous: Waits(1s) second_copy counted discard=FirstCopy; Fails 5s..300s mail_probe=1800s"),
             ("primary at_least_once other_paused",
