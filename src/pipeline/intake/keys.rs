@@ -10,9 +10,12 @@
 //! Here `receipt` is the mail's family (its kind), and 0 its revision, which the app raises to send another mail with
 //! the same key.
 //!
-//! A new key is written to the `current` space, and to the `stored` ones, which survive renaming the app. The spaces
-//! that the app may have used under other settings are only searched: its private ones (`lookup_only`), or the `shared`
-//! one.
+//! | `KeySpaces`   | Which spaces                                              | The key is           |
+//! |---------------|-----------------------------------------------------------|----------------------|
+//! | `current`     | the one that the app uses now                             | looked up and stored |
+//! | `stored`      | those named after its tokens, which survive renaming it   | looked up and stored |
+//! | `lookup_only` | if it uses the shared space: private ones it may have had | only looked up       |
+//! | `shared`      | if it has a private space: the shared one it may have had | only looked up       |
 
 use std::sync::Arc;
 
@@ -46,6 +49,7 @@ impl Hashes {
             fingerprint(secret, intent)
         });
         for identity in possible_field_orders(&intent.identity, family) {
+            // These keys are only looked up, and `also_look_up` drops their fingerprints.
             let no_fingerprint = |_: &Secret| String::new();
             let reordered = Self::of_key(config, owners, &spaces, &identity, intent.revision, &no_fingerprint);
             hashes.also_look_up(reordered);
@@ -74,14 +78,7 @@ impl Hashes {
     ) -> Self {
         let mut hashes = Self::default();
         hashes.former.owners = Arc::clone(owners);
-        // The spaces that are only searched come first, because a match there takes precedence.
-        let all_spaces = spaces
-            .lookup_only
-            .iter()
-            .map(String::as_str)
-            .chain(spaces_to_store_in(spaces));
-        for (position, space) in all_spaces.enumerate() {
-            let is_lookup_only = position < spaces.lookup_only.len();
+        let mut add_keys_in = |space: &str, is_lookup_only| {
             for secret in config.keys.accepted() {
                 let fingerprint = (space == spaces.current).then(|| fingerprint(secret));
                 for key in business_keys(secret, space, identity, revision) {
@@ -93,6 +90,13 @@ impl Hashes {
                     });
                 }
             }
+        };
+        // The spaces that are only searched come first, because a match there takes precedence.
+        for space in &spaces.lookup_only {
+            add_keys_in(space, true);
+        }
+        for space in spaces_to_store_in(spaces) {
+            add_keys_in(space, false);
         }
         // An app with private keys may previously have used the space that all apps share.
         if let Some(space) = &spaces.shared {
@@ -107,6 +111,7 @@ impl Hashes {
         self.revisionless_keys = spaces_to_store_in(spaces).flat_map(hash_in).collect();
         let may_have_codes = intent.revision > 0 || !intent.content.secret.is_empty();
         if may_have_codes {
+            // These are revisionless keys too. The secrets that they find are the codes and links.
             self.former.former_secret_lookup_keys = spaces.former().flat_map(hash_in).collect();
         }
     }
@@ -137,6 +142,7 @@ fn key_spaces(owners: &Owners, intent: &Intent) -> KeySpaces {
         return owners.key_spaces(&intent.family);
     };
     let mut spaces = owners.emails_key_spaces();
+    // The hash is left empty for a request without an `Idempotency-Key` header.
     let has_idempotency_key = !request_hash.is_empty();
     if !has_idempotency_key {
         // No repeat can match this request, so the current space suffices.

@@ -37,7 +37,8 @@ const PRIORITY_DEFAULT: u8 = 5;
 
 /// Makes a row with a new id for each intent. Large files go to the file store, if there is one.
 pub(crate) fn new_intents(world: &impl World, config: &Config, intents: &[Intent], now: Millis) -> Vec<NewIntent> {
-    build_rows(world, config, intents, &[], now, world.file_store().is_some())
+    let has_store = world.file_store().is_some();
+    build_rows(world, config, intents, &[], now, has_store)
 }
 
 /// Like `new_intents`, for intents that apps wrote into the database earlier, at the times in `requested_at`. Default
@@ -52,6 +53,7 @@ pub(crate) fn new_intents_without_store(
     build_rows(world, config, intents, requested_at, now, false)
 }
 
+/// An intent without an entry in `requested_at` was requested `now`.
 fn build_rows(
     world: &impl World,
     config: &Config,
@@ -65,25 +67,11 @@ fn build_rows(
     let mut new: Vec<NewIntent> = Vec::with_capacity(intents.len());
     for (index, intent) in intents.iter().enumerate() {
         let id = outbox_id(&intent.prefix, now, world.random());
-        let mut attachments = Vec::new();
-        // An intent that the settings refuse is never inserted, so its files are not needed.
-        if intent.refusal.is_none() {
-            for (position, attachment) in intent.attachments.iter().enumerate() {
-                let size = attachment.content.size();
-                // Small files stay in the database, until the request has used up its allowance there.
-                let stored_name = if has_store && size > SMALL_FILE_BYTES_MAX.min(database_space) {
-                    Some(object_key(config, &id, position))
-                } else {
-                    database_space = database_space.saturating_sub(size);
-                    None
-                };
-                attachments.push(new_attachment(attachment, stored_name));
-            }
-        }
+        let attachments = place_attachments(config, intent, &id, has_store, &mut database_space);
         let requested_at = requested_at.get(index).copied().unwrap_or(now);
         let times = send_times(world.zones(), config, intent, requested_at, now);
         let hashes = Hashes::of_intent(config, &owners, intent);
-        let mut row = new_intent(config, intent, hashes, times, id, attachments, now);
+        let mut row = mail_row(config, intent, hashes, times, id, attachments, now);
         // Mails of one `/emails/batch` request may share a provider call, unless they have attachments (which batch
         // calls do not support) or are bulk (which the relay schedules).
         let may_share = !row.bulk && row.attachments.is_empty() && config.providers.takes_batches_of(&row.family);
@@ -96,7 +84,7 @@ fn build_rows(
 }
 
 /// The row that an intent becomes if its key, such as an order number, is new.
-fn new_intent(
+fn mail_row(
     config: &Config,
     intent: &Intent,
     hashes: Hashes,
@@ -162,6 +150,7 @@ fn new_intent(
         status,
         cause: cause.as_str(),
         relay_at: (status == Status::Pending).then_some(relay_at.get()),
+        // How often the mail has been queued. The queueing by this request is counted in advance.
         publish_count: u8::from(is_queued_now),
         not_before: not_before.map(Millis::get),
         not_after: times.not_after.map(Millis::get),
@@ -200,6 +189,32 @@ fn search_text(config: &Config, intent: &Intent, template: Option<&str>) -> Opti
         .into_stored()
 }
 
+/// Makes the rows for the attachments of the mail `id`. Small files stay in the database, until the request has used up
+/// its `database_space`. The others go to the file store, if there is one.
+fn place_attachments(
+    config: &Config,
+    intent: &Intent,
+    id: &str,
+    has_store: bool,
+    database_space: &mut usize,
+) -> Vec<NewAttachment> {
+    let mut rows = Vec::new();
+    // An intent that the settings refuse is never inserted, so its files are not needed.
+    if intent.refusal.is_none() {
+        for (position, attachment) in intent.attachments.iter().enumerate() {
+            let size = attachment.content.size();
+            let stored_name = if has_store && size > SMALL_FILE_BYTES_MAX.min(*database_space) {
+                Some(object_key(config, id, position))
+            } else {
+                *database_space = database_space.saturating_sub(size);
+                None
+            };
+            rows.push(new_attachment(attachment, stored_name));
+        }
+    }
+    rows
+}
+
 /// The row of an attachment. If `stored_name` is given, the bytes go to the file store under that name.
 fn new_attachment(attachment: &Attachment, stored_name: Option<String>) -> NewAttachment {
     let (Some(key), FileContent::Bytes(bytes)) = (stored_name, &attachment.content) else {
@@ -235,12 +250,13 @@ pub(crate) fn base_row(config: &Config, hashes: Hashes, recipients: &Recipients)
         domain_hash: domain_hash(&config.recipient_secret, address),
         is_to: role == Role::To,
     }));
+    let first = hashed
+        .first()
+        .map(|first| (first.hash.clone(), first.domain_hash.clone()));
+    let (recipient_hash, domain_hash) = first.unwrap_or_default();
     NewIntent {
-        recipient_hash: hashed.first().map(|first| first.hash.clone()).unwrap_or_default(),
-        domain_hash: hashed
-            .first()
-            .map(|first| first.domain_hash.clone())
-            .unwrap_or_default(),
+        recipient_hash,
+        domain_hash,
         to_hashes: hashed
             .iter()
             .filter(|recipient| recipient.is_to)

@@ -70,6 +70,14 @@ const BACKLOG_TIME_MAX: Duration = Duration::from_secs(5);
 /// The code of why publishing ended before everything was done: an error, or a limit that was reached.
 type StopReason = &'static str;
 
+/// How publishing continues after a page.
+enum AfterPage {
+    Done,
+    NextPage,
+    /// More bulk mails are due, but some of those in flight must be sent first.
+    NoCapacity,
+}
+
 /// What a tick did.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Tick {
@@ -135,8 +143,7 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
 
     /// Step 1: publishes for up to `time_max`, but waits for capacity for bulk mails only until `capacity_time_max`.
     async fn publish_pages(&mut self, time_max: Duration, capacity_time_max: Duration) -> Result<(), StopReason> {
-        let Self { world, config, .. } = *self;
-        let clock = world.clock();
+        let clock = self.world.clock();
         let began = clock.now();
         for number in 0..PAGES_MAX {
             if !self.subrequests.has(PAGE_COST) {
@@ -146,49 +153,58 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
             if now.since(began) >= time_max {
                 return Err("tick_time_over");
             }
-
-            self.subrequests.take(PAGE_COST);
-            let mails_max = BULK_ROWS_MAX.min(budget::affordable_mails(&self.subrequests));
-            let bulk_rows_max = bulk_page_size(config, mails_max);
-            let page = reserve_page(world.database(), config, now, bulk_rows_max, number == 0)
-                .await
-                .map_err(|error| error.code())?;
-            let bulk = admit(&page, config, now, mails_max.saturating_sub(page.reserved.len()));
-            let mut mails = page.reserved;
-            mails.extend(bulk.mails);
-            mails.order_by_key(|mail| mail.due_at.max(now.get()));
-            self.subrequests.take(budget::extra_queue_requests(mails.len()));
-            self.tick.moved += page.retried_dead_letters;
-
-            let adopts =
-                page.has_letterbox_rows && !self.is_letterbox_stuck && self.subrequests.try_take(ADOPTION_COST);
-            let has_work = adopts || !mails.is_empty() || page.retried_dead_letters > 0 || bulk.waits_for_capacity;
-            if !has_work {
-                let leaves_letterbox_rows = page.has_letterbox_rows || self.is_letterbox_stuck;
-                return if leaves_letterbox_rows {
-                    Err("letters_wait")
-                } else {
-                    Ok(())
-                };
-            }
-
-            if adopts {
-                self.adopt_and_publish().await;
-            }
-            let published = self.publish(&mails).await;
-            self.queue_error = published.queue_error;
-            // If the mails were queued but not marked, the next page would queue the same bulk mails again.
-            if let Some(code) = self.queue_error.or(published.database_error) {
-                return Err(code);
-            }
-            if bulk.waits_for_capacity {
-                if clock.now().since(began) >= capacity_time_max {
-                    return Err(BULK_WAITS);
-                }
-                clock.sleep(CAPACITY_WAIT).await;
+            let is_first_page = number == 0;
+            match self.publish_page(now, is_first_page).await? {
+                AfterPage::Done => return Ok(()),
+                AfterPage::NextPage => {}
+                AfterPage::NoCapacity if clock.now().since(began) >= capacity_time_max => return Err(BULK_WAITS),
+                AfterPage::NoCapacity => clock.sleep(CAPACITY_WAIT).await,
             }
         }
         Err("pages_used_up")
+    }
+
+    /// Reserves one page of due mails and publishes it, after any letterbox rows.
+    async fn publish_page(&mut self, now: Millis, is_first_page: bool) -> Result<AfterPage, StopReason> {
+        let Self { world, config, .. } = *self;
+        self.subrequests.take(PAGE_COST);
+        let mails_max = BULK_ROWS_MAX.min(budget::affordable_mails(&self.subrequests));
+        let bulk_rows_max = bulk_page_size(config, mails_max);
+        let page = reserve_page(world.database(), config, now, bulk_rows_max, is_first_page)
+            .await
+            .map_err(|error| error.code())?;
+        let bulk = admit(&page, config, now, mails_max.saturating_sub(page.reserved.len()));
+        let mut mails = page.reserved;
+        mails.extend(bulk.mails);
+        mails.order_by_key(|mail| mail.due_at.max(now.get()));
+        self.subrequests.take(budget::extra_queue_requests(mails.len()));
+        self.tick.moved += page.retried_dead_letters;
+
+        let adopts = page.has_letterbox_rows && !self.is_letterbox_stuck && self.subrequests.try_take(ADOPTION_COST);
+        let has_work = adopts || !mails.is_empty() || page.retried_dead_letters > 0 || bulk.waits_for_capacity;
+        if !has_work {
+            let leaves_letterbox_rows = page.has_letterbox_rows || self.is_letterbox_stuck;
+            return if leaves_letterbox_rows {
+                Err("letters_wait")
+            } else {
+                Ok(AfterPage::Done)
+            };
+        }
+
+        if adopts {
+            self.adopt_and_publish().await;
+        }
+        let published = self.publish(&mails).await;
+        self.queue_error = published.queue_error;
+        // If the mails were queued but not marked, the next page would queue the same bulk mails again.
+        if let Some(code) = self.queue_error.or(published.database_error) {
+            return Err(code);
+        }
+        Ok(if bulk.waits_for_capacity {
+            AfterPage::NoCapacity
+        } else {
+            AfterPage::NextPage
+        })
     }
 
     async fn publish(&mut self, mails: &[MailToPublish]) -> Published {
@@ -275,11 +291,11 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
     }
 
     /// The first tick of a day reconciles the previous day's counts. The others add the operator log's new lines to its
-    /// hash chain. The reserve of subrequests is meant for one of the two.
+    /// hash chain, as does one whose reconciliation fails. The reserve of subrequests is meant for one of the two.
     async fn reconcile_or_link_log(&mut self, follow_up: &TickFollowUp, now: Millis) {
         let (world, subrequests) = (self.world, &mut self.subrequests);
-        // This subrequest is for linking, which also happens if the reconciliation fails.
-        if follow_up.is_reconciliation_due || !follow_up.unlinked.is_empty() {
+        let may_link = follow_up.is_reconciliation_due || !follow_up.unlinked.is_empty();
+        if may_link {
             subrequests.take(REQUEST_COST);
         }
         if follow_up.is_reconciliation_due {

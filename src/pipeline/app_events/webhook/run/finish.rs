@@ -1,7 +1,9 @@
 //! Ends a webhook run, the invocation that posts events to the app's endpoints. It *settles* its deliveries by storing
 //! their results, and starts a successor in a new invocation if events may be left.
 //!
-//! The run may still await slow endpoints while its successor works, and both share one limit on connections.
+//! The run may still await slow endpoints while its successor works, and both share one limit on connections. For
+//! example, a run ends while a post to the slow endpoint A is open. If events for B are left, the successor starts at
+//! once and skips A. If no events are known to be left, it starts when A's post must have ended, to look for more.
 
 use std::rc::Rc;
 
@@ -17,13 +19,16 @@ use crate::ports::{Clock as _, World};
 const RUNS_MAX: usize = 16;
 /// The most connections that earlier runs keep when they start the next.
 const KEPT_CONNECTIONS_MAX: usize = CONNECTIONS_MAX / 2;
+/// A time in the past. A run with this `busy_until` skips no endpoint and may use all connections.
+const ALREADY_OVER: i64 = 0;
 
 impl<W: World> Run<'_, W> {
     /// Settles all deliveries, and starts a successor if events may be left.
     pub(super) async fn finish(mut self, start_next: impl AsyncFnOnce(RunState)) {
         let (world, token) = (self.world, Rc::clone(&self.lease_token));
         let has_unposted_events = self.endpoint_states.iter().any(EndpointState::has_unposted_events);
-        let mut next = self.prepare_successor();
+        let mut next = self.make_room_for_successor();
+        // More events may be waiting in the database for a slow endpoint.
         let may_have_more = has_unposted_events || !next.skipped_endpoints.is_empty();
         let needs_successor = may_have_more && !self.has_database_failed && next.runs_before <= RUNS_MAX;
 
@@ -35,13 +40,17 @@ impl<W: World> Run<'_, W> {
         }));
         let hand_over = async {
             // Settling comes first, because it frees the unposted deliveries for the successor.
-            if settle(world, &token, results).await && needs_successor {
-                if !has_unposted_events {
-                    // Only the endpoints that the successor would skip may have events.
-                    wait_until_nothing_is_skipped(world, &mut next).await;
-                }
-                start_next(next).await;
+            let is_stored = settle(world, &token, results).await;
+            if !is_stored || !needs_successor {
+                return;
             }
+            if !has_unposted_events {
+                // Only the skipped endpoints may have events, so wait until their posts must have ended.
+                let time_left = Millis::new(next.busy_until).since(world.now());
+                world.clock().sleep(time_left).await;
+                next.busy_until = ALREADY_OVER;
+            }
+            start_next(next).await;
         };
         let last_responses = async {
             while !self.posts.is_empty() {
@@ -56,7 +65,7 @@ impl<W: World> Run<'_, W> {
     /// Returns the state for the next run, and aborts enough open posts to leave it half of the connections.
     ///
     /// Until the remaining posts have ended, the next run skips their endpoints and all hanging ones.
-    fn prepare_successor(&mut self) -> RunState {
+    fn make_room_for_successor(&mut self) -> RunState {
         let now = self.world.now();
         let mut next = self.earlier_runs.clone();
         next.runs_before = next.runs_before.saturating_add(1);
@@ -75,13 +84,4 @@ impl<W: World> Run<'_, W> {
         }
         next
     }
-}
-
-/// Waits until the open posts must have ended, and marks the restrictions on the `successor` as expired.
-async fn wait_until_nothing_is_skipped(world: &impl World, successor: &mut RunState) {
-    world
-        .clock()
-        .sleep(Millis::new(successor.busy_until).since(world.now()))
-        .await;
-    successor.busy_until = 0;
 }
