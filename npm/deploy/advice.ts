@@ -65,7 +65,7 @@ const ON_ITS_WAY = ['scheduled', 'sent', 'delayed'];
  * Whether waiting longer would change nothing. If there is a fallback provider, it may still send a mail that the main
  * provider refuses or is paused for.
  */
-export async function isFinal(deployment: Deployment, mail: Mail): Promise<boolean> {
+export async function isWaitingFutile(deployment: Deployment, mail: Mail): Promise<boolean> {
   const { troubles, fallback, hasSeveralEventSources } = deployment;
   // The provider's account is in test mode, and refuses this recipient.
   if (mail.cause === 'testing_recipient' && !fallback) return true;

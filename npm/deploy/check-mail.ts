@@ -6,7 +6,7 @@ import {
   advice,
   type Deployment,
   getAsOperator,
-  isFinal,
+  isWaitingFutile,
   type Mail,
   mainProviderPause,
   pauseAdvice,
@@ -47,7 +47,7 @@ export class StageFailure extends Failure {
   }
 }
 
-/** Polls the mail through `MAIL_STAGES`. Fails with advice when time is up, or waiting cannot help (`isFinal`). */
+/** Polls the mail through `MAIL_STAGES`. Fails with advice when time is up, or waiting cannot help (`isWaitingFutile`). */
 export async function followMail(deployment: Deployment, id: string, recipient: string, waitMs: number): Promise<void> {
   const started = Date.now();
   let lastProgressAt = started;
@@ -55,7 +55,7 @@ export async function followMail(deployment: Deployment, id: string, recipient: 
   let missingEvent: MissingEvent | undefined;
   for (const stage of MAIL_STAGES) {
     while (!stage.isPassed(mail)) {
-      const mustGiveUp = Date.now() - started > waitMs || (await isFinal(deployment, mail));
+      const mustGiveUp = Date.now() - started > waitMs || (await isWaitingFutile(deployment, mail));
       if (lacksCloudflareEvent(deployment, mail) && (mustGiveUp || Date.now() - started > CLOUDFLARE_EVENT_DUE_MS)) {
         missingEvent ??= await explainMissingEvent(deployment, recipient);
         // The setup is correct, but Cloudflare may send no event for this recipient.

@@ -3,7 +3,7 @@ import { ask } from '../lib/machine.mjs';
 import { parseSettings } from '../lib/parser.mjs';
 import { isCi } from './ci.ts';
 import type { Environment } from './environment.ts';
-import { type Settings, UNKNOWN_SENDER } from './settings.ts';
+import { type Settings, UNREADABLE_ADDRESS } from './settings.ts';
 
 const NO_REPLY = /(?<![a-z])(no|do[-_.]?not|dont)[-_.]?(repl|respon)[^@]*@/;
 
@@ -20,8 +20,8 @@ export function addressIn(mailbox: string): string {
  * still no address.
  */
 export async function defaultRecipient({ config }: Environment, { team, from }: Settings): Promise<string | undefined> {
-  // `UNKNOWN_SENDER` stands for an address that is stored as a secret, and so cannot be read.
-  const canReceiveMail = team !== UNKNOWN_SENDER && !NO_REPLY.test(addressIn(team));
+  // `UNREADABLE_ADDRESS` stands for an address that is stored as a secret, and so cannot be read.
+  const canReceiveMail = team !== UNREADABLE_ADDRESS && !NO_REPLY.test(addressIn(team));
   const suggestion = canReceiveMail ? team : (parseSettings(config.vars).allowed?.redirectTo ?? undefined);
   // The sender's own address needs confirming, because it may have no mailbox.
   if ((suggestion && suggestion !== from) || isCi(process.env)) return suggestion;

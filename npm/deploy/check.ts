@@ -21,7 +21,7 @@ import { type Environment, findEnvironment } from './environment.ts';
 import { PROVIDER_SETUPS, providersInUse } from './provider-setups.ts';
 import { whoGetsMail } from './recipients.ts';
 import { adminTokens, type DeployedFile, deployedFilePath, readDeployedFile } from './secrets.ts';
-import { readSettings, UNKNOWN_SENDER } from './settings.ts';
+import { readSettings, UNREADABLE_ADDRESS } from './settings.ts';
 import { faultOf, type Health, obstacleOf, requestJson, requestWithTokens } from './worker.ts';
 
 /** Problems in `/health` that only deserve a warning, each with the setting that causes it. */
@@ -100,8 +100,8 @@ async function checkStages(
     if (environment.webhooks.length + environment.handlers.length > 0)
       await followEvents(deployment, id, Number(wait) * 1_000);
   } else {
-    // No usable recipient was found. The team's own address (`team`) is `UNKNOWN_SENDER` if it cannot be read.
-    if (settings.team === UNKNOWN_SENDER) throw new Failure('Say with --to who gets the mail.');
+    // No usable recipient was found. The team's own address (`team`) is `UNREADABLE_ADDRESS` if it cannot be read.
+    if (settings.team === UNREADABLE_ADDRESS) throw new Failure('Say with --to who gets the mail.');
     const command = `${environment.checkCommand}${requestedFamily ? ` --family ${family}` : ''} --to YOUR_ADDRESS`;
     sayPart(
       'warning',

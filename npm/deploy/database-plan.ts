@@ -25,7 +25,7 @@ export interface DatabasePlan {
   /** Which backup, if any, the new version needs before it accepts mail. See start-condition.ts. */
   startCondition?: string;
   /** Set if the old database is to be retired before the upload, so that no earlier version can open it again. */
-  retire?: RetireCondition;
+  retireCondition?: RetireCondition;
   /** Set if only the database's address seems to change. The deployment then begins by ruling out a copy. */
   verifiesAddress?: true;
   /** The evidence that mails were lost, if `deploy` has discovered a loss by itself. */
@@ -70,7 +70,7 @@ function mayBeInUse(facts: Facts): boolean {
 
 function abandonDatabase(facts: Facts): DatabasePlan {
   const plan = freshStart(facts, facts.abandonFlag === 'leave-mails' ? NO_BACKUP : ANY_BACKUP);
-  return { ...plan, retire: canRetire(facts) ? UNCONDITIONALLY : undefined };
+  return { ...plan, retireCondition: canRetire(facts) ? UNCONDITIONALLY : undefined };
 }
 
 function planWithoutWorker(facts: Facts): DatabasePlan {

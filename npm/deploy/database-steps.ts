@@ -49,13 +49,13 @@ export async function migrateDatabase({ environment, settings, secrets: { nextFi
 export async function retireDatabase({
   environment,
   running,
-  databasePlan: { epoch, startCondition, retire },
+  databasePlan: { epoch, startCondition, retireCondition },
   saved,
 }: Deploying): Promise<void> {
   const request = {
     deployment: running?.databaseReport?.deployment,
     move: { epoch, to: environment.database, awaited: startCondition ?? null },
-    ...retire,
+    ...retireCondition,
   };
   const response = await requestWithTokens(`${running?.url}/v1/backup/retire`, adminTokens(saved), request);
   if (response.status !== 200)

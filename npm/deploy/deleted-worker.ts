@@ -16,12 +16,12 @@ export function findSignOfDeletion(facts: Facts): string | undefined {
   if (!isResumed && queues.length > 0) return 'its queues are there';
   // People also create the bucket beforehand, so it counts only if they bring the secrets of a deployment too.
   const bucketIsEvidence = !isResumed && Boolean(shell.KEY_SECRETS ?? saved.keySecrets);
-  if (bucketIsEvidence && facts.hasBucket) return 'its bucket is there';
+  if (bucketIsEvidence && facts.hasOwnBucket) return 'its bucket is there';
   if (addressStatus(facts.health) === 'taken')
     throw new Failure(`Another Sealpost responds at PUBLIC_URL, and this one would lack its mails. Nothing was uploaded.
 Give ${environment.title} an address of its own. If you have renamed the Worker and its queues, put their names back.
 To replace that Sealpost, save its mails with \`backup --close\`, and run \`${environment.deployCommand} --await-backup\`.`);
-  if (bucketIsEvidence && facts.hasBucket === undefined)
+  if (bucketIsEvidence && facts.hasOwnBucket === undefined)
     throw new Failure(`Cloudflare did not say whether the bucket exists (${facts.bucketFault}), which would show that a Worker was deleted. Nothing was uploaded; run the command again.
 If one was deleted, add --await-backup.`);
   return undefined;

@@ -32,7 +32,7 @@ export interface Facts {
    * Whether the environment's R2 bucket exists; always false if another environment shares it. Undefined if that could
    * not be read; `bucketFault` has the reason.
    */
-  hasBucket: boolean | undefined;
+  hasOwnBucket: boolean | undefined;
   bucketFault?: string;
   /** The response of `/health` at the address of `running`, or else at the project's. */
   health: JsonResponse<Health>;
@@ -101,7 +101,7 @@ function readHealth(environment: Environment, running: WorkerVersion | undefined
 /** A leftover bucket is evidence of a deleted Worker, unless another environment uses it too. */
 async function readBucket(environment: Environment, api: Api) {
   const { bucket_name: name, jurisdiction } = environment.bucket ?? {};
-  if (!name || environment.others().some((other) => other.bucket?.bucket_name === name)) return { hasBucket: false };
+  if (!name || environment.others().some((other) => other.bucket?.bucket_name === name)) return { hasOwnBucket: false };
   const { isAbsent, fault } = await api.bucket(name, jurisdiction);
-  return { hasBucket: fault ? undefined : !isAbsent, bucketFault: fault?.why };
+  return { hasOwnBucket: fault ? undefined : !isAbsent, bucketFault: fault?.why };
 }

@@ -26,7 +26,7 @@ export function planMove(change: DatabaseChange): DatabasePlan {
   const { environment, running } = change;
   switch (phaseOf(running.databaseReport)) {
     case 'empty':
-      return { ...freshStart(change, NO_BACKUP), retire: canRetire(change) ? IF_STILL_EMPTY : undefined };
+      return { ...freshStart(change, NO_BACKUP), retireCondition: canRetire(change) ? IF_STILL_EMPTY : undefined };
     case 'in_use':
       // A database in use cannot be replaced, but it may get another address.
       if (!isSameOrCopy(change) || running.name !== environment.workerName) refuse(change);
@@ -53,7 +53,7 @@ function handOver(change: DatabaseChange): DatabasePlan {
   // `expects` is the id of the backup that closed the database, or `any_…` if its mails were lost.
   const backup = change.running.databaseReport?.expects;
   if (!canRetire(change) || !backup) return refuse(change);
-  const plan = { epoch: nextEpoch(change), retire: { backup } };
+  const plan = { epoch: nextEpoch(change), retireCondition: { backup } };
   if (!isTargetInUse(change)) return { ...plan, startCondition: backup };
   // After a loss, a database with mails is the lost one found again, and needs no restore.
   return awaitsAnyBackup(backup) ? plan : refuse(change);

@@ -47,7 +47,7 @@ export function chooseSteps(
   if (isFirstDeployment(facts, databasePlan) && !isReservation(bindings))
     add('reserve', `reserve the name ${config.name} with an empty Worker`);
   if (missingQueues) add('queues', `create the queues ${missingQueues}`);
-  if (databasePlan.retire) add('retire', `close ${running?.database} to this and all earlier versions`);
+  if (databasePlan.retireCondition) add('retire', `close ${running?.database} to this and all earlier versions`);
   add('upload', describeUpload(facts, databasePlan, deferred));
   if (usesTurso && migratesLast) add('migrate', migration);
   add('events', "connect the providers' events, unless they are connected");

@@ -115,14 +115,14 @@ function takeoverWarnings(facts: Facts, databasePlan: DatabasePlan): string[] {
 }
 
 /** Warns if the deployed Worker or its database is not given up as the user may expect. */
-function leftBehindWarnings({ environment, running, abandonFlag }: Facts, { retire }: DatabasePlan): string[] {
+function leftBehindWarnings({ environment, running, abandonFlag }: Facts, { retireCondition }: DatabasePlan): string[] {
   if (!running) return [];
   if (running.name !== environment.workerName)
     return [`the Worker ${running.name} goes on running until you delete it`];
   if (!abandonFlag) return [];
   if (running.databaseReport?.move)
     return [`--${abandonFlag} has no effect in this run, which only finishes an earlier move`];
-  const staysOpen = running.database !== environment.database && !retire;
+  const staysOpen = running.database !== environment.database && !retireCondition;
   return staysOpen ? [`${running.database} is not closed, so a rollback would send its waiting mails`] : [];
 }
 

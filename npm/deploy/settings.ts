@@ -30,7 +30,7 @@ export interface Settings {
 }
 
 /** Stands in for a `MAIL_FROM` that cannot be read because it is stored as a secret. */
-export const UNKNOWN_SENDER = 'mail@your-domain.invalid';
+export const UNREADABLE_ADDRESS = 'mail@your-domain.invalid';
 
 /** Fails while a person still has to fill in a variable, and says where each value is found. */
 export function checkPlaceholders(environment: Environment): void {
@@ -85,8 +85,8 @@ export function readSettings(
   const needsAccountKey = parseSettings(vars).apps.some(({ resend }) => resend.length > 0);
   return {
     ...parsedSettings,
-    from: parsedSettings.from || UNKNOWN_SENDER,
-    team: parsedSettings.team || UNKNOWN_SENDER,
+    from: parsedSettings.from || UNREADABLE_ADDRESS,
+    team: parsedSettings.team || UNREADABLE_ADDRESS,
     needsAccountKey,
     warnings: [...warnings, ...freePlanWarnings(environment)],
   };

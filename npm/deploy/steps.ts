@@ -79,7 +79,7 @@ async function uploadWorker(deploying: Deploying): Promise<void> {
   const upload = { secrets: secrets.upload, vars: variablesOf(databasePlan, id), deferred: deploying.deferred };
   const hosts = await uploadWithBucket(deploying, upload).catch(async (error) => {
     // The previous version gets its database back only if it is certainly still deployed.
-    if (databasePlan.retire && (await isUnchangedSincePlan(deploying).catch(() => false)))
+    if (databasePlan.retireCondition && (await isUnchangedSincePlan(deploying).catch(() => false)))
       await undoRetirement(deploying);
     throw error;
   });

@@ -5,17 +5,17 @@ import type { Node } from '@babel/types';
 import {
   calledName,
   callsOf,
-  importAfter,
   importsOf,
   inStyleOf,
+  insertImportAfter,
+  insertItemBefore,
+  insertProperty,
   isPlainObject,
-  itemBefore,
   nameOf,
   nodesIn,
   parentsIn,
   programOf,
   property,
-  propertyAt,
 } from './syntax.ts';
 import { append, insert } from './text.ts';
 
@@ -82,13 +82,13 @@ export function withPlugin(text: string, call: string): string | undefined {
   const parents = parentsIn(program);
   // The new import would clash with an existing name `sealpost`.
   if (nodesIn(program).some((node) => node.type === 'Identifier' && node.name === 'sealpost')) return undefined;
-  const insertions = [importAfter(lastImport, PLUGIN_IMPORT, text)];
+  const insertions = [insertImportAfter(lastImport, PLUGIN_IMPORT, text)];
   const editedLists = new Set();
   for (const cloudflareCall of callsOf(program, CLOUDFLARE_PLUGIN, 'cloudflare')) {
     const item = outermostItem(cloudflareCall, parents);
     if (!item) return undefined;
     const list = parents.get(item);
-    if (!editedLists.has(list)) insertions.push(itemBefore(item, call, text));
+    if (!editedLists.has(list)) insertions.push(insertItemBefore(item, call, text));
     editedLists.add(list);
   }
   const changed = insert(text, insertions);
@@ -129,9 +129,11 @@ export function withTestBinding(text: string, call: string): string | undefined 
   const lastImport = program && importsOf(program).at(-1);
   if (!lastImport || /\btestBinding\b/.test(text)) return undefined;
   const options = nodesIn(program).filter((node) => property(node, 'wrangler'));
-  const insertions = options.map((node) => propertyAt(node, ['miniflare', 'serviceBindings', 'SEALPOST'], call, text));
+  const insertions = options.map((node) =>
+    insertProperty(node, ['miniflare', 'serviceBindings', 'SEALPOST'], call, text),
+  );
   if (options.length === 0 || !insertions.every((each) => each !== undefined)) return undefined;
-  return insert(text, [importAfter(lastImport, TEST_IMPORT, text), ...insertions]);
+  return insert(text, [insertImportAfter(lastImport, TEST_IMPORT, text), ...insertions]);
 }
 
 /** The first entry of an ESLint configuration: of a list, or of a call that is known to take entries. */
@@ -150,7 +152,7 @@ export function withIgnored(text: string, dir: string): string | undefined {
   const first = firstEntry(defaultExportOf(text));
   const needsEscaping = /['"\\]/.test(dir);
   if (!first || needsEscaping) return undefined;
-  return insert(text, [itemBefore(first, `{ ignores: ['${dir}'] }`, text)]);
+  return insert(text, [insertItemBefore(first, `{ ignores: ['${dir}'] }`, text)]);
 }
 
 /** For `export default name`, this returns the initial value of that variable. */

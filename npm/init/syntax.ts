@@ -73,14 +73,14 @@ export function inStyleOf(text: string, code: string): string {
 }
 
 /** Inserts `line` after the import `last`, and after any comment on the same line. */
-export function importAfter(last: Node, line: string, text: string): Insertion {
+export function insertImportAfter(last: Node, line: string, text: string): Insertion {
   // Undefined if more code follows on that line, which then needs a line break of its own.
   const rest = /^[ \t]*(\/\/.*)?(?=[\r\n])/.exec(text.slice(last.end ?? 0))?.[0];
   return [(last.end ?? 0) + (rest?.length ?? 0), `\n${inStyleOf(text, line)}${rest === undefined ? '\n' : ''}`];
 }
 
 /** Puts code before an item of a list or an object. A comment above that item stays with it. */
-export function itemBefore(item: Node, code: string, text: string): Insertion {
+export function insertItemBefore(item: Node, code: string, text: string): Insertion {
   const at =
     item.leadingComments?.find(({ start }) => indentAt(text, start ?? 0) !== undefined)?.start ?? item.start ?? 0;
   const indent = indentAt(text, at);
@@ -91,7 +91,7 @@ export function itemBefore(item: Node, code: string, text: string): Insertion {
  * Adds a nested property. Returns undefined if it exists, or if an object on the path is computed or has a spread that
  * could override the value.
  */
-export function propertyAt(
+export function insertProperty(
   object: Node,
   [key = '', ...rest]: string[],
   value: string,
@@ -99,8 +99,8 @@ export function propertyAt(
 ): Insertion | undefined {
   if (!isPlainObject(object)) return undefined;
   const existingValue = property(object, key);
-  if (existingValue) return rest.length > 0 ? propertyAt(existingValue, rest, value, text) : undefined;
+  if (existingValue) return rest.length > 0 ? insertProperty(existingValue, rest, value, text) : undefined;
   const code = `${key}: ${rest.reduceRight((inner, name) => `{ ${name}: ${inner} }`, value)}`;
   const [first] = object.properties;
-  return first ? itemBefore(first, code, text) : [(object.start ?? 0) + 1, ` ${code} `];
+  return first ? insertItemBefore(first, code, text) : [(object.start ?? 0) + 1, ` ${code} `];
 }

@@ -52,7 +52,7 @@ export class Copies {
    * Reads all entries of a registry that this instance did not write, by name. Besides the Workers' own entries, these
    * include the copies made by other dev servers.
    */
-  foreignEntries(folder: string | undefined): Entries {
+  entriesExceptOwnCopies(folder: string | undefined): Entries {
     const entries = new Map<string, Entry>();
     if (!folder) return entries;
     for (const name of ignoringErrors(() => readdirSync(folder)) ?? []) {

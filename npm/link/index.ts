@@ -18,7 +18,7 @@ import { root } from '../lib/paths.mjs';
 import { sayPart } from '../lib/say.mjs';
 import { registryOf } from '../lib/wrangler.mjs';
 import { stampOf } from '../local/stamp.ts';
-import { Registries, workersOf } from './registry.ts';
+import { RegistryLink, workersOf } from './registry.ts';
 
 /** How often the registries are synchronised. */
 export const POLL_MS = 100;
@@ -42,7 +42,7 @@ export function linkStack(project: string, dataFolder: string): string {
 }
 
 /** Synchronises until this process ends, and tells the user when a conflict begins, changes or ends. */
-function keepInSync(registries: Registries[], dataFolder: string, reportedConflict?: string): void {
+function keepInSync(registries: RegistryLink[], dataFolder: string, reportedConflict?: string): void {
   setInterval(() => {
     const [conflict] = syncAll(registries, dataFolder);
     if (conflict !== reportedConflict)
@@ -83,7 +83,7 @@ function wranglerRegistry(): string {
  * Returns the registries in which an app may look for Workers. Cloudflare's Vite plugin uses Miniflare's default, whose
  * path differs between versions.
  */
-export function registriesOf(app: string): Registries[] {
+export function registriesOf(app: string): RegistryLink[] {
   const configuredPaths = REGISTRY_VARIABLES.flatMap((name) => process.env[name] || []);
   const miniflareRegistries = (from: string): string[] =>
     runtimesOf(from).flatMap(({ folder }) => defaultRegistryOf(folder) ?? []);
@@ -92,11 +92,11 @@ export function registriesOf(app: string): Registries[] {
     configuredPaths.length > 0
       ? configuredPaths
       : [wranglerRegistry(), ...miniflareRegistries(root), ...miniflareRegistries(app)];
-  return [...new Set(paths.map((path) => resolve(path)))].map((path) => new Registries(path));
+  return [...new Set(paths.map((path) => resolve(path)))].map((path) => new RegistryLink(path));
 }
 
 /** Links the stack with each registry. Returns the conflicts: a warning for each binding that misses its target. */
-export function syncAll(registries: Registries[], dataFolder: string): string[] {
+export function syncAll(registries: RegistryLink[], dataFolder: string): string[] {
   return registries.flatMap((each) => each.sync(registryOf(dataFolder), configIn(dataFolder)));
 }
 

@@ -21,7 +21,7 @@ type NamedEntry = [name: string, entry: Entry];
 export const workersOf = (project: RawConfig): string[] =>
   environmentsOf(project).map(([env]) => workerOf(project, env));
 
-export class Registries {
+export class RegistryLink {
   readonly #appRegistry: string | undefined;
   readonly #machineRegistry: string;
   readonly #copies = new Copies();
@@ -41,8 +41,8 @@ export class Registries {
    * Returns a warning for each binding that does not reach its target.
    */
   sync(stack: string, project: RawConfig): string[] {
-    const appEntries = this.#copies.foreignEntries(this.#appRegistry);
-    const machineEntries = this.#copies.foreignEntries(this.#machineRegistry);
+    const appEntries = this.#copies.entriesExceptOwnCopies(this.#appRegistry);
+    const machineEntries = this.#copies.entriesExceptOwnCopies(this.#machineRegistry);
     // An app with a private registry never sees another Sealpost.
     const conflict = this.#appRegistry ? undefined : conflictWarning(machineEntries, stack, project);
     if (conflict) {
@@ -81,7 +81,7 @@ export class Registries {
   /** Returns the entry of the stack's Worker, marked with its owner, once under each environment's Worker name. */
   #sealpostEntries(stack: string, project: RawConfig): NamedEntry[] {
     // The Worker registers under the name at the top level of wrangler.toml, which is the environment ''.
-    const original = this.#copies.foreignEntries(stack).get(workerOf(project, ''));
+    const original = this.#copies.entriesExceptOwnCopies(stack).get(workerOf(project, ''));
     if (original) {
       const owner = { stack, pid: process.pid };
       this.#workerEntry = { ...original, text: JSON.stringify({ ...JSON.parse(original.text), sealpost: owner }) };

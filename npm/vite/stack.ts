@@ -19,7 +19,7 @@ import { clearStaleRecord, isUp, readRecord } from '../lib/record.mjs';
 import { addressLines } from '../lib/welcome.mjs';
 import { isRunning } from '../link/copies.ts';
 import { POLL_MS, readiness, registriesOf, remoteBinding, syncAll } from '../link/index.ts';
-import { Registries } from '../link/registry.ts';
+import { RegistryLink } from '../link/registry.ts';
 import { sourcesStamp } from '../local/stamp.ts';
 import type { Config, Server } from './vite.ts';
 
@@ -38,7 +38,7 @@ interface Target extends Folders {
 const END_MS = 10_000;
 
 export class Stack {
-  readonly #registries: Registries[];
+  readonly #registries: RegistryLink[];
   readonly #root: string;
   #logger: Config['logger'];
   /** On a restart, Vite configures the new server before it closes the old one, which must not stop the stack. */
@@ -56,7 +56,7 @@ export class Stack {
     // returns undefined, and all registries in which the app may look are synchronised instead.
     const registry = mkdtempSync(join(tmpdir(), 'sealpost-registry-'));
     const machineRegistry = redirectRegistry(config, registry);
-    this.#registries = machineRegistry ? [new Registries(machineRegistry, registry)] : registriesOf(config.root);
+    this.#registries = machineRegistry ? [new RegistryLink(machineRegistry, registry)] : registriesOf(config.root);
     this.#root = config.root;
     setInterval(() => this.#syncRegistries(), POLL_MS).unref();
     process.once('exit', () => {

@@ -1,7 +1,7 @@
 // Tests when `sealpost check` stops waiting, what `deploy` prints at its end, and how it reads wrangler's output.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { isFinal } from '../../npm/deploy/advice.ts';
+import { isWaitingFutile } from '../../npm/deploy/advice.ts';
 import { printNextSteps } from '../../npm/deploy/next-steps.ts';
 import { printedJson } from '../../npm/deploy/wrangler.ts';
 import { serve } from '../../npm/local/serve.ts';
@@ -13,9 +13,13 @@ test('the check after a deployment waits for a probe, and stops at a pause that 
     JSON.stringify(state ? { pausedFor: '*', items: [{ scope: '*', state }] } : { pausedFor: null, items: [] });
   const { url, close } = await serve('127.0.0.1:0', async (_call, response) => response.end(responseOf()));
   context.after(close);
-  // `isFinal` says whether the check stops waiting. A pause is `probing` while a trial send may end it.
+  // `isWaitingFutile` says whether the check stops waiting. A pause is `probing` while a trial send may end it.
   for (state of ['in_force', 'probing', undefined])
-    assert.equal(await isFinal({ url }, { id: 'a', status: 'retry', cause: 'paused' }), state === 'in_force', state);
+    assert.equal(
+      await isWaitingFutile({ url }, { id: 'a', status: 'retry', cause: 'paused' }),
+      state === 'in_force',
+      state,
+    );
 });
 
 /** Returns the end of `deploy`'s output, when the new version reports `troubles` at `/health`. */

@@ -37,7 +37,7 @@ test('a database that may be a copy is verified first, refused if that is imposs
       () => planOf({ ...withReport(facts, databaseReport), saved }),
       /two\.turso\.io is one\.turso\.io under another address, or a copy of it/,
     );
-  assert.equal(planOf({ ...facts, abandonFlag: 'leave-mails' }).databasePlan.retire, undefined);
+  assert.equal(planOf({ ...facts, abandonFlag: 'leave-mails' }).databasePlan.retireCondition, undefined);
 });
 
 test('another machine can resume an interrupted first deployment, and still detects a deleted Worker', () => {
@@ -130,13 +130,13 @@ test('a database that has lost its tables gets new ones only once the Worker wai
 test('a bucket shows that a Worker was deleted, and the saved secrets of that Worker are not overwritten', () => {
   const facts = {
     ...new World().facts(newMachine({ ...PASSED_SECRETS, KEY_SECRETS: 'k1:a', RECIPIENT_SECRET: 'b' })),
-    hasBucket: true,
+    hasOwnBucket: true,
   };
   assert.match(planOf(facts).databasePlan.lossEvidence, /its bucket is there/);
-  assert.throws(() => planOf({ ...facts, hasBucket: undefined }), /did not say whether the bucket exists/);
+  assert.throws(() => planOf({ ...facts, hasOwnBucket: undefined }), /did not say whether the bucket exists/);
   // The warning says that the new Worker starts with only two tokens: one for an app, and one for an operator.
   assert.match(
-    String(planOf({ ...facts, hasBucket: undefined, abandonFlag: 'await-backup' }).warnings),
+    String(planOf({ ...facts, hasOwnBucket: undefined, abandonFlag: 'await-backup' }).warnings),
     /only the first two tokens/,
   );
   for (const abandonFlag of [undefined, 'leave-mails'])

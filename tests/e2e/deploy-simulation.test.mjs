@@ -254,7 +254,7 @@ class Simulation {
 /** Classifies a deployment. `retire` marks the old database as replaced. */
 function outcomeOf(databasePlan, running) {
   if (databasePlan.lossEvidence) return 'loss';
-  if (databasePlan.retire?.backup) return 'move';
+  if (databasePlan.retireCondition?.backup) return 'move';
   // This deployment replaces a version whose database has already been moved elsewhere.
   if (running?.databaseReport?.move) return 'forward';
   return 'deployed';

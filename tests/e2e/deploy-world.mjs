@@ -181,7 +181,7 @@ export class World {
       saved: machine.saved,
       now: this.now,
       queues,
-      hasBucket: false,
+      hasOwnBucket: false,
       bindings: deployed?.bindings ?? this.reservation,
       secretNames: Object.keys(this.versions.at(-1)?.secrets ?? {}),
       running: deployed && this.#runningFacts(machine, doesDeployedRespond),

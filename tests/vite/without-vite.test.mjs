@@ -9,7 +9,7 @@ import { Part } from '../../npm/lib/part.mjs';
 import { pinnedNode } from '../../npm/lib/paths.mjs';
 import { mustRun } from '../../npm/lib/run.mjs';
 import { wranglerEnv, wranglerProgram } from '../../npm/lib/wrangler.mjs';
-import { Registries } from '../../npm/link/registry.ts';
+import { RegistryLink } from '../../npm/link/registry.ts';
 import { freePort } from '../e2e/ports.mjs';
 import { newApp } from './app.mjs';
 
@@ -59,8 +59,8 @@ test('a plain Worker sends and gets events, with no secret in its folder', async
 
 test("a second stack warns that its Worker's name is in use, and takes it over once the first has ended", () => {
   // Each stack has a private registry. `sync` copies its entry into the machine's registry.
-  const first = new Registries(app.path('../machine'));
-  const second = new Registries(app.path('../machine'));
+  const first = new RegistryLink(app.path('../machine'));
+  const second = new RegistryLink(app.path('../machine'));
   /** Registers a stack's Worker as "mail". Returns the stack that then owns this name, followed by any warnings. */
   const link = (registries, stack) => {
     app.write(`../${stack}/mail`, JSON.stringify({ address: stack }));

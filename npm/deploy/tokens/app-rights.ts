@@ -7,7 +7,7 @@
 // Otherwise only the names of its secrets show which tokens exist (`hasOwnSecret`).
 import { droppedRules } from '../../lib/parser.mjs';
 import type { Review } from './findings.ts';
-import { droppedFromToken, hasOwnSecret, isPlaceholder } from './token.ts';
+import { droppedRulesWarning, hasOwnSecret, isPlaceholder } from './token.ts';
 
 /** Warns of each restriction, in an app's token or in the running `PRODUCER_RULES`, that the upload drops. */
 export function checkAppRules(review: Review): void {
@@ -53,7 +53,7 @@ function warningsWithEntry({ name, oldEntry = '', tokenRules, hasUnreadableToken
   const lostTokenRules = [...new Set(tokenRules.flatMap((rules) => droppedRules(rules, entry)))];
   const lostEntryRules = droppedRules(oldEntry, entry).filter((rule) => !lostTokenRules.includes(rule));
   const warnings = [];
-  if (lostTokenRules.length > 0) warnings.push(droppedFromToken(name, lostTokenRules));
+  if (lostTokenRules.length > 0) warnings.push(droppedRulesWarning(name, lostTokenRules));
   if (lostEntryRules.length > 0) warnings.push(droppedFromEntry(name, lostEntryRules));
   if (hasUnreadableToken && entry !== oldEntry)
     warnings.push(

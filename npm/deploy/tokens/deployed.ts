@@ -33,13 +33,13 @@ export async function deployedStore(environment: Environment): Promise<TokenStor
   const account = new Account(environment, { isDeploying: false });
   const deployedFile = readDeployedFile(environment);
   const url = await addressOf(environment, deployedFile.workerUrl);
-  const admins = adminTokens(deployedFile);
+  const possibleAdminTokens = adminTokens(deployedFile);
   const command = (words: string): string => `npx sealpost ${words} --env ${environment.title}`;
   const tooOld = `The Worker at ${url} is of an earlier release, which knows only lists of tokens. Run \`${environment.deployCommand}\` first.`;
   return {
     title: environment.title,
     url,
-    admins,
+    possibleAdminTokens,
     vars: environment.config.vars,
     command,
     async secretNames() {
@@ -56,7 +56,7 @@ export async function deployedStore(environment: Environment): Promise<TokenStor
     // (`broken`). On failure it returns a message.
     async list() {
       if (!url) return `The Worker's address is not known: set PUBLIC_URL ${environment.underVars}.`;
-      const { status, body, error } = await requestWithTokens<Listing>(`${url}/v1/tokens`, admins);
+      const { status, body, error } = await requestWithTokens<Listing>(`${url}/v1/tokens`, possibleAdminTokens);
       if (body.items) return { items: body.items, bound: body.bound ?? [], broken: body.broken ?? [] };
       if (status === 404 && body.code) return tooOld;
       if (status !== 401 && status !== 403)

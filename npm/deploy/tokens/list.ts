@@ -1,7 +1,7 @@
 // `sealpost token list` prints the API tokens of apps and operators, and notes on those that need attention.
 import { say } from '../../lib/say.mjs';
 import { listingOf, type Options, report, storeOf } from './store.ts';
-import { droppedFromToken, idOf, isPlaceholder, type Listing, type Token } from './token.ts';
+import { droppedRulesWarning, idOf, isPlaceholder, type Listing, type Token } from './token.ts';
 
 /** The suffix by which a placeholder is addressed, so that repeating `remove NAME` does not remove it too. */
 export const REMOVED = '.removed';
@@ -17,7 +17,7 @@ export async function listTokens({ env }: Options): Promise<void> {
     ),
   );
   for (const { name, hash, dropped = [] } of items)
-    if (dropped.length > 0) report(`${idOf(hash)}: ${droppedFromToken(name, dropped)}.`);
+    if (dropped.length > 0) report(`${idOf(hash)}: ${droppedRulesWarning(name, dropped)}.`);
   for (const { name, rules } of items.filter(isPlaceholder))
     report(`${name}${REMOVED} admits nobody, and keeps the name of a removed token${rules && ` with ${rules}`}.`);
   for (const secretName of broken)

@@ -27,7 +27,7 @@ export function localStore(): TokenStore {
     // While the stack is up, a Worker that refuses connections is only restarting.
     willListen: () => isUp(stackHome),
     // The tokens to try for requests that need the admin role.
-    admins: [operatorToken],
+    possibleAdminTokens: [operatorToken],
     vars,
     command: (words) => `npx sealpost ${words}`,
     secretNames: async () => Object.keys(secrets),

@@ -5,7 +5,7 @@
 // to be added. `deploy` can, by comparing the running settings (`before`) with the new ones (`after`).
 import { nearestName, type Parsed } from '../../lib/parser.mjs';
 import type { Review } from './findings.ts';
-import { hasOwnSecret, inSecretName, type Kind, type Listing, PREFIX } from './token.ts';
+import { hasOwnSecret, type Kind, type Listing, PREFIX, toSecretName } from './token.ts';
 
 /** A setting that refers to tokens by name. */
 interface SettingWithNames {
@@ -96,7 +96,7 @@ const removedNames = ({ before, after }: Review, { namesIn }: SettingWithNames):
 
 /** Ignores case, and the difference between - and _, as the name of a secret does. */
 const includesSimilar = (names: string[], name: string): boolean =>
-  names.map(inSecretName).includes(inSecretName(name));
+  names.map(toSecretName).includes(toSecretName(name));
 
 /** The names of the Worker's secrets count only if it could not list its tokens. */
 const secretSuggestsToken = ({ listing, secretNames }: Review, kind: Kind, name: string): boolean =>

@@ -7,7 +7,7 @@ import { droppedRules } from '../../lib/parser.mjs';
 import { Failure } from '../../lib/say.mjs';
 import { formatTable, REMOVED } from './list.ts';
 import { listingOf, type Options, report, storeOf, type TokenStore, untilApplied } from './store.ts';
-import { idOf, isBound, isList, isPlaceholder, ownRulesOf, placeholderOf, type Token } from './token.ts';
+import { hasServiceBinding, idOf, isList, isPlaceholder, ownRulesOf, placeholderOf, type Token } from './token.ts';
 import { aboutWaitingMails } from './waiting.ts';
 
 interface Removal {
@@ -48,7 +48,7 @@ export async function removeToken({ name = '', env, wait = '0' }: Options): Prom
     store,
     wait,
     '/v1/tokens',
-    store.admins,
+    store.possibleAdminTokens,
     ({ body }) => !body.items?.some(({ hash }) => hash === token.hash),
   );
   // The waiting mails are counted last, when the token can no longer add any.
@@ -72,7 +72,7 @@ function findToken(store: TokenStore, items: Token[], wanted: string): Token {
 }
 
 /** The local Worker ignores settings that name a missing token, unless its app also sends over a service binding. */
-const asLocalEntry = (token: Token): Token => (isBound(token) ? token : { ...token, namedIn: [] });
+const asLocalEntry = (token: Token): Token => (hasServiceBinding(token) ? token : { ...token, namedIn: [] });
 
 /** Refuses to remove the last admin, a placeholder that a setting still names, or a token that is not in a secret. */
 function checkRemovable(store: TokenStore, token: Token, remainingTokens: Token[], secretNames: string[]): void {
@@ -137,7 +137,7 @@ function reportRemoval(store: TokenStore, { token, placeholders }: Removal): voi
     );
   if (placeholders.some(({ rules }) => rules.includes('mails=own')))
     report('Leave that in place: removing it too opens the mails of this app to other apps.');
-  if (isBound(token))
+  if (hasServiceBinding(token))
     report(
       `${token.name} can still send through its service binding, until you take it out of BINDING_APPS. Remove its bindings then, too.`,
     );
@@ -147,7 +147,7 @@ function reportRemoval(store: TokenStore, { token, placeholders }: Removal): voi
 function holdsMailsBack({ token, remainingTokens, placeholders }: Removal): boolean {
   const isOnlyPlaceholderLeft =
     placeholders.length > 0 && tokensOfSameName(token, remainingTokens).every(isPlaceholder);
-  return isOnlyPlaceholderLeft && !isBound(token) && token.rules.includes('per_day=');
+  return isOnlyPlaceholderLeft && !hasServiceBinding(token) && token.rules.includes('per_day=');
 }
 
 const tokensOfSameName = ({ kind, name }: Token, tokens: Token[]): Token[] =>

@@ -17,7 +17,7 @@ export interface TokenStore {
   /** Whether a Worker that refuses connections is only restarting. */
   willListen?(): Promise<boolean>;
   /** The tokens that may be an admin's. */
-  admins: string[];
+  possibleAdminTokens: string[];
   /** The variables of wrangler.toml. */
   vars: Record<string, unknown>;
   /** Formats a `sealpost` command for this store. */

@@ -50,7 +50,7 @@ export const idOf = (hash: string): string => hash.slice(0, 8);
 export const isList = (secretName: string): boolean => /^(PRODUCER|OPERATOR)_TOKENS$/.test(secretName);
 
 /** Whether its app also sends through a service binding. */
-export const isBound = ({ namedIn }: Token): boolean => namedIn.includes('BINDING_APPS');
+export const hasServiceBinding = ({ namedIn }: Token): boolean => namedIn.includes('BINDING_APPS');
 
 export const isPlaceholder = ({ hash }: Token): boolean => hash.includes(PLACEHOLDER_MARK);
 
@@ -73,10 +73,10 @@ export function ownRulesOf({ kind, ownRules, secret, namedIn, rules }: Token): s
 }
 
 /** Spells a token's name as the name of its secret does. */
-export const inSecretName = (name: string): string => name.toUpperCase().replaceAll('-', '_');
+export const toSecretName = (name: string): string => name.toUpperCase().replaceAll('-', '_');
 
 /** The name of a token's own secret, without the id at its end. */
-export const secretStem = (kind: Kind, name: string): string => `${PREFIX[kind]}_TOKEN_${inSecretName(name)}_`;
+export const secretStem = (kind: Kind, name: string): string => `${PREFIX[kind]}_TOKEN_${toSecretName(name)}_`;
 
 /**
  * Whether a token of this name has a secret, ignoring case, - versus _, and the 8-digit id that ends a secret's name.
@@ -94,7 +94,7 @@ export function listingFrom(
 }
 
 /** The warning that some restrictions in a token's own secret are not in force. */
-export const droppedFromToken = (name: string, dropped: string[]): string =>
+export const droppedRulesWarning = (name: string, dropped: string[]): string =>
   `the app ${name} loses ${dropped.join(' ')} of its token: an entry in PRODUCER_RULES replaces all of a token's rules. If you did not mean to raise or drop that limit, write it into that entry`;
 
 /** Sorts rules and their lists for comparison: `per_day=5 families=b, a` becomes `families=a,b per_day=5`. */

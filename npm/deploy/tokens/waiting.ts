@@ -19,7 +19,7 @@ type Purged = Record<'purged' | 'remaining' | 'passedOver', number>;
 export async function aboutWaitingMails(store: TokenStore, app: string, areHeld: boolean): Promise<string> {
   const trial = { app, scope: 'all', limit: 1, dryRun: true, note: 'token removed' };
   const response = store.url
-    ? await requestWithTokens<Purged>(`${store.url}/v1/queues/main/purge`, store.admins, trial)
+    ? await requestWithTokens<Purged>(`${store.url}/v1/queues/main/purge`, store.possibleAdminTokens, trial)
     : undefined;
   const { purged, remaining = 0, passedOver = 0 } = response?.body ?? {};
   const advice = `${areHeld ? 'Its per_day holds them back until it has a token again' : 'Removing a token does not stop them'}. If the token has leaked, cancel them before you add another or change the app's rules, and repeat that until none remains. --recorded-from spares those from before the leak:
