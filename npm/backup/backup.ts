@@ -58,7 +58,10 @@ export async function backup(options: Record<string, string>): Promise<void> {
   const state = await worker.step<State>('state');
   if (shouldClose && !reportsMoves(state)) throw new Refusal(upgradeFirst(worker.commands));
   const adviceIfClosed = state.isClosed ? closedAdvice(state, worker.commands) : undefined;
-  if (isIncomplete(state) || (shouldClose && state.move)) throw new Refusal(`No backup was taken. ${adviceIfClosed}`);
+  // A database whose mails have moved elsewhere can still be copied, but cannot begin another move.
+  const isFormerDatabase = Boolean(state.move);
+  if (isIncomplete(state) || (shouldClose && isFormerDatabase))
+    throw new Refusal(`No backup was taken. ${adviceIfClosed}`);
 
   const file = await saveBackup(worker, state, path, shouldClose);
 
@@ -68,10 +71,11 @@ export async function backup(options: Record<string, string>): Promise<void> {
   if (missingFiles > 0) sayPart('warning', `${counted(missingFiles, 'file')} of its mails could not be found in R2`);
   // `secrets` has hashes of this machine's secrets. Report whether they include those that a restore will need.
   if (secrets) reportSecrets(state, secrets);
-  // Failing keeps a nightly job from storing this as the newest backup.
-  if (state.move) throw new Refusal(`${path} is of a former database. ${adviceIfClosed}`);
-  const isClosedAsAsked = shouldClose && !needsRestore(state);
-  if (adviceIfClosed && !isClosedAsAsked) sayPart('warning', adviceIfClosed);
+  // The file is kept, but failing stops a nightly job from storing it as the newest backup.
+  if (isFormerDatabase) throw new Refusal(`${path} is of a former database. ${adviceIfClosed}`);
+  // Warn if the database was closed already, unless the user wants it closed and it lacks no mail.
+  const isReadyToMove = shouldClose && !needsRestore(state);
+  if (adviceIfClosed && !isReadyToMove) sayPart('warning', adviceIfClosed);
   else if (shouldClose)
     say(`\nThe database is closed: apps get 503 until a restore. To move with this backup, name the other database in wrangler.toml and run ${worker.commands.deploy()}.
 To stay, run ${worker.commands.command('restore --reopen')}.`);
@@ -145,7 +149,9 @@ async function copyTables({ worker, state, file }: Copy): Promise<void> {
   const { tables } = state;
   // `key` has the names of the table's primary key columns, separated by commas.
   for (const [index, [table, key]] of tables.entries()) {
-    for (let after: Cell[] = [], count = 0; ; ) {
+    let after: Cell[] = [];
+    let count = 0;
+    while (true) {
       const page: Rows = await worker.step('page', { table, after });
       // The first row holds the column names.
       if (page.length === 1) break;
@@ -164,11 +170,14 @@ async function copyChanges(
   after: number,
   isLast: (changes: Changes) => boolean,
 ): Promise<Changes> {
-  for (let smallestBacklog = Infinity, stalledReads = 0; stalledReads < STALLED_READS_MAX; ) {
+  let smallestBacklog = Infinity;
+  let stalledReads = 0;
+  while (stalledReads < STALLED_READS_MAX) {
     const changes = await worker.step<Changes>('changes', { after });
     // `migrations` is indexed by schema version, and was read when the backup began.
     if (changes.schemaVersion && changes.schemaVersion !== state.migrations.length - 1)
       throw new Failure('The database was migrated during the backup. Run the command again.');
+    // Delete every changed row from the file, and write back those that still exist.
     for (const [table, key] of state.tables) {
       const keys = changes.keys
         .slice(1)

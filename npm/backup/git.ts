@@ -32,11 +32,12 @@ export function ignore(path: string, pattern = escapePattern(basename(path))): v
       resolve(folder, revParse('--git-path', 'info/exclude')),
       `/${escapePattern(revParse('--show-prefix'))}${pattern}`,
     );
-  const status = checkIgnore();
-  if (status === IGNORED) return;
+
+  const statusAfterExclude = checkIgnore();
+  if (statusAfterExclude === IGNORED) return;
   // If Git cannot be asked, a rule is needed only inside a project, which may be committed later.
   const isInProject = foldersAbove(folder).some((each) => firstIn(each, ['.git', 'wrangler.toml', 'package.json']));
-  const needsRule = status === NOT_IGNORED || isInProject;
+  const needsRule = statusAfterExclude === NOT_IGNORED || isInProject;
   if (!needsRule) return;
   // A .gitignore in the same folder overrides all other rules, and also applies to a repository created later.
   appendRule(join(folder, '.gitignore'), `/${pattern}`);

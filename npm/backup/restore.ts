@@ -33,20 +33,26 @@ export async function restore(options: Record<string, string>): Promise<void> {
   } catch (error) {
     throw new Refusal(`${(error as Error).message}\n${unchangedNotice(worker, state)}`);
   }
-  if (options['dry-run'] === 'true') return say(await preview(worker, state, file, path));
+  const isDryRun = options['dry-run'] === 'true';
   // Closing stops all mail, so the user is asked to do it only after the file has passed every check.
-  if (phaseOf(state) === 'in_use') throw new Refusal(await preview(worker, state, file, path));
-  await replaceDatabase(worker, state, file);
+  const mustClose = phaseOf(state) === 'in_use';
+  if (!isDryRun && !mustClose) return replaceDatabase(worker, state, file);
+
+  await printLosses(worker, state, file, path);
+  const howToClose = `The database is in use and holds mails. Only if you mean to replace them at that cost, save them and stop all mail with ${worker.commands.command('backup --close --file present.db')}, and then restore. `;
+  const conclusion = (mustClose ? howToClose : '') + unchangedNotice(worker, state);
+  if (!isDryRun) throw new Refusal(conclusion);
+  say(conclusion);
 }
 
-/** If the mails have moved to another database, opening this closed one too would send some of them twice. */
+/** Both a restore and `--reopen` end by opening the database. This refuses the cases in which that would do harm. */
 function refuseIfUnsafeToOpen(worker: Worker, state: State): void {
-  // A database that awaits a backup is the destination of a move. Any other with data may be the source.
-  const mayHaveMoved = state.holdsData && !state.awaits;
-  if (mayHaveMoved && !reportsMoves(state)) throw new Refusal(upgradeFirst(worker.commands));
-  // A Worker that waits for a backup counts as closed even if its database is live. A restore would overwrite that.
-  const hasLiveData = state.isInUse;
-  if (state.move || hasLiveData) throw new Refusal(unchangedNotice(worker, state));
+  const { holdsData, awaits: awaitedBackup, move: movedAway, isInUse: hasLiveData } = state;
+  // If the mails have moved to another database, both would send them. An old Worker cannot tell whether they have.
+  const mayBeSourceOfMove = holdsData && !awaitedBackup;
+  if (mayBeSourceOfMove && !reportsMoves(state)) throw new Refusal(upgradeFirst(worker.commands));
+  // A Worker that waits for a backup reports `isClosed` even if its database is live. A restore would overwrite that.
+  if (movedAway || hasLiveData) throw new Refusal(unchangedNotice(worker, state));
 }
 
 async function reopen(worker: Worker, state: State): Promise<void> {
@@ -55,17 +61,14 @@ async function reopen(worker: Worker, state: State): Promise<void> {
   sayPart('database', `of ${worker.url} is open again`);
 }
 
-/** Prints what the restore would lose. Returns the command's last message. */
-async function preview(worker: Worker, state: State, file: BackupFile, path: string): Promise<string> {
+async function printLosses(worker: Worker, state: State, file: BackupFile, path: string): Promise<void> {
   sayPart('restore', `${path} has ${summaryOf(file)}, and fits ${worker.url}`);
   say(await losses(worker, state, file));
-  const mustClose = phaseOf(state) === 'in_use';
   const isDatabaseIntact = state.holdsData && state.mayReopen;
   const isBackupOutdated = file.info()?.id !== losslessBackupId(state);
   // Whoever replaces an intact database by an outdated backup probably only wants to undo a mistake.
-  if (mustClose || (isDatabaseIntact && isBackupOutdated)) say(alternativesToRestore(worker.commands));
-  if (!mustClose) return unchangedNotice(worker, state);
-  return `The database is in use and holds mails. Only if you mean to replace them at that cost, save them and stop all mail with ${worker.commands.command('backup --close --file present.db')}, and then restore. ${unchangedNotice(worker, state)}`;
+  if (phaseOf(state) === 'in_use' || (isDatabaseIntact && isBackupOutdated))
+    say(alternativesToRestore(worker.commands));
 }
 
 async function replaceDatabase(worker: Worker, state: State, file: BackupFile): Promise<void> {

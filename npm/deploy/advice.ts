@@ -126,11 +126,13 @@ async function adviceFromWorker(deployment: Deployment, mail: Mail): Promise<str
   const { text = '', pausedFor, pauseReason } = explained.body;
   if (pausedFor && !pausedFor.startsWith('provider:'))
     return pauseAdvice({ ...deployment, provider: mail.provider ?? deployment.provider }, pausedFor, pauseReason);
-  // Only the pause of a single provider remains. If the main provider is paused and the mail still waits, the fallback
-  // has failed too.
+
+  // If the main provider is paused and the mail still waits, the fallback has failed too.
   const pause = IN_PROGRESS.includes(mail.status) ? await mainProviderPause(deployment) : undefined;
   if (pause)
     return `${deployment.fallback} has not taken the mail either (${mail.lastError ?? mail.cause}). ${await pauseAdvice(deployment, pause.scope, pause.reason)}`;
+
+  // Otherwise describe the mail's own cause.
   const causes = await listItems<Cause>(deployment, 'causes');
   const knownCause = causes.find(({ cause }) => cause === mail.cause);
   if (knownCause && mail.status === 'retry') return `${knownCause.title} (${mail.cause}). ${knownCause.text}`;

@@ -47,7 +47,7 @@ export class StageFailure extends Failure {
   }
 }
 
-/** Polls the mail through `MAIL_STAGES`. Fails with advice when time is up, or waiting cannot help (`isWaitingFutile`). */
+/** Polls the mail through `MAIL_STAGES`. Fails with advice when time is up, or waiting cannot help. */
 export async function followMail(deployment: Deployment, id: string, recipient: string, waitMs: number): Promise<void> {
   const started = Date.now();
   let lastProgressAt = started;

@@ -54,6 +54,7 @@ export function planDatabase(facts: Facts): DatabasePlan {
 
 /** After a move, wrangler.toml must name the new database: it may be open, and only a version using it can close it. */
 function checkFollowsMove({ environment, running }: Facts): void {
+  // After a rollback, rollback.ts has put the newer version, whose database has the mails, in place of `running`.
   const movedTo = running?.isRolledBack ? running.database : running?.databaseReport?.move?.to;
   if (movedTo && movedTo !== environment.database)
     throw new Failure(`The mails were moved to ${movedTo}, and the Worker has an earlier database: it was rolled back, or a deployment was stopped. Nothing was uploaded.

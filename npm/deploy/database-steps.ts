@@ -1,4 +1,6 @@
-// The steps of `deploy` that act on a database. `running` is the previous version of the Worker.
+// The steps of `deploy` that act on a database. `running` is the previous version of the Worker, and its
+// `databaseReport` was read before the first step. `saved` has this machine's secrets from before the deployment, and
+// `nextFile` those that it keeps afterwards.
 import { randomUUID } from 'node:crypto';
 import { Failure } from '../lib/say.mjs';
 import { execute, migrateTurso } from './database.ts';
@@ -64,9 +66,10 @@ export async function retireDatabase({
     );
 }
 
-/** Gives the previous version its database back. */
+/** Gives the previous version its database back, and reopens it if it was the retirement that closed it. */
 export async function undoRetirement({ running, secrets, databasePlan }: Deploying): Promise<void> {
-  for (const step of running?.databaseReport?.isClosed ? ['unretire'] : ['unretire', 'reopen'])
+  const wasClosedBeforeDeploy = running?.databaseReport?.isClosed;
+  for (const step of wasClosedBeforeDeploy ? ['unretire'] : ['unretire', 'reopen'])
     await requestWithTokens(`${running?.url}/v1/backup/${step}`, adminTokens(secrets.nextFile), {
       epoch: databasePlan.epoch,
     });
@@ -80,6 +83,7 @@ export async function reopenIfStartsEmpty({
   url,
   id,
 }: Deploying): Promise<void> {
-  if (startsEmpty(startCondition) && startCondition !== running?.vars.AWAITED_BACKUP)
+  const isInheritedCondition = startCondition === running?.vars.AWAITED_BACKUP;
+  if (startsEmpty(startCondition) && !isInheritedCondition)
     await requestWithTokens(`${url}/v1/backup/reopen`, adminTokens(secrets.nextFile), { deployment: id });
 }

@@ -17,6 +17,8 @@ export function findSignOfDeletion(facts: Facts): string | undefined {
   // People also create the bucket beforehand, so it counts only if they bring the secrets of a deployment too.
   const bucketIsEvidence = !isResumed && Boolean(shell.KEY_SECRETS ?? saved.keySecrets);
   if (bucketIsEvidence && facts.hasOwnBucket) return 'its bucket is there';
+
+  // Nothing shows a deletion. Two things can still make a first deployment unsafe.
   if (addressStatus(facts.health) === 'taken')
     throw new Failure(`Another Sealpost responds at PUBLIC_URL, and this one would lack its mails. Nothing was uploaded.
 Give ${environment.title} an address of its own. If you have renamed the Worker and its queues, put their names back.

@@ -45,7 +45,7 @@ export interface Facts {
   newest: WorkerVersion | undefined;
   /** The facts about the user's app that contains this Sealpost project. */
   app: AppFacts;
-  /** The database in wrangler.toml, if that is at Turso. */
+  /** The database in wrangler.toml, if that is at Turso. It is added after `readFacts`. */
   turso?: Turso;
   /** Why that database cannot be used. */
   tursoFault?: string;

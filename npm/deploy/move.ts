@@ -3,7 +3,7 @@
 //
 // 1. `backup --close` closes A, and saves it as the backup `bkp_1`.
 // 2. `deploy` retires A, which means that no earlier version can reopen it. It then uploads a version with B that
-//    refuses mail until it has `bkp_1`.
+//    refuses mail until it has `bkp_1`. That id is the version's `startCondition`.
 // 3. `restore` loads `bkp_1`, and opens B.
 //
 // Without step 1, `deploy` refuses, unless A is empty.
@@ -16,8 +16,13 @@ import type { WorkerVersion } from './worker-version.ts';
 
 export type DatabaseChange = Facts & { running: WorkerVersion };
 
-/** When the Worker may retire its database: if `backup` still has all its mails, or as the next two constants say. */
-export type RetireCondition = { backup?: string; force?: true };
+/** The part of a request to retire a database that says why no mail is left behind. With neither, it must be empty. */
+export interface RetireCondition {
+  /** The id of a backup that must still have all its mails. */
+  backup?: string;
+  /** The user has chosen to give its mails up. */
+  force?: true;
+}
 const IF_STILL_EMPTY: RetireCondition = {};
 export const UNCONDITIONALLY: RetireCondition = { force: true };
 
@@ -40,8 +45,8 @@ export function planMove(change: DatabaseChange): DatabasePlan {
       return handOver(change);
     case 'moved': {
       // It is retired already, but the upload was interrupted or rolled back. Repeat that with the recorded values.
-      const move = running.databaseReport?.move ?? refuse(change);
-      return { epoch: move.epoch, startCondition: move.awaited ?? undefined };
+      const recordedMove = running.databaseReport?.move ?? refuse(change);
+      return { epoch: recordedMove.epoch, startCondition: recordedMove.awaited ?? undefined };
     }
     case 'unknown':
       return refuse(change);
@@ -54,9 +59,13 @@ function handOver(change: DatabaseChange): DatabasePlan {
   const backup = change.running.databaseReport?.expects;
   if (!canRetire(change) || !backup) return refuse(change);
   const plan = { epoch: nextEpoch(change), retireCondition: { backup } };
-  if (!isTargetInUse(change)) return { ...plan, startCondition: backup };
-  // After a loss, a database with mails is the lost one found again, and needs no restore.
-  return awaitsAnyBackup(backup) ? plan : refuse(change);
+  if (isTargetInUse(change)) {
+    // The new database has mails already. After a loss, it is the lost one found again, and needs no restore.
+    if (awaitsAnyBackup(backup)) return plan;
+    // Otherwise the restore would overwrite those mails.
+    refuse(change);
+  }
+  return { ...plan, startCondition: backup };
 }
 
 /** Plans a version that does not take over the old database. `prefix` is `NO_BACKUP` or `ANY_BACKUP`. */
@@ -85,6 +94,7 @@ export function isSameOrCopy({ running, saved, turso }: Facts): boolean {
 export function canRetire(facts: Facts): boolean {
   const { environment, running } = facts;
   if (running?.database === environment.database || isSameOrCopy(facts)) return false;
-  // `move` is null only if the Worker has responded, supports moves, and has not retired its database already.
-  return running?.databaseReport?.move === null && running.name === environment.workerName;
+  // `move` is undefined if the Worker did not respond, or is too old to retire a database.
+  const confirmsNotRetired = running?.databaseReport?.move === null;
+  return confirmsNotRetired && running.name === environment.workerName;
 }

@@ -7,6 +7,7 @@ import type { AppPlan } from './app/plan.ts';
 import { type DatabasePlan, isFirstDeployment, variablesOf } from './database-plan.ts';
 import type { Service } from './environment.ts';
 import type { Facts } from './facts.ts';
+import { runningEpoch } from './move.ts';
 import { addedPlacement } from './placement.ts';
 import type { Plan } from './plan.ts';
 import type { SecretPlan } from './secret-plan.ts';
@@ -76,17 +77,16 @@ function describeSecrets({ environment, secretNames }: Facts, secrets: SecretPla
 }
 
 /** `deferred` are the bindings that this upload omits, because the app that they lead to is not deployed yet. */
-function describeUpload({ environment, running }: Facts, databasePlan: DatabasePlan, deferred: Service[]): string {
+function describeUpload(facts: Facts, databasePlan: DatabasePlan, deferred: Service[]): string {
+  const { environment, running } = facts;
   const { config, bucket, database } = environment;
   // Without `keep_vars`, an upload also removes the variables that wrangler.toml lacks.
   const names = Object.keys({ ...config.vars, ...(!config.keep_vars && running?.vars) });
-  // The variables that `deploy` sets itself are not reported. Only their names matter here, so the id is empty.
+  const setByDeploy = Object.keys(variablesOf(databasePlan, 'any id'));
   const changed = names.filter(
-    (name) =>
-      !(name in variablesOf(databasePlan, '')) &&
-      (running?.vars[name] ?? '') !== (environment.trimmedVariable(name) ?? ''),
+    (name) => !setByDeploy.includes(name) && (running?.vars[name] ?? '') !== (environment.trimmedVariable(name) ?? ''),
   );
-  const changesDatabase = databasePlan.epoch !== Number(running?.vars.DATABASE_EPOCH ?? 0);
+  const changesDatabase = databasePlan.epoch !== runningEpoch(facts);
   const region = addedPlacement(environment)?.region;
   const deferredBindings = listOf(deferred, 'binding');
   return joinClauses([

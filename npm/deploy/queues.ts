@@ -36,12 +36,17 @@ async function createAndDetectPlan(
   queue: string,
   jurisdiction?: string,
 ): Promise<CloudflarePlan> {
-  if (await account.createQueue(queue, RETENTION_S.paid, jurisdiction, { mayBeTooLong: true })) return 'paid';
-  // The limits are lowered first, because a run after a crash would skip an existing queue, and never detect the plan.
-  if (!jurisdiction) fitFreePlan(environment);
-  await account.createQueue(queue, RETENTION_S.free, jurisdiction);
-  // Cloudflare might have refused the jurisdiction instead. Only this success proves that it was the retention.
-  if (jurisdiction) fitFreePlan(environment);
+  const acceptsPaidRetention = await account.createQueue(queue, RETENTION_S.paid, jurisdiction, { mayBeTooLong: true });
+  if (acceptsPaidRetention) return 'paid';
+  if (jurisdiction) {
+    // Cloudflare might have refused the jurisdiction instead. Only a success proves that it was the retention.
+    await account.createQueue(queue, RETENTION_S.free, jurisdiction);
+    fitFreePlan(environment);
+  } else {
+    // The limits come first, because a run after a crash would skip an existing queue, and never detect the plan.
+    fitFreePlan(environment);
+    await account.createQueue(queue, RETENTION_S.free, undefined);
+  }
   return 'free';
 }
 

@@ -93,12 +93,12 @@ async function setUpWebhook(
   sayPart('events', `Resend's webhook to ${endpoint} ${existingWebhook ? 'is there' : 'was made'}${added}`);
 }
 
-/** Points Resend's webhook at the Worker's new address. Returns instructions if the user has to act. */
+/** Points Resend's webhook at the Worker's new address. Returns instructions if the user must move or create it. */
 export async function moveResend({ environment, secrets, url: workerUrl }: Deploying): Promise<string | undefined> {
   if (!secrets.has('WEBHOOK_SECRETS')) return resendSteps(environment, workerUrl);
-  const { webhookId: id, webhookEndpoint: previousUrl, RESEND_API_KEY, RESEND_ACCOUNT_KEY } = secrets.nextFile;
+  const { webhookId: id, webhookEndpoint: previousEndpoint, RESEND_API_KEY, RESEND_ACCOUNT_KEY } = secrets.nextFile;
   const endpoint = resendEndpoint(workerUrl);
-  if (!previousUrl || previousUrl === endpoint) return undefined;
+  if (!previousEndpoint || previousEndpoint === endpoint) return undefined;
   let isMoved = false;
   for (const key of [RESEND_API_KEY, RESEND_ACCOUNT_KEY]) {
     if (id && key)
@@ -108,7 +108,7 @@ export async function moveResend({ environment, secrets, url: workerUrl }: Deplo
   secrets.nextFile.webhookEndpoint = endpoint;
   writeDeployedFile(environment, secrets.nextFile);
   if (!isMoved)
-    return `The Worker's address has changed. At https://resend.com/webhooks, its webhook to ${previousUrl} must now lead to\n  ${endpoint}`;
+    return `The Worker's address has changed. At https://resend.com/webhooks, its webhook to ${previousEndpoint} must now lead to\n  ${endpoint}`;
   sayPart('events', `Resend's webhook now leads to ${endpoint}`);
   return undefined;
 }

@@ -15,9 +15,9 @@ export function versionWithMails({ environment, running, newest, health }: Facts
   if (!running || !newest || newest.database === running.database) return running;
   const status = databaseStatus(running, health);
   if (status === 'has_the_mails') return running;
+  const isRolledBack = status !== 'unknown' && wasOnceDeployed(newest, running);
   // A rollback does not undo the Durable Object migrations that Cloudflare has applied, so their tag is kept.
-  if (status !== 'unknown' && wasOnceDeployed(newest, running))
-    return { ...newest, migrationTag: running.migrationTag, isRolledBack: true };
+  if (isRolledBack) return { ...newest, migrationTag: running.migrationTag, isRolledBack };
   // The newest version is a branch, and the deployed one reports where the mails went.
   if (status === 'moved') return running;
   throw new Failure(`The deployed version has ${running.database}, which is closed or did not respond, and the newest version has ${newest.database}. Nothing was uploaded.

@@ -63,21 +63,21 @@ export function checkNoSecretInVars(environment: Environment): void {
 }
 
 /**
- * Parses the variables and `secrets` with the Worker's own code, and fails if the Worker would reject them. `deployed`
- * lists the names of the secrets at Cloudflare, once they are known.
+ * Parses the variables and `secrets` with the Worker's own code, and fails if the Worker would reject them.
+ * `deployedSecretNames` is absent until Cloudflare has been asked.
  */
 export function readSettings(
   environment: Environment,
   secrets: Record<string, string> = {},
-  deployed?: string[],
+  deployedSecretNames?: string[],
 ): Settings {
   const { vars } = environment.config;
   const values: Record<string, unknown> = { ...bindingsAsSettings(bindingNames(environment)), ...vars, ...secrets };
   // Null tells the parser that a setting exists as a secret, with an unknown value.
-  const maySenderBeSecret = !deployed || deployed.includes('MAIL_FROM');
+  const maySenderBeSecret = !deployedSecretNames || deployedSecretNames.includes('MAIL_FROM');
   if (maySenderBeSecret) values.MAIL_FROM ??= null;
   const { settings, fault } = checkSettings(values, compileProject().families);
-  const warnings = unreadSettings(environment.name, deployed);
+  const warnings = unreadSettings(environment.name, deployedSecretNames);
   if (fault && fault.setting in secrets) throw new Failure(`${fault.message}. Nothing was uploaded.`);
   // The warnings list variables that nothing reads, one of which may be the missing setting misspelt.
   if (fault) throw refusal(environment, [explainFault(environment, fault), ...warnings]);

@@ -27,7 +27,8 @@ export function planSigningSecrets(facts: Facts): SigningPlan {
 function planPassedList(facts: Facts, passedList: string): SigningPlan {
   const listToUpload = withSecrets(facts.environment.webhooks, passedList);
   const replacesOtherList = facts.secretNames.includes(APP_WEBHOOK) && reportedHash(facts) !== sha256(passedList);
-  if (replacesOtherList && withSecrets(deployedWebhooks(facts), passedList) !== passedList)
+  const lacksDeployedWebhook = () => withSecrets(deployedWebhooks(facts), passedList) !== passedList;
+  if (replacesOtherList && lacksDeployedWebhook())
     throw new Failure(
       `${APP_WEBHOOK} lacks an endpoint that the Worker has, whose secret would be lost. Pass the whole list, or none. Nothing was uploaded.`,
     );

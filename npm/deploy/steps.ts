@@ -72,7 +72,7 @@ async function reserveName(deploying: Deploying): Promise<void> {
   deploying.bindings = [...(deploying.bindings ?? []), RESERVATION];
 }
 
-/** From here on, the new version's variables at Cloudflare hold all that the next run needs. */
+/** Uploads the new version. From here on, its variables at Cloudflare hold all that the next run needs. */
 async function uploadWorker(deploying: Deploying): Promise<void> {
   const { secrets, databasePlan, id } = deploying;
   await requireUnchanged(deploying);

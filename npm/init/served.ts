@@ -10,25 +10,25 @@ import { hasPlugin, PLUGIN_IMPORT } from './source.ts';
 import { pathFrom, textOf } from './text.ts';
 
 /** Returns the plugin call for the app's Vite configuration, such as `sealpost({ dir: 'outbox' })`. */
-export function pluginCall(app: string, folder: string): string {
-  const dir = pathFrom(app, folder) || '.';
+export function pluginCall(app: string, projectFolder: string): string {
+  const dir = pathFrom(app, projectFolder) || '.';
   return `sealpost(${dir === MAIL_FOLDER ? '' : `{ dir: '${dir}' }`})`;
 }
 
-/** `folder` is the Sealpost project. Both parameters default to those of the current project. */
-export function servedWarnings(folder = project, secretsFolder = stackHome): string[] {
-  const areSecretsOutsideApp = hasOuterHome(folder) && secretsFolder === homeOf(folder);
-  if (!areSecretsOutsideApp) return missingPluginWarnings(folder, secretsFolder);
-  const strayFiles = globIn(folder, '{.sealpost/deployed*.json,*.db}');
+/** Both parameters default to those of the current project. */
+export function servedWarnings(projectFolder = project, secretsFolder = stackHome): string[] {
+  const areSecretsOutsideApp = hasOuterHome(projectFolder) && secretsFolder === homeOf(projectFolder);
+  if (!areSecretsOutsideApp) return missingPluginWarnings(projectFolder, secretsFolder);
+  const strayFiles = globIn(projectFolder, '{.sealpost/deployed*.json,*.db}');
   return strayFiles.map(
     (path) => `your app's dev server may hand out ${relative('', path)}. Move it to ${secretsFolder}.`,
   );
 }
 
 /** Returns a warning, with the fix, for each app that lacks the plugin and serves either folder. */
-function missingPluginWarnings(folder: string, secretsFolder: string): string[] {
+function missingPluginWarnings(projectFolder: string, secretsFolder: string): string[] {
   const appsServingSecrets = appsServing(secretsFolder);
-  return [...new Set([...appsServingSecrets, ...appsServing(folder)])].flatMap((app) => {
+  return [...new Set([...appsServingSecrets, ...appsServing(projectFolder)])].flatMap((app) => {
     const config = configLackingPlugin(app);
     if (!config) return [];
     const served = appsServingSecrets.includes(app)
@@ -38,7 +38,7 @@ function missingPluginWarnings(folder: string, secretsFolder: string): string[] 
     return `your app's dev server hands out ${served} to whoever can reach it. ${instruction} Sealpost's plugin, which denies them, to ${config}:
 
   ${PLUGIN_IMPORT}
-  plugins: [${pluginCall(app, folder)}, /* those that you have */],
+  plugins: [${pluginCall(app, projectFolder)}, /* those that you have */],
 
 The app's dev server then runs Sealpost too. Tokens and addresses stay as they are.`;
   });
@@ -48,16 +48,16 @@ The app's dev server then runs Sealpost too. Tokens and addresses stay as they a
  * Describes where the plugin has to be added, if the app runs Vite without it. A framework such as Astro keeps Vite's
  * options in a file of its own.
  */
-function configLackingPlugin(folder: string): string | undefined {
-  const app = readApp(folder);
+function configLackingPlugin(appFolder: string): string | undefined {
+  const app = readApp(appFolder);
   if (app?.viteConfig) return app.hasSealpostPlugin ? undefined : relative('', app.viteConfig);
-  const configs = globIn(folder, '*.config.*');
+  const configs = globIn(appFolder, '*.config.*');
   // Without a Vite configuration, look for a framework: a dependency, other than Vitest, that depends on Vite. For one
   // that is not installed, the app's own package.json decides.
   const bringsVite = (name: string) =>
-    name !== 'vitest' && manifestIn(installedFor(folder, name) ?? folder).dependencies?.vite;
-  if (!dependenciesIn(folder).some(bringsVite) || configs.some((path) => hasPlugin(textOf(path)))) return undefined;
-  return `the option \`vite\` of the framework in ${relative('', folder) || 'this folder'}`;
+    name !== 'vitest' && manifestIn(installedFor(appFolder, name) ?? appFolder).dependencies?.vite;
+  if (!dependenciesIn(appFolder).some(bringsVite) || configs.some((path) => hasPlugin(textOf(path)))) return undefined;
+  return `the option \`vite\` of the framework in ${relative('', appFolder) || 'this folder'}`;
 }
 
 /**

@@ -74,15 +74,17 @@ export function inStyleOf(text: string, code: string): string {
 
 /** Inserts `line` after the import `last`, and after any comment on the same line. */
 export function insertImportAfter(last: Node, line: string, text: string): Insertion {
-  // Undefined if more code follows on that line, which then needs a line break of its own.
-  const rest = /^[ \t]*(\/\/.*)?(?=[\r\n])/.exec(text.slice(last.end ?? 0))?.[0];
-  return [(last.end ?? 0) + (rest?.length ?? 0), `\n${inStyleOf(text, line)}${rest === undefined ? '\n' : ''}`];
+  const importEnd = last.end ?? 0;
+  const newLine = `\n${inStyleOf(text, line)}`;
+  const blankOrComment = /^[ \t]*(\/\/.*)?(?=[\r\n])/.exec(text.slice(importEnd));
+  // Any code that follows on the same line needs a line break of its own.
+  return blankOrComment ? [importEnd + blankOrComment[0].length, newLine] : [importEnd, `${newLine}\n`];
 }
 
 /** Puts code before an item of a list or an object. A comment above that item stays with it. */
 export function insertItemBefore(item: Node, code: string, text: string): Insertion {
-  const at =
-    item.leadingComments?.find(({ start }) => indentAt(text, start ?? 0) !== undefined)?.start ?? item.start ?? 0;
+  const commentAbove = item.leadingComments?.find(({ start }) => indentAt(text, start ?? 0) !== undefined);
+  const at = commentAbove?.start ?? item.start ?? 0;
   const indent = indentAt(text, at);
   return [at, `${inStyleOf(text, code)},${indent === undefined ? ' ' : `\n${indent}`}`];
 }

@@ -37,14 +37,14 @@ export class RegistryLink {
   }
 
   /**
-   * Brings the copies up to date. `stack` is the folder of the stack's registry, and `project` its wrangler.toml.
+   * Brings the copies up to date. `project` is the stack's wrangler.toml.
    * Returns a warning for each binding that does not reach its target.
    */
-  sync(stack: string, project: RawConfig): string[] {
+  sync(stackRegistry: string, project: RawConfig): string[] {
     const appEntries = this.#copies.entriesExceptOwnCopies(this.#appRegistry);
     const machineEntries = this.#copies.entriesExceptOwnCopies(this.#machineRegistry);
     // An app with a private registry never sees another Sealpost.
-    const conflict = this.#appRegistry ? undefined : conflictWarning(machineEntries, stack, project);
+    const conflict = this.#appRegistry ? undefined : conflictWarning(machineEntries, stackRegistry, project);
     if (conflict) {
       this.removeCopies();
       return [conflict];
@@ -52,14 +52,14 @@ export class RegistryLink {
 
     for (const name of appEntries.keys()) this.#appNames.add(name);
     const unrelatedEntries = this.#unrelatedAmong(machineEntries, project);
-    const sealpostEntries = this.#sealpostEntries(stack, project);
+    const sealpostEntries = this.#refreshSealpostEntries(stackRegistry, project);
     const { targets, warnings } = bindingTargets(project, appEntries, unrelatedEntries);
     const missingOnMachine = [...appEntries, ...sealpostEntries].filter(([name]) => !machineEntries.has(name));
     this.#copies.replaceWith(
       new Map([
         ...copiesIn(this.#appRegistry, [...unrelatedEntries, ...sealpostEntries]),
         ...copiesIn(this.#machineRegistry, missingOnMachine),
-        ...copiesIn(stack, targets),
+        ...copiesIn(stackRegistry, targets),
       ]),
     );
     return warnings;
@@ -79,11 +79,11 @@ export class RegistryLink {
   }
 
   /** Returns the entry of the stack's Worker, marked with its owner, once under each environment's Worker name. */
-  #sealpostEntries(stack: string, project: RawConfig): NamedEntry[] {
+  #refreshSealpostEntries(stackRegistry: string, project: RawConfig): NamedEntry[] {
     // The Worker registers under the name at the top level of wrangler.toml, which is the environment ''.
-    const original = this.#copies.entriesExceptOwnCopies(stack).get(workerOf(project, ''));
+    const original = this.#copies.entriesExceptOwnCopies(stackRegistry).get(workerOf(project, ''));
     if (original) {
-      const owner = { stack, pid: process.pid };
+      const owner = { stack: stackRegistry, pid: process.pid };
       this.#workerEntry = { ...original, text: JSON.stringify({ ...JSON.parse(original.text), sealpost: owner }) };
     }
     const entry = this.#workerEntry;
@@ -95,11 +95,11 @@ export class RegistryLink {
 }
 
 /** Returns a warning if another Sealpost holds one of the project's names in the machine's registry. */
-function conflictWarning(machineEntries: Entries, stack: string, project: RawConfig): string | undefined {
+function conflictWarning(machineEntries: Entries, stackRegistry: string, project: RawConfig): string | undefined {
   for (const name of workersOf(project)) {
     const entry = machineEntries.get(name);
     // An entry that our stack owns is a copy by a second dev server that shares the stack.
-    if (!entry || entry.owner?.stack === stack) continue;
+    if (!entry || entry.owner?.stack === stackRegistry) continue;
     const pid = entry.owner?.pid;
     return `Another ${name} runs on this machine${pid ? ` (process ${pid})` : ''}, and gets the app's mails. End it, and this stack takes over.`;
   }

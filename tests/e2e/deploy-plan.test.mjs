@@ -20,6 +20,8 @@ import {
   World,
 } from './deploy-world.mjs';
 
+const namesOf = (steps) => steps.map(([name]) => name);
+
 /** Replaces the deployed version's report on its database. Undefined means that it did not respond. */
 const withReport = (facts, databaseReport) => ({ ...facts, running: { ...facts.running, databaseReport } });
 
@@ -29,12 +31,16 @@ test('a database that may be a copy is verified first, refused if that is imposs
   // `epoch`, which rises with each change of database, stays 0.
   facts.turso = { hasMails: true, isOpen: true, createdAt: facts.running.databaseReport.createdAt };
   const { steps, databasePlan } = planOf(facts);
-  assert.deepEqual([steps[0][0], databasePlan], ['verify', { epoch: 0, verifiesAddress: true }]);
+  assert.deepEqual([namesOf(steps)[0], databasePlan], ['verify', { epoch: 0, verifiesAddress: true }]);
+
+  // Verification is impossible if the Worker does not respond, or if its database is closed. Without a response, the
+  // creation time comes from this machine's notes.
   const saved = { ...facts.saved, database: facts.running.database, databaseCreatedAt: facts.turso.createdAt };
-  // Verification is impossible if the Worker does not respond, or if its database is closed.
-  for (const databaseReport of [undefined, { ...facts.running.databaseReport, isClosed: true, expects: 'bkp_1' }])
+  const silentWorker = withReport(facts, undefined);
+  const closedByBackup = withReport(facts, { ...facts.running.databaseReport, isClosed: true, expects: 'bkp_1' });
+  for (const unverifiable of [silentWorker, closedByBackup])
     assert.throws(
-      () => planOf({ ...withReport(facts, databaseReport), saved }),
+      () => planOf({ ...unverifiable, saved }),
       /two\.turso\.io is one\.turso\.io under another address, or a copy of it/,
     );
   assert.equal(planOf({ ...facts, abandonFlag: 'leave-mails' }).databasePlan.retireCondition, undefined);
@@ -75,26 +81,24 @@ test('versions of 0.4.0 with two databases stop a deployment, unless the deploye
   const { DEPLOYMENT_ID: _, ...vars } = facts.running.vars;
   // The newest version uses Turso, and the deployed one the Durable Object. With no `DEPLOYMENT_ID` or report, the
   // only clues are the `body` of `/health`, and whether the newest version awaited a backup, as it does in a move.
-  const planWith = (body, AWAITED_BACKUP) => () => {
-    const newest = { vars: { ...vars, AWAITED_BACKUP }, database: 'one.turso.io' };
-    return planOf({
-      ...facts,
-      running: { ...facts.running, vars, databaseReport: undefined },
-      newest,
-      health: { body },
-    });
+  const running = { ...facts.running, vars, databaseReport: undefined };
+  const planWith = (body, awaitedBackup) => {
+    const newest = { vars: { ...vars, AWAITED_BACKUP: awaitedBackup }, database: 'one.turso.io' };
+    return planOf({ ...facts, running, newest, health: { body } });
   };
-  for (const body of [
+  const asksWhichVersion = /versions deploy.*versions upload/s;
+  const inconclusiveBodies = [
     {},
     { troubles: ['database_busy'] },
     { troubles: ['setting_invalid'] },
     { troubles: [], deployment: 'another' },
-  ])
-    for (const startCondition of [undefined, 'bkp_1'])
-      assert.throws(planWith(body, startCondition), /versions deploy.*versions upload/s);
-  assert.throws(planWith({ troubles: ['database_closed'] }), /versions deploy.*versions upload/s);
-  assert.throws(planWith({ troubles: ['database_closed'] }, 'bkp_1'), /The mails were moved to one\.turso\.io/);
-  assert.doesNotThrow(planWith({ troubles: ['rows_late'] }));
+  ];
+  for (const body of inconclusiveBodies)
+    for (const awaitedBackup of [undefined, 'bkp_1'])
+      assert.throws(() => planWith(body, awaitedBackup), asksWhichVersion);
+  assert.throws(() => planWith({ troubles: ['database_closed'] }), asksWhichVersion);
+  assert.throws(() => planWith({ troubles: ['database_closed'] }, 'bkp_1'), /The mails were moved to one\.turso\.io/);
+  assert.doesNotThrow(() => planWith({ troubles: ['rows_late'] }));
 });
 
 test('mails at Turso need all key secrets of their last Worker, and unverifiable secrets cause a warning', () => {
@@ -122,7 +126,7 @@ test('a database that has lost its tables gets new ones only once the Worker wai
   const { steps, databasePlan } = planOf({ ...deployedWith(TURSO_ONE), turso: { hasMails: false, isOpen: false } });
   // The prefix `any_` means that any backup may be restored.
   assert.deepEqual(
-    [steps.map(([step]) => step), databasePlan.startCondition.slice(0, 4)],
+    [namesOf(steps), databasePlan.startCondition.slice(0, 4)],
     [['secrets', 'upload', 'migrate', 'events'], 'any_'],
   );
 });

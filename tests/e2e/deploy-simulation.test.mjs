@@ -81,36 +81,42 @@ class Simulation {
   }
 
   deploy(machine) {
-    // `isDown` makes the Worker unreachable, and `crashesAt` aborts at that step.
-    const options = {
-      respondingVersion: this.pickRespondingVersion(),
-      isDown: this.oneTimeIn(8),
-      crashesAt: this.pick([...Array(5).fill(undefined), 'queues', 'upload']),
-    };
-    const { running } = this.world.facts(machine, options);
-    // The flag is used only if the Worker responds. Otherwise the old database stays open, as the plan warns.
-    if (running?.databaseReport && this.oneTimeIn(8)) options.abandonFlag = 'leave-mails';
+    const { options, deployedReport } = this.drawDeployment(machine);
     const before = {
       lastPublished: this.world.versions.at(-1),
       hasBranch: Boolean(this.world.branch),
-      isRolledBackPastMove: running && this.world.state(this.world.deployed).move,
+      isRolledBackPastMove: this.world.deployed && this.world.wasMovedAway(this.world.deployed),
     };
     try {
       const plan = this.world.deploy(machine, options);
       const respondingVersion = this.world.versions.indexOf(options.respondingVersion);
       this.trace.push(JSON.stringify([{ ...options, respondingVersion }, machine.vars, plan.databasePlan]));
       this.assertStartsFromMails(plan.running, before);
-      this.recordOutcome(options.abandonFlag ?? outcomeOf(plan.databasePlan, running));
+      this.recordOutcome(options.abandonFlag ?? outcomeOf(plan.databasePlan, deployedReport));
       if (options.abandonFlag) this.acceptedMails = [];
     } catch (error) {
       if (!(error instanceof Failure)) throw error;
-      this.recordOutcome(running?.databaseReport?.move ? 'refused after a rollback' : 'refused');
+      this.recordOutcome(deployedReport?.move ? 'refused after a rollback' : 'refused');
       if (error.message.includes('versions upload')) this.resolveAmbiguousVersion(machine, before.lastPublished);
     }
     // CI keeps no files between runs.
     if (machine.shell.CI) machine.saved = {};
     if (before.lastPublished)
       this.assertSecretsPreserved(machine, before.lastPublished.secrets, this.world.versions.at(-1)?.secrets);
+  }
+
+  /** Draws the circumstances of a deployment. `deployedReport` is the Worker's report on its database, if any. */
+  drawDeployment(machine) {
+    // `isDown` makes the Worker unreachable, and `crashesAt` aborts at that step.
+    const options = {
+      respondingVersion: this.pickRespondingVersion(),
+      isDown: this.oneTimeIn(8),
+      crashesAt: this.pick([...Array(5).fill(undefined), 'queues', 'upload']),
+    };
+    const deployedReport = this.world.facts(machine, options).running?.databaseReport;
+    // The flag is used only if the Worker responds. Otherwise the old database stays open, as the plan warns.
+    if (deployedReport && this.oneTimeIn(8)) options.abandonFlag = 'leave-mails';
+    return { options, deployedReport };
   }
 
   /**
@@ -170,7 +176,7 @@ class Simulation {
     const version = this.pickRespondingVersion();
     const file = this.pick([undefined, this.backups.at(-1), this.backups.at(-1), this.pick(this.backups)]);
     const result = file ? this.world.restore(version, file) : this.world.reopen(version);
-    this.recordOutcome(`restore ${result ?? (this.world.state(version).move ? 'into a moved database' : 'refused')}`);
+    this.recordOutcome(`restore ${result ?? (this.world.wasMovedAway(version) ? 'into a moved database' : 'refused')}`);
     // 'paused' means that the backup was outdated, so the user has accepted the loss of later mails.
     if (result === 'paused') this.acceptedMails = [];
   }
@@ -199,8 +205,9 @@ class Simulation {
   renameAllInClone() {
     const isDown = this.oneTimeIn(2);
     const { health } = this.world.facts(newMachine(), { isDown });
-    const plan = () =>
-      planOf({ ...new World().facts({ ...newMachine(PASSED_SECRETS), vars: this.pick(DATABASES) }), health });
+    const clone = { ...newMachine(PASSED_SECRETS), vars: this.pick(DATABASES) };
+    // Under its new names the clone finds an empty account. Only `/health` shows the existing Worker.
+    const plan = () => planOf({ ...new World().facts(clone), health });
     if (isDown) assert.match(String(plan().warnings), /did not tell whether another Sealpost/);
     else assert.throws(plan, /Another Sealpost responds/);
     this.recordOutcome('address taken');
@@ -251,12 +258,12 @@ class Simulation {
   }
 }
 
-/** Classifies a deployment. `retire` marks the old database as replaced. */
-function outcomeOf(databasePlan, running) {
+/** Classifies a deployment. */
+function outcomeOf(databasePlan, deployedReport) {
   if (databasePlan.lossEvidence) return 'loss';
   if (databasePlan.retireCondition?.backup) return 'move';
   // This deployment replaces a version whose database has already been moved elsewhere.
-  if (running?.databaseReport?.move) return 'forward';
+  if (deployedReport?.move) return 'forward';
   return 'deployed';
 }
 

@@ -70,7 +70,13 @@ export class World {
 
   /**
    * A version's report on its database (`/v1/backup/state`), in the format of release 0.5.0. `awaits` is the backup
-   * that it must get before it accepts mail, and `expects` the one whose restore would lose nothing.
+   * that it must get before it accepts mail, and `expects` the one whose restore would lose nothing. In the move
+   * from A to B:
+   *
+   *   Database                 awaits   expects   isClosed
+   *   A, after the backup      -        bkp_1     true
+   *   B, before the restore    bkp_1    bkp_1     true
+   *   B, after the restore     -        -         false
    */
   state(version) {
     const database = this.databaseOf(version);
@@ -89,6 +95,10 @@ export class World {
     };
   }
 
+  wasMovedAway(version) {
+    return Boolean(this.state(version).move);
+  }
+
   /** Imitates `backup --close`. Returns the backup file, or undefined if the command is refused. */
   backupAndClose(version) {
     const database = this.databaseOf(version);
@@ -103,11 +113,11 @@ export class World {
   /** Imitates `restore`. Returns 'open', 'paused' if the backup may be outdated, or undefined if it is refused. */
   restore(version, file) {
     const database = this.databaseOf(version);
-    const { awaits, expects, move, holdsData } = this.state(version);
+    const { awaits: awaitedBackup, expects: losslessBackup, move: movedAway, holdsData } = this.state(version);
     const isInUse = !database.isClosed && holdsData;
-    const awaitsOtherBackup = awaits?.startsWith('bkp_') && awaits !== file.id;
-    if (move || isInUse || awaitsOtherBackup) return undefined;
-    const hasAllMails = expects === file.id && !database.metConditions.includes(file.id);
+    const awaitsOtherBackup = awaitedBackup?.startsWith('bkp_') && awaitedBackup !== file.id;
+    if (movedAway || isInUse || awaitsOtherBackup) return undefined;
+    const hasAllMails = losslessBackup === file.id && !database.metConditions.includes(file.id);
     database.mails = [...file.mails];
     database.metConditions.push(file.id);
     this.#open(version);
@@ -117,11 +127,11 @@ export class World {
   /** Imitates `restore --reopen`. Returns 'open', or undefined if it is refused. */
   reopen(version) {
     const database = this.databaseOf(version);
-    const { awaits, expects, move, holdsData } = this.state(version);
-    if (move || !database.isClosed) return undefined;
-    const isUpToDate = expects === database.closingBackupId;
+    const { awaits: awaitedBackup, expects: losslessBackup, move: movedAway, holdsData } = this.state(version);
+    if (movedAway || !database.isClosed) return undefined;
+    const isUpToDate = losslessBackup === database.closingBackupId;
     // If another database was used since the closing, this one must have nothing to send or await.
-    if (!isUpToDate && (holdsData || awaits)) return undefined;
+    if (!isUpToDate && (holdsData || awaitedBackup)) return undefined;
     this.#open(version);
     return 'open';
   }

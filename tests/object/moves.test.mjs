@@ -7,7 +7,8 @@
 //
 // `AWAITED_BACKUP` names the backup that brings the mails along, or starts with `none_` if there is none.
 //
-// The tests share one database, which is open whenever a test starts. They expect these errors:
+// The tests share one database, which is open whenever a test starts. The Worker is at epoch 0 unless the test itself
+// deploys another. They expect these errors:
 //
 // - `database_moved`: the database was retired for a higher epoch than the Worker's.
 // - `database_in_use`: the move would leave mails behind.
@@ -17,6 +18,9 @@ import { after, test } from 'node:test';
 import { objectOf } from '../../crates/worker/src/object/calls.ts';
 import { notices, record, STEADY } from '../e2e/checks.mjs';
 import { startStack } from '../e2e/harness.mjs';
+
+const WRONG_DEPLOYMENT = 'backup_replaced';
+const EPOCH_NOT_HIGHER = 'order_invalid';
 
 const stack = await startStack({ vars: STEADY, isObject: true, isGated: false });
 after(() => stack.stop());
@@ -40,12 +44,13 @@ async function closeWithBackup(backup) {
 
 test('retiring needs the id of the running deployment, and a higher epoch', async () => {
   await deploy({ DEPLOYMENT_ID: 'one', DATABASE_EPOCH: '5' });
-  // Here `backup_replaced` means a wrong deployment id, and `order_invalid` an epoch that is not higher.
   for (const deployment of [null, 'two'])
-    await assertFails('retire', 'backup_replaced', forEpoch(6, { deployment, force: true }));
-  await assertFails('reopen', 'backup_replaced', { deployment: 'two' });
-  await assertFails('retire', 'order_invalid', forEpoch(5, { deployment: 'one' }));
+    await assertFails('retire', WRONG_DEPLOYMENT, forEpoch(6, { deployment, force: true }));
+  await assertFails('reopen', WRONG_DEPLOYMENT, { deployment: 'two' });
+  await assertFails('retire', EPOCH_NOT_HIGHER, forEpoch(5, { deployment: 'one' }));
   assert.equal(await isClosed(), false);
+
+  // The same request may be repeated, but a second move is refused.
   for (const _ of ['once', 'again']) await assertSucceeds('retire', forEpoch(6, { deployment: 'one' }));
   await assertFails('retire', 'database_moved', forEpoch(7, { deployment: 'one' }));
   const { deployment, move, createdAt } = await requestStep('state');
@@ -70,6 +75,7 @@ test('a database with mails is retired only with its closing backup or by force,
   await assertSucceeds('reopen');
   await assertFails('retire', 'database_in_use', forEpoch(10, { backup: 'bkp_outdated' }));
 
+  // Force needs no backup. This version imitates one that once started empty, and so awaits none either.
   await deploy({ AWAITED_BACKUP: 'none_earlier' });
   await assertSucceeds('retire', forEpoch(10, { force: true }));
   // `unretire` with another epoch succeeds, but changes nothing.

@@ -98,13 +98,7 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
       /^delivered +is not known: .*verified destination/m,
     );
 
-    // Cloudflare now responds with a bot challenge, which must not be blamed on a wrong URL.
-    const zone = await serve('127.0.0.1:0', async (_, response) =>
-      response.writeHead(403, { 'cf-mitigated': 'challenge' }).end(),
-    );
-    context.after(zone.close);
-    project.setVars({ PUBLIC_URL: zone.url });
-    assert.doesNotMatch(await assertCommand(check, 1, /a bot challenge.*webhooks.*Bot Fight Mode/), /PUBLIC_URL/);
+    await assertBotChallengeIsReported(context, project, check);
   });
 
   test('delivers a test mail after only init, a login, deploy and check', async (context) => {
@@ -196,6 +190,8 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     project.editConfig('\n[vars]', '\n[vars]\nAPP_WEBHOOK_URL = "https://app.acme.workers.dev/hook"');
     await deployAndCreateWebhook(project, { webhooks, secret });
     await connectWebhook(resend.url, { url: `${edge.url}/v1/receipts/resend`, secret, auto: true });
+
+    // `check` follows the delivery event to the app, and passes only once the app accepts it.
     await assertCommand('npx sealpost check', 1, /stopped at "app".*http_401.*APP_WEBHOOK_SECRETS/);
     appStatus = 200;
     await assertCommand('npx sealpost retry-events --env production --yes', 0);
@@ -207,6 +203,16 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     await completeExistingWebhook(project, { webhooks, secret });
   });
 });
+
+/** A bot challenge by Cloudflare must not be blamed on a wrong URL. */
+async function assertBotChallengeIsReported(context, project, check) {
+  const zone = await serve('127.0.0.1:0', async (_, response) =>
+    response.writeHead(403, { 'cf-mitigated': 'challenge' }).end(),
+  );
+  context.after(zone.close);
+  project.setVars({ PUBLIC_URL: zone.url });
+  assert.doesNotMatch(await project.assertCommand(check, 1, /a bot challenge.*webhooks.*Bot Fight Mode/), /PUBLIC_URL/);
+}
 
 async function changeSenderDomain(project) {
   const { account, assertCommand } = project;
@@ -307,6 +313,7 @@ async function moveToTursoAndBack(project, edge) {
   const backupCommand = suggestedCommand(refusal, 'backup');
 
   // Abandon a move halfway: return to the object and reopen it.
+  writeConfig(project, tursoConfig);
   await backUpAndDeploy(project, backupCommand, 'lost.db');
   writeConfig(project, objectConfig);
   await assertCommand(
@@ -332,7 +339,7 @@ async function moveToTursoAndBack(project, edge) {
 
 /**
  * Renaming the Worker, deleting the object or simply switching to Turso would lose the mails, and must be refused.
- * Leaves `tursoConfig` in place, and returns its refusal, which lists the commands of a move.
+ * Returns the refusal of the switch, which lists the commands of a move.
  */
 async function assertMailsCannotBeLeft(project, { objectConfig, tursoConfig }) {
   const { account, assertCommand } = project;

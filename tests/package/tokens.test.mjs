@@ -25,6 +25,7 @@ import { newProject, suggestedCommand } from './project.mjs';
 
 const INIT = `--database cloudflare --provider cloudflare --from '${MAIL_FROM}'`;
 
+const tokenCommand = (args) => `npx sealpost token ${args} --env staging`;
 const idOf = (token) => hash('sha256', token).slice(0, 8);
 const get = (url, token) => request(url, { headers: { authorization: `Bearer ${token}` } });
 
@@ -44,7 +45,6 @@ suite('sealpost token', { concurrency: 2 }, () => {
     const project = await newProject(context, { released: 'released-12fdd94' });
     const { account, assertCommand } = project;
     const { url } = await project.startEdge('sealpost-staging');
-    const tokenCommand = (args) => `npx sealpost token ${args} --env staging`;
     const secrets = () => account.workers['sealpost-staging'].secrets;
     project.editConfig(
       `\n[${STAGING_VARS}]`,
@@ -109,12 +109,8 @@ suite('sealpost token', { concurrency: 2 }, () => {
       1,
       /names nigt-shift, which has no token, and night-shift would have no entry.*token add nigt-shift/,
     );
-    // Make the saved URL outdated, as if a colleague had since deployed at another address.
-    const savedFile = join(project.home, '.sealpost', 'deployed-staging.json');
-    writeFileSync(
-      savedFile,
-      JSON.stringify({ ...project.readSaved('deployed-staging'), workerUrl: `http://127.0.0.1:${await freePort()}` }),
-    );
+
+    await outdateSavedUrl(project);
     const listed = await assertCommand(
       asAdmin(tokenCommand('list')),
       0,
@@ -137,7 +133,6 @@ suite('sealpost token', { concurrency: 2 }, () => {
     const project = await newProject(context, { released: 'released-12fdd94' });
     const { account, assertCommand } = project;
     const { url } = await project.startEdge('sealpost-staging');
-    const tokenCommand = (args) => `npx sealpost token ${args} --env staging`;
     project.editConfig(`\n[${STAGING_VARS}]`, `\n[${STAGING_VARS}]\nOPERATOR_RULES = "vic: role=viewer"`);
     await assertCommand('npx sealpost deploy staging', 0);
     // Add two tokens by hand, each equal to its name. Ada has no rule, which makes her an admin.
@@ -189,7 +184,6 @@ suite('sealpost token', { concurrency: 2 }, () => {
     const project = await newProject(context, { released: 'released-f319be2' });
     const { assertCommand } = project;
     const { url } = await project.startEdge('sealpost-staging');
-    const tokenCommand = (args) => `npx sealpost token ${args} --env staging`;
     await assertCommand('npx sealpost deploy staging', 0);
     // A daily limit of 0 keeps all of this app's mails waiting.
     const shop = await addToken(project, tokenCommand('add shop --app --rules per_day=0'));
@@ -273,13 +267,7 @@ suite('sealpost token', { concurrency: 2 }, () => {
       '\n[vars]\nOPERATOR_RULES = "lead: role=viewer"\nPRODUCER_RULES = "far: mails=own"\nOPERATOR_ROLES = ""',
     );
     appendFileSync(join(home, 'wrangler.toml'), '\n[secrets]\nrequired = ["KEY_SECRETS"]\n');
-    await assertCommand('npx sealpost token add a:b --app', 1, /1 to 32 letters/);
-    await assertCommand('npx sealpost token add shop --app --rules families=none', 1, /--rules names a family/);
-    await assertCommand(
-      "npx sealpost token add shop --app --rules 'mails=own; app: mails=own'",
-      1,
-      /--rules must be like/,
-    );
+    await assertInvalidArgumentsAreRefused(project);
     const ada = await addToken(project, 'npx sealpost token add ada --role admin');
 
     const ports = { SEALPOST_PORT: await freePort(), SEALPOST_PROVIDER_PORT: await freePort() };
@@ -293,14 +281,12 @@ suite('sealpost token', { concurrency: 2 }, () => {
     child.stdout.on('data', (text) => (output += text));
     const waitForOutput = (pattern) =>
       until(() => pattern.test(output), { what: `sealpost dev says ${pattern}`, timeoutMs: 90_000 });
-    const status = async (path, token) => (await get(`http://127.0.0.1:${ports.SEALPOST_PORT}${path}`, token)).status;
+    const url = `http://127.0.0.1:${ports.SEALPOST_PORT}`;
+    const status = async (path, token) => (await get(`${url}${path}`, token)).status;
     try {
       await waitForOutput(/sealpost ready/);
       assert.match(output, /^warning +OPERATOR_ROLES under \[vars\].*Did you mean OPERATOR_RULES/m);
-      assert.doesNotMatch(
-        await (await fetch(`http://127.0.0.1:${ports.SEALPOST_PORT}/health`)).text(),
-        /without_token/,
-      );
+      assert.doesNotMatch(await (await fetch(`${url}/health`)).text(), /without_token/);
       assert.equal(await status('/v1/tokens', ada), 200);
       const shop = await addToken(project, 'npx sealpost token add shop --app --rules mails=own');
       assert.equal(await status('/v1/events', shop), 200);
@@ -329,19 +315,9 @@ suite('sealpost token', { concurrency: 2 }, () => {
         [401, initialVariables],
       );
 
-      // Freeze wrangler, and trigger a reload. The stack must replace it, and `token add` must wait for the new one.
-      const pidOfWorker = () => JSON.parse(readFileSync(join(home, '.sealpost', 'dev.json'), 'utf8')).pids.worker;
-      const frozenPid = pidOfWorker();
-      process.kill(-frozenPid, 'SIGSTOP');
-      writeFileSync(join(home, 'templates', 'welcome', 'subject.txt'), 'Changed\n');
-      await waitForOutput(/is started again/);
-      assert.equal(await status('/v1/events', await addToken(project, 'npx sealpost token add blog --app')), 200);
-      await waitForOutput(/^templates +the Worker has them/m);
-      assert.deepEqual([groupLives(frozenPid), groupLives(pidOfWorker())], [false, true]);
-      // The second word identifies the templates that the Worker has loaded, which must be the newest build.
-      const stamps = await (await fetch(`http://127.0.0.1:${ports.SEALPOST_PORT}/_/settings`)).text();
-      assert.ok(readFileSync(join(home, 'build', 'project.js'), 'utf8').includes(`"stamp":"${stamps.split(' ')[1]}"`));
+      await assertFrozenWranglerIsReplaced(project, { url, status, waitForOutput });
 
+      // Two edits cannot be applied by a reload, and the stack says so. Its own writes to .dev.vars caused no notice.
       assert.doesNotMatch(output, /\.dev\.vars/);
       appendFileSync(join(home, '.dev.vars'), 'COMPANY_NAME=Acme\n');
       project.editConfig('\n[vars]', '\n[vars]\nFALLBACK_PROVIDER = "smtp"');
@@ -360,3 +336,38 @@ suite('sealpost token', { concurrency: 2 }, () => {
     );
   });
 });
+
+/** Makes it look as if a colleague had since deployed staging at another address. */
+async function outdateSavedUrl(project) {
+  const savedFile = join(project.home, '.sealpost', 'deployed-staging.json');
+  writeFileSync(
+    savedFile,
+    JSON.stringify({ ...project.readSaved('deployed-staging'), workerUrl: `http://127.0.0.1:${await freePort()}` }),
+  );
+}
+
+async function assertInvalidArgumentsAreRefused({ assertCommand }) {
+  await assertCommand('npx sealpost token add a:b --app', 1, /1 to 32 letters/);
+  await assertCommand('npx sealpost token add shop --app --rules families=none', 1, /--rules names a family/);
+  await assertCommand(
+    "npx sealpost token add shop --app --rules 'mails=own; app: mails=own'",
+    1,
+    /--rules must be like/,
+  );
+}
+
+/** Freezes wrangler, and triggers a reload. The stack must replace it, and `token add` must wait for the new one. */
+async function assertFrozenWranglerIsReplaced(project, { url, status, waitForOutput }) {
+  const { home } = project;
+  const pidOfWorker = () => JSON.parse(readFileSync(join(home, '.sealpost', 'dev.json'), 'utf8')).pids.worker;
+  const frozenPid = pidOfWorker();
+  process.kill(-frozenPid, 'SIGSTOP');
+  writeFileSync(join(home, 'templates', 'welcome', 'subject.txt'), 'Changed\n');
+  await waitForOutput(/is started again/);
+  assert.equal(await status('/v1/events', await addToken(project, 'npx sealpost token add blog --app')), 200);
+  await waitForOutput(/^templates +the Worker has them/m);
+  assert.deepEqual([groupLives(frozenPid), groupLives(pidOfWorker())], [false, true]);
+  // The second word identifies the templates that the Worker has loaded, which must be the newest build.
+  const stamps = await (await fetch(`${url}/_/settings`)).text();
+  assert.ok(readFileSync(join(home, 'build', 'project.js'), 'utf8').includes(`"stamp":"${stamps.split(' ')[1]}"`));
+}

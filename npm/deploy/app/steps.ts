@@ -18,7 +18,8 @@ export async function deployPendingApp(deploying: Deploying): Promise<void> {
   await untilItWorks(deploying);
   const { pendingApp, app, api } = deploying;
   if (!pendingApp || !(await deployApp(deploying, pendingApp))) return;
-  // A script that succeeds does not prove that the deployed app has its bindings.
+  // A script that succeeds does not prove that the deployed app has its bindings. So look again: `bindApp` and the
+  // closing instructions tell the user about an app that is still pending.
   app.workers[pendingApp.worker] = await api.deployed(pendingApp.worker);
   deploying.pendingApp = findPendingApp(deploying);
 }
@@ -43,6 +44,7 @@ export async function bindApp(deploying: Deploying): Promise<void> {
   const bindings = await api.bindings(environment.workerName);
   if (bindings?.find(({ name }) => name === 'DEPLOYMENT_ID')?.text !== deploying.id)
     throw new Failure(`The Worker was uploaded, but somebody has replaced it since. Run \`${deployCommand}\` again.`);
+  // A new id lets `pollHealth` tell this upload from the first.
   deploying.id = randomUUID();
   await uploadWithBucket(deploying, { vars: variablesOf(databasePlan, deploying.id) });
   sayPart('worker', `uploaded with ${deferred.map(({ binding }) => binding).join(', ')}`);

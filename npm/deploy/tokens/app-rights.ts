@@ -35,10 +35,11 @@ function readableTokenRules({ listing, after }: Review, name: string): string[] 
   const tokens = listing?.items.filter((token) => token.kind === 'app' && token.name === name) ?? [];
   // The rules of a removed token's placeholder still apply to an app that sends over a service binding.
   const applicable = tokens.filter((token) => !isPlaceholder(token) || after.boundApps.includes(name));
-  // A Worker of 0.4.0 omits `ownRules`. Its `rules` are the token's own only if no entry replaces them.
-  return applicable.flatMap(
-    ({ ownRules, namedIn, rules }) => ownRules ?? (namedIn.includes('PRODUCER_RULES') ? [] : rules),
-  );
+  return applicable.flatMap(({ ownRules, namedIn, rules: rulesInForce }) => {
+    // A Worker of 0.4.0 omits `ownRules`. The rules in force are the token's own unless an entry replaces them.
+    const inferredRules = namedIn.includes('PRODUCER_RULES') ? [] : rulesInForce;
+    return ownRules ?? inferredRules;
+  });
 }
 
 /** The entry is removed, so the token's own rules apply again. */
@@ -69,18 +70,19 @@ const droppedFromEntry = (name: string, rules: string[]): string =>
  * Warns of each new name in `BINDING_APPS`, the apps that send over a service binding. If it is an existing app
  * renamed, that app loses its idempotency keys and rules.
  */
-export function checkNewBoundApps({ before, after, runningVars, secretNames, listing, warnings }: Review): void {
-  // `app` is the token that every first deployment creates.
+export function checkNewBoundApps({ before, after, isFirstDeployment, secretNames, listing, warnings }: Review): void {
+  if (isFirstDeployment) return;
+  // Without a listing, assume the token `app`, which every first deployment creates.
   const appsWithToken = listing?.items.flatMap(({ kind, name }) => (kind === 'app' ? name : [])) ?? ['app'];
   const existingApps = [...new Set([...before.boundApps, ...appsWithToken])];
   const possibleFormerNames = existingApps.filter((name) => !after.boundApps.includes(name));
-  // Nothing can have been renamed on a first deployment, or if all apps are known and each is in the new list.
-  if (!runningVars || (listing && possibleFormerNames.length === 0)) return;
+  const isRenameRuledOut = listing && possibleFormerNames.length === 0;
+  if (isRenameRuledOut) return;
   for (const name of after.boundApps) {
-    const isKnown = existingApps.includes(name) || (!listing && hasOwnSecret(secretNames, 'app', name));
-    if (!isKnown)
-      warnings.push(
-        `BINDING_APPS names ${name}, which is a new app. If it has sent under another name${possibleFormerNames.length > 0 ? ` (${possibleFormerNames.join(', ')})` : ''}, write that name here and in its binding's props: otherwise it loses its rules, and a repeated request can send a second mail`,
-      );
+    if (existingApps.includes(name)) continue;
+    if (!listing && hasOwnSecret(secretNames, 'app', name)) continue;
+    warnings.push(
+      `BINDING_APPS names ${name}, which is a new app. If it has sent under another name${possibleFormerNames.length > 0 ? ` (${possibleFormerNames.join(', ')})` : ''}, write that name here and in its binding's props: otherwise it loses its rules, and a repeated request can send a second mail`,
+    );
   }
 }

@@ -19,6 +19,7 @@ interface TokenFacts {
 export interface Review extends TokenFacts {
   /** The environment's name for `--env`. */
   title: string;
+  isFirstDeployment: boolean;
   /** The deployed settings, and the new ones. */
   before: Parsed;
   after: Parsed;
@@ -28,7 +29,15 @@ export interface Review extends TokenFacts {
 
 export function tokenFindings({ config, title }: Environment, facts: TokenFacts) {
   const before = parseSettings(facts.runningVars ?? {});
-  const review: Review = { ...facts, title, before, after: parseSettings(config.vars), refusals: [], warnings: [] };
+  const review: Review = {
+    ...facts,
+    title,
+    isFirstDeployment: !facts.runningVars,
+    before,
+    after: parseSettings(config.vars),
+    refusals: [],
+    warnings: [],
+  };
   checkOperatorRoles(review);
   checkAppRules(review);
   checkNewBoundApps(review);

@@ -3,24 +3,27 @@ import { say } from '../../lib/say.mjs';
 import { listingOf, type Options, report, storeOf } from './store.ts';
 import { droppedRulesWarning, idOf, isPlaceholder, type Listing, type Token } from './token.ts';
 
-/** The suffix by which a placeholder is addressed, so that repeating `remove NAME` does not remove it too. */
+/**
+ * A removed token may leave a placeholder, which keeps its name and rules in force. That is addressed as
+ * `NAME.removed`, so that repeating `remove NAME` does not remove it too.
+ */
 export const REMOVED = '.removed';
 
 export async function listTokens({ env }: Options): Promise<void> {
   const store = await storeOf(env);
-  const { items, bound, broken } = await listingOf(store);
+  const { items: tokens, bound: appsWithBinding, broken: unreadableSecrets } = await listingOf(store);
   report(`The tokens of ${store.title}:`);
   say(
     formatTable(
-      items.filter((token) => !isPlaceholder(token)),
-      bound,
+      tokens.filter((token) => !isPlaceholder(token)),
+      appsWithBinding,
     ),
   );
-  for (const { name, hash, dropped = [] } of items)
+  for (const { name, hash, dropped = [] } of tokens)
     if (dropped.length > 0) report(`${idOf(hash)}: ${droppedRulesWarning(name, dropped)}.`);
-  for (const { name, rules } of items.filter(isPlaceholder))
+  for (const { name, rules } of tokens.filter(isPlaceholder))
     report(`${name}${REMOVED} admits nobody, and keeps the name of a removed token${rules && ` with ${rules}`}.`);
-  for (const secretName of broken)
+  for (const secretName of unreadableSecrets)
     report(
       `The secret ${secretName} cannot be read, and admits nobody: \`${store.command(`token remove ${secretName}`)}\` removes it.`,
     );

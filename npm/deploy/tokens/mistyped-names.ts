@@ -3,6 +3,9 @@
 // Settings such as PRODUCER_RULES (the limits of apps) refer to tokens by name. If `shop: per_day=100` is mistyped as
 // `shpo: per_day=100`, the real token becomes unrestricted. The Worker cannot distinguish that from a token that is yet
 // to be added. `deploy` can, by comparing the running settings (`before`) with the new ones (`after`).
+//
+// With an admin's token, `deploy` gets the Worker's full list of tokens (`listing`). Without one, it sees only the
+// names of the secrets. These reveal a token that has a secret of its own, but none in a list such as PRODUCER_TOKENS.
 import { nearestName, type Parsed } from '../../lib/parser.mjs';
 import type { Review } from './findings.ts';
 import { hasOwnSecret, type Kind, type Listing, PREFIX, toSecretName } from './token.ts';
@@ -48,24 +51,25 @@ export function checkNamesHaveTokens(review: Review): void {
 
 function hasToken(review: Review, setting: SettingWithNames, name: string): boolean {
   if (knownNames(review, setting.kind).includes(name)) return true;
-  // PRODUCER_TOKEN_MY_SHOP_… fits `my-shop`, `my_shop` and `My-Shop` alike. So it vouches only for a lower-case name
-  // that does not replace another of these spellings.
+  if (!secretSuggestsToken(review, setting.kind, name)) return false;
+  // The secret PRODUCER_TOKEN_MY_SHOP_… fits `my-shop`, `my_shop` and `My-Shop` alike, but the token has only one of
+  // these names. So capitals are suspect, and so is a change of the setting from `my-shop` to `my_shop`.
   const isRespelt = includesSimilar(removedNames(review, setting), name);
-  return secretSuggestsToken(review, setting.kind, name) && name === name.toLowerCase() && !isRespelt;
+  return name === name.toLowerCase() && !isRespelt;
 }
 
 function reportName(review: Review, setting: SettingWithNames, name: string): void {
-  const { before, runningVars, listing, title, refusals, warnings } = review;
+  const { before, isFirstDeployment, listing, title, refusals, warnings } = review;
   const { kind, effectWithoutToken } = setting;
   const isNew = !setting.namesIn(before).includes(name);
-  const mayHaveUnseenToken = runningVars && !listing;
+  const mayHaveUnseenToken = !isFirstDeployment && !listing;
   // A name that is already deployed is reported only if its token is certainly missing.
   if (!isNew && mayHaveUnseenToken) return;
 
   const add = `\`npx sealpost token add ${name} ${kind === 'app' ? '--app' : '--role ROLE'} --env ${title}\``;
   let problem = `${setting.variable} names ${name}, which has no token`;
   let remedy = `Correct the name, or run ${add}`;
-  if (!runningVars) remedy += ' after a deployment without that entry';
+  if (isFirstDeployment) remedy += ' after a deployment without that entry';
   if (mayHaveUnseenToken) {
     problem += ' as far as the names of the secrets tell';
     remedy += `. ${HOW_TO_LOOK}`;
@@ -88,7 +92,10 @@ function guessIntendedName(review: Review, setting: SettingWithNames, name: stri
     ...knownNames(review, kind).filter((each) => !names.includes(each)),
     ...namesInSecrets(review.secretNames, kind).filter((each) => !includesSimilar(names, each)),
   ];
-  return nearestName(name, candidates) ?? (secretSuggestsToken(review, kind, name) ? undefined : removed[0]);
+  const similarName = nearestName(name, candidates);
+  if (secretSuggestsToken(review, kind, name)) return similarName;
+  // Nothing suggests that this token exists, so even a dissimilar name that it has replaced may be the right one.
+  return similarName ?? removed[0];
 }
 
 const removedNames = ({ before, after }: Review, { namesIn }: SettingWithNames): string[] =>

@@ -30,12 +30,14 @@ export async function removeToken({ name = '', env, wait = '0' }: Options): Prom
   }
   const token = findToken(store, items, name);
   const remainingTokens = items.filter(({ hash }) => hash !== token.hash);
+  // Several secrets may hold the same token, which is then listed once for each.
   let entries = items.filter(({ hash }) => hash === token.hash);
-  if (!env) entries = entries.map(asLocalEntry);
+  // The local Worker ignores settings that name a missing token, unless its app also sends over a service binding.
+  if (!env) entries = entries.map((entry) => (hasServiceBinding(entry) ? entry : { ...entry, namedIn: [] }));
   for (const entry of entries) checkRemovable(store, entry, remainingTokens, secretNames);
 
   const placeholders = [];
-  for (const entry of entries.filter((each) => isStillNeeded(each, remainingTokens))) {
+  for (const entry of entries.filter((each) => needsPlaceholder(each, remainingTokens))) {
     if (isPlaceholder(entry)) report(placeholderWarning(store, entry, remainingTokens));
     else placeholders.push(placeholderOf(entry));
   }
@@ -71,9 +73,6 @@ function findToken(store: TokenStore, items: Token[], wanted: string): Token {
   return first;
 }
 
-/** The local Worker ignores settings that name a missing token, unless its app also sends over a service binding. */
-const asLocalEntry = (token: Token): Token => (hasServiceBinding(token) ? token : { ...token, namedIn: [] });
-
 /** Refuses to remove the last admin, a placeholder that a setting still names, or a token that is not in a secret. */
 function checkRemovable(store: TokenStore, token: Token, remainingTokens: Token[], secretNames: string[]): void {
   const { name, namedIn, secret: secretName } = token;
@@ -93,14 +92,19 @@ function checkRemovable(store: TokenStore, token: Token, remainingTokens: Token[
     );
 }
 
-/** Whether the token's name or rules still have an effect, which a placeholder must preserve. */
-function isStillNeeded(token: Token, remainingTokens: Token[]): boolean {
+/**
+ * Whether deleting the token outright would change anybody else's rights. Tokens of the same name share their rules,
+ * so removing the only `shop` token that has `per_day=100` would lift that limit for the others.
+ */
+function needsPlaceholder(token: Token, remainingTokens: Token[]): boolean {
   const sameName = tokensOfSameName(token, remainingTokens);
   const ownRules = token.kind === 'app' ? (ownRulesOf(token) ?? '') : '';
   const remainingRules = sameName.map(ownRulesOf).find(Boolean) ?? '';
   const lostRules = droppedRules(ownRules, remainingRules);
   if (sameName.length > 0) return lostRules.length > 0;
-  // The Worker takes a name without a token for a typo, and refuses the tokens that may have been meant.
+
+  // This is the last token of its name. If a setting still had that name, the Worker would take it for a typo, and
+  // refuse the tokens that may have been meant.
   const isNamedInSetting = token.namedIn.length > 0;
   const affectsStoredMails = lostRules.some((rule) => /^(mails|per_day)=/.test(rule));
   return isNamedInSetting || affectsStoredMails;
@@ -119,12 +123,14 @@ function placeholderWarning(store: TokenStore, token: Token, remainingTokens: To
 
 async function rewriteSecrets(store: TokenStore, { token, entries, remainingTokens, placeholders }: Removal) {
   for (const secretName of new Set(entries.map((each) => each.secret))) {
-    const others = [...remainingTokens, ...placeholders].filter((other) => other.secret === secretName);
-    // A token's own secret is overwritten with its placeholder, if it gets one. A list keeps its other entries.
-    const [placeholder] = isList(secretName) ? [] : others;
-    if (placeholder)
+    const keptEntries = [...remainingTokens, ...placeholders].filter((each) => each.secret === secretName);
+    if (isList(secretName) || !keptEntries[0]) {
+      // This rewrites a list without the token, or deletes the token's own secret.
+      await store.remove(secretName, keptEntries);
+    } else {
+      const placeholder = keptEntries[0];
       await store.put(secretName, `${placeholder.name}:${placeholder.hash} ${ownRulesOf(placeholder) ?? ''}`.trimEnd());
-    else await store.remove(secretName, others);
+    }
   }
   store.forget?.(token.hash);
 }

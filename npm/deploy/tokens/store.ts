@@ -16,7 +16,6 @@ export interface TokenStore {
   url: string | undefined;
   /** Whether a Worker that refuses connections is only restarting. */
   willListen?(): Promise<boolean>;
-  /** The tokens that may be an admin's. */
   possibleAdminTokens: string[];
   /** The variables of wrangler.toml. */
   vars: Record<string, unknown>;
@@ -60,14 +59,18 @@ export async function untilApplied(
   isApplied: (response: JsonResponse<Listing>) => boolean,
 ): Promise<void> {
   if (!store.url) return;
-  for (const deadline = Date.now() + Number(wait) * 1_000; ; await sleep(POLL_MS)) {
+  const deadline = Date.now() + Number(wait) * 1_000;
+  while (true) {
     const response = await requestWithTokens<Listing>(store.url + path, tokens);
     // The response of a proxy, or a server error, proves nothing.
     const isConclusive = response.status === 200 || (response.status < 500 && response.body.code !== undefined);
     if (isConclusive && isApplied(response)) return;
-    if (Date.now() < deadline && (response.error !== 'ECONNREFUSED' || (await store.willListen?.()))) continue;
-    const why = isConclusive ? `it has not after ${wait} s` : `it does not tell (${reasonOf(response)})`;
-    return report(`The change is stored, and the Worker at ${store.url} should follow it; ${why}.`);
+    const mayStillApply = Date.now() < deadline && (response.error !== 'ECONNREFUSED' || (await store.willListen?.()));
+    if (!mayStillApply) {
+      const why = isConclusive ? `it has not after ${wait} s` : `it does not tell (${reasonOf(response)})`;
+      return report(`The change is stored, and the Worker at ${store.url} should follow it; ${why}.`);
+    }
+    await sleep(POLL_MS);
   }
 }
 

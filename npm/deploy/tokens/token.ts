@@ -49,7 +49,6 @@ export const idOf = (hash: string): string => hash.slice(0, 8);
 
 export const isList = (secretName: string): boolean => /^(PRODUCER|OPERATOR)_TOKENS$/.test(secretName);
 
-/** Whether its app also sends through a service binding. */
 export const hasServiceBinding = ({ namedIn }: Token): boolean => namedIn.includes('BINDING_APPS');
 
 export const isPlaceholder = ({ hash }: Token): boolean => hash.includes(PLACEHOLDER_MARK);

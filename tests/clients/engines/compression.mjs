@@ -154,8 +154,8 @@ describe('a compressed content in the object', () => {
       {
         recipient_hash: 'ann',
         team_hash: 'team',
-        word: 'subject',
-        label: 'example',
+        local_word: 'subject',
+        domain_label: 'example',
         after_kind: '',
         after_id: '',
         bytes_max: 40_000,
