@@ -44,17 +44,17 @@ export async function undoneOperations(worker: Worker, state: State, file: Backu
     return [
       `The Worker is of an earlier release, whose restore undoes all later suppressions, erasures and cancellations. After ${deploy()}, it keeps the suppressions.`,
     ];
-  const redoAdvice = (what: string, names: Cell[], words: string): string[] =>
-    names.length > 0
+  const redoAdvice = (operation: string, targets: Cell[], redoCommand: string): string[] =>
+    targets.length > 0
       ? [
-          `The restore undoes ${counted(names.length, what)}. After your verdicts on its unknown mails, run ${command(words)} for each of:\n  ${names.join('\n  ')}`,
+          `The restore undoes ${counted(targets.length, operation)}. After your verdicts on its unknown mails, run ${command(redoCommand)} for each of:\n  ${targets.join('\n  ')}`,
         ]
       : [];
   const mails = await findCanceledMails(worker, file);
-  const ids = mails.flatMap(([id, isPurged]) => (isPurged ? [] : [id]));
-  const purged = mails.length - ids.length;
+  const canceledIds = mails.flatMap(([id, isPurged]) => (isPurged ? [] : [id]));
+  const purged = mails.length - canceledIds.length;
   return [
-    ...redoAdvice('cancellation', ids, 'cancel ID'),
+    ...redoAdvice('cancellation', canceledIds, 'cancel ID'),
     ...redoAdvice('erasure', await findErasedPeople(worker, file), 'forget --recipient-hash HASH'),
     ...(purged > 0 ? [`The restore brings back ${counted(purged, 'purged mail')}.`] : []),
     'The present suppressions stay.',
@@ -113,6 +113,7 @@ async function describeDroppedMails(
   let mails = 0;
   let waiting = 0;
   for await (const rows of pagesOf<AcceptedMail>(worker, 'mails', null)) {
+    // `value ->> 1` is the id in each row.
     const idsInBackup = new Set(
       file.all('SELECT id FROM outbox WHERE id IN (SELECT value ->> 1 FROM json_each(?))', JSON.stringify(rows)).flat(),
     );

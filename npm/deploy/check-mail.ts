@@ -25,18 +25,18 @@ const PROGRESS_MS = 15_000;
 const CLOUDFLARE_EVENT_DUE_MS = 10_000;
 
 /** The stages of a recorded mail, each with the test for having passed it and the line to print then. */
-const MAIL_STAGES: { name: string; isPassed(mail: Mail): boolean; done(mail: Mail): string }[] = [
-  { name: 'queued', isPassed: (mail) => mail.status !== 'pending', done: () => 'the queue took it' },
-  { name: 'consumed', isPassed: (mail) => mail.claimCount > 0, done: () => 'the Worker got it from the queue' },
+const MAIL_STAGES: { name: string; isPassed(mail: Mail): boolean; message(mail: Mail): string }[] = [
+  { name: 'queued', isPassed: (mail) => mail.status !== 'pending', message: () => 'the queue took it' },
+  { name: 'consumed', isPassed: (mail) => mail.claimCount > 0, message: () => 'the Worker got it from the queue' },
   {
     name: 'sent',
     isPassed: (mail) => mail.status === 'sent',
-    done: (mail) => `the provider took it as ${mail.providerMessageId}`,
+    message: (mail) => `the provider took it as ${mail.providerMessageId}`,
   },
   {
     name: 'delivered',
     isPassed: (mail) => mail.delivery === 'delivered',
-    done: () => "the provider's event says that it arrived",
+    message: () => "the provider's event says that it arrived",
   },
 ];
 
@@ -75,7 +75,7 @@ export async function followMail(deployment: Deployment, id: string, recipient: 
       const { status, body } = await getAsOperator<Mail>(deployment, `intents/${id}`);
       if (status === 200) mail = body as Mail;
     }
-    sayPart(stage.name, stage.done(mail));
+    sayPart(stage.name, stage.message(mail));
     if (stage.name === 'sent' && !(await reportProvider(deployment, mail)).sendsEvents) return;
   }
 }

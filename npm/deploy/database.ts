@@ -23,10 +23,10 @@ const STATE_QUERIES = {
 
 /** These show which hashing secrets the mails need. They may scan a table, so they run only if the Worker lacks one. */
 const SECRET_QUERIES = {
-  // `resend = 0` skips the mails that an operator sent again.
+  // The secrets that hashed the newest mail's key. `resend = 0` skips the mails that an operator sent again.
   keyIds:
     'SELECT group_concat(DISTINCT secret_id) FROM intent_keys WHERE outbox_id = (SELECT id FROM outbox WHERE resend = 0 ORDER BY seq DESC LIMIT 1)',
-  // `letters` holds the mails' contents.
+  // The newest recipient whose address can still be read from a mail's content (`letters`), with the stored hash.
   recipient: `SELECT json_object('hash', recipient_hash, 'address', lower(body ->> '$.to.email'))
    FROM outbox CROSS JOIN letters ON outbox_id = id WHERE iif(json_valid(body), body ->> '$.to.email', NULL) NOTNULL ORDER BY seq DESC LIMIT 1`,
 };

@@ -49,6 +49,8 @@ function isOtherSealpost(running: WorkerVersion, { environment, saved, shell, is
   const wasDeployedFromHere = saved.operatorToken && saved.workerUrl;
   if (acceptsOurAdminToken || wasDeployedFromHere) return false;
   const hasOtherQueue = running.vars.QUEUE_NAME !== environment.trimmedVariable('QUEUE_NAME');
+  // A project that was deployed before has its PUBLIC_URL in wrangler.toml, except in Workers Builds, which keeps
+  // no edits.
   const isProjectNew = isAddressNew && !shell.WRANGLER_CI_OVERRIDE_NAME;
   return hasOtherQueue || isProjectNew;
 }

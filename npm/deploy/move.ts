@@ -16,7 +16,7 @@ import type { WorkerVersion } from './worker-version.ts';
 
 export type DatabaseChange = Facts & { running: WorkerVersion };
 
-/** The part of a request to retire a database that says why no mail is left behind. With neither, it must be empty. */
+/** When the Worker may retire its database. Without either member, the database must be empty. */
 export interface RetireCondition {
   /** The id of a backup that must still have all its mails. */
   backup?: string;

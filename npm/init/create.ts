@@ -61,6 +61,7 @@ export async function createInApp(
       `Check that the app's Worker is called ${app.config.name}. If not, change that name in ${relative('', path)}.`,
     );
 
+  // This must follow `connect`, which plans whether the app gets the Vite plugin.
   // An outer home is a folder for the secrets under ~/.local/state/sealpost/.
   if (!hidesSecrets(app, changes)) giveOuterHome(folder);
   writeProject(folder, text, choices);

@@ -92,7 +92,7 @@ function eventsSettingFor(endpoints, APP_WEBHOOK_EVENTS) {
   // The Worker's parser returns event types only for the names in APP_WEBHOOK_URL, so each endpoint needs some URL.
   const APP_WEBHOOK_URL = formatSetting(endpoints.map(({ name, url = BOUND_URL }) => [name, url]));
   const subscribers = parseSettings({ APP_WEBHOOK_URL, APP_WEBHOOK_EVENTS }).endpoints;
-  // The common endpoint's event types have no name prefix, so they must come first in the list.
+  // The common endpoint's event types have no name prefix, so they must come first. Its name '' sorts first.
   subscribers.sort((a, b) => a.name.localeCompare(b.name));
   return formatSetting(subscribers.flatMap(({ name, types }) => types.map((type) => [name, type])));
 }

@@ -33,7 +33,8 @@ export function linkStack(project: string, dataFolder: string): string {
   const enclosingApp = appAround(dirname(project));
   const app = enclosingApp ?? project;
   // Outside an app's folder, linking is needed only if `BINDING_APPS` lets some app call through a service binding.
-  const registries = enclosingApp || configIn(project).vars?.BINDING_APPS ? registriesOf(app) : [];
+  const needsLinking = enclosingApp || configIn(project).vars?.BINDING_APPS;
+  const registries = needsLinking ? registriesOf(app) : [];
   const conflicts = syncAll(registries, dataFolder);
   // Inside an app, `readiness` reports the conflicts instead.
   if (!enclosingApp) for (const warning of new Set(conflicts)) sayPart('warning', warning);

@@ -55,7 +55,7 @@ interface Counts {
  * suppression is one that was removed in Sealpost earlier; an import does not restore it.
  */
 interface BatchResponse extends Counts {
-  /** The batch's entries, which `postBatch` adds. */
+  /** The batch's entries, which `takeAndPostBatch` adds. */
   sent: Entry[];
   lifted: number[];
   invalid: number[];
@@ -116,10 +116,10 @@ async function isConfirmed(dryRun: () => Promise<Outcome>): Promise<boolean> {
   return /^y(es)?$/i.test(response?.trim() ?? '');
 }
 
-/** Like `postBatch`, but if the Worker is too old to accept `importId`, the job goes on without one. */
-async function sendBatch(job: Job, waiting: Entry[], { undo }: { undo?: true } = {}): Promise<BatchResponse> {
+/** Takes a batch out of `waiting`, and posts it. If the Worker is too old for `importId`, the job drops that. */
+async function sendNextBatch(job: Job, waiting: Entry[], { undo }: { undo?: true } = {}): Promise<BatchResponse> {
   try {
-    return await postBatch(job, waiting, undo);
+    return await takeAndPostBatch(job, waiting, undo);
   } catch (error) {
     // This is the response of a Worker up to 0.5.0.
     const isImportIdRefused = job.importId && hasCode(error, 'order_invalid');
@@ -132,12 +132,12 @@ async function sendBatch(job: Job, waiting: Entry[], { undo }: { undo?: true } =
       `The Worker is of an earlier release. Only an import after ${job.worker.commands.deploy()} can be taken back.`,
     );
     job.importId = undefined;
-    return postBatch(job, waiting);
+    return takeAndPostBatch(job, waiting);
   }
 }
 
 /** Posts as many of the first entries as one request holds, and takes them out of `waiting`. */
-async function postBatch({ worker, options, importId, dryRun }: Job, waiting: Entry[], undo?: true) {
+async function takeAndPostBatch({ worker, options, importId, dryRun }: Job, waiting: Entry[], undo?: true) {
   let addresses: string[] = [];
   // The body is built anew for each attempt, because the client lowers `batchSize` after repeated failures.
   const response = await worker.post<BatchResponse>('suppressions/import', () => {
@@ -152,6 +152,7 @@ async function postBatch({ worker, options, importId, dryRun }: Job, waiting: En
       dryRun,
     };
   });
+  // `addresses` are now those of the attempt that succeeded.
   return { ...response, sent: waiting.splice(0, addresses.length) };
 }
 
@@ -168,7 +169,7 @@ async function sendUndo(job: Job): Promise<Outcome> {
   const waiting = [...new Map(list.entries.map((entry) => [entry.address, entry])).values()];
   const report = { dryRun, addresses: waiting.length, undone: 0, stillSuppressed: 0 };
   while (waiting.length > 0) {
-    const { undone = 0, unchanged } = await sendBatch(job, waiting, { undo: true }).catch((error) =>
+    const { undone = 0, unchanged } = await sendNextBatch(job, waiting, { undo: true }).catch((error) =>
       Promise.reject(withResumeAdvice(error, report.undone, job)),
     );
     report.undone += undone;
@@ -203,7 +204,7 @@ async function sendImport(job: Job): Promise<Outcome> {
     const waiting = entries.filter((entry) => entry.reason === reason);
     try {
       while (waiting.length > 0) {
-        const response = await sendBatch(job, waiting);
+        const response = await sendNextBatch(job, waiting);
         addToReport(report, reason, response);
         done += response.sent.length;
         worker.progress(

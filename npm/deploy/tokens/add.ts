@@ -37,8 +37,8 @@ export async function addToken({ name = '', role, rules: requestedRules, env, wa
   );
   say(token);
   // Work out which rules the Worker will apply, since wrangler.toml may override those just stored.
-  const preview = listingFrom(store.vars, { [secretName]: value });
-  const effectiveRules = typeof preview === 'string' ? undefined : preview.items[0]?.rules;
+  const listingOrError = listingFrom(store.vars, { [secretName]: value });
+  const effectiveRules = typeof listingOrError === 'string' ? undefined : listingOrError.items[0]?.rules;
   if (effectiveRules && effectiveRules !== rules)
     report(
       `${PREFIX[kind]}_RULES in wrangler.toml gives it "${effectiveRules}"${env ? ', once that is deployed' : ''}.`,
