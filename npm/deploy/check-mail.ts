@@ -76,18 +76,17 @@ export async function followMail(deployment: Deployment, id: string, recipient: 
       if (status === 200) mail = body as Mail;
     }
     sayPart(stage.name, stage.message(mail));
-    if (stage.name === 'sent' && !(await reportProvider(deployment, mail)).sendsEvents) return;
+    if (stage.name === 'sent') {
+      const provider = mail.provider ?? deployment.provider;
+      if (provider === deployment.fallback) await sayFallback(deployment);
+      const sendsEvents = PROVIDER_SETUPS[provider]?.eventSteps;
+      if (!sendsEvents)
+        return sayPart(
+          'delivered',
+          `is not known: ${provider} has no delivery events. Look into the recipient's mailbox`,
+        );
+    }
   }
-}
-
-/** Reports it if the provider that took the mail is the fallback, or sends no delivery events to wait for. */
-async function reportProvider(deployment: Deployment, mail: Mail) {
-  const activeProvider = mail.provider ?? deployment.provider;
-  if (activeProvider === deployment.fallback) await sayFallback(deployment);
-  const sendsEvents = Boolean(PROVIDER_SETUPS[activeProvider]?.eventSteps);
-  if (!sendsEvents)
-    sayPart('delivered', `is not known: ${activeProvider} has no delivery events. Look into the recipient's mailbox`);
-  return { sendsEvents };
 }
 
 function lacksCloudflareEvent({ provider }: Deployment, mail: Mail): boolean {

@@ -76,8 +76,8 @@ export function checkNewBoundApps({ before, after, isFirstDeployment, secretName
   const appsWithToken = listing?.items.flatMap(({ kind, name }) => (kind === 'app' ? name : [])) ?? ['app'];
   const existingApps = [...new Set([...before.boundApps, ...appsWithToken])];
   const possibleFormerNames = existingApps.filter((name) => !after.boundApps.includes(name));
-  const isRenameRuledOut = listing && possibleFormerNames.length === 0;
-  if (isRenameRuledOut) return;
+  // Nothing was renamed if all apps are known, and each is in the new list.
+  if (listing && possibleFormerNames.length === 0) return;
   for (const name of after.boundApps) {
     if (existingApps.includes(name)) continue;
     if (!listing && hasOwnSecret(secretNames, 'app', name)) continue;

@@ -84,8 +84,8 @@ function reportName(review: Review, setting: SettingWithNames, name: string): vo
 
 /** A mistyped name was probably meant to be one that has left the setting, or that of a token without an entry. */
 function guessIntendedName(review: Review, setting: SettingWithNames, name: string): string | undefined {
-  const { kind } = setting;
-  const names = setting.namesIn(review.after);
+  const { kind, namesIn } = setting;
+  const names = namesIn(review.after);
   const removed = removedNames(review, setting);
   const candidates = [
     ...removed,

@@ -37,7 +37,8 @@ export async function removeToken({ name = '', env, wait = '0' }: Options): Prom
   for (const entry of entries) checkRemovable(store, entry, remainingTokens, secretNames);
 
   const placeholders = [];
-  for (const entry of entries.filter((each) => needsPlaceholder(each, remainingTokens))) {
+  for (const entry of entries) {
+    if (!needsPlaceholder(entry, remainingTokens)) continue;
     if (isPlaceholder(entry)) report(placeholderWarning(store, entry, remainingTokens));
     else placeholders.push(placeholderOf(entry));
   }
