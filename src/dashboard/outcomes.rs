@@ -11,6 +11,7 @@ use crate::db::operate::forget::Removed;
 use crate::http::responses::{OrNull, Time};
 use crate::mail::status::Phase;
 use crate::operate::catalogue::OperationResponse;
+use crate::operate::dead_letters::STAYS_ENDED;
 use crate::operate::retry_dead::RetriedMails;
 use crate::operate::unknown::Resolved;
 
@@ -262,9 +263,36 @@ fn count_retries(response: &RetriedMails) -> RetryCounts {
         match mail.result {
             "retried" => counts.retried += 1,
             "still_unreadable" => counts.unreadable += 1,
-            "not_dead" | "not_found" => {}
+            "not_dead" | "not_found" | STAYS_ENDED => {}
             _ => counts.ended += 1,
         }
     }
     counts
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::operate::retry_dead::RetriedMail;
+
+    #[test]
+    fn a_mail_that_a_retry_leaves_unchanged_does_not_count_as_closed() {
+        for (result, closed) in [("stays", 0), ("suppressed", 1)] {
+            let mail = RetriedMail {
+                id: None,
+                seq: None,
+                result,
+                why: None,
+            };
+            let counts = count_retries(&RetriedMails {
+                items: vec![mail],
+                next: None,
+            });
+            assert_eq!(
+                (counts.retried, counts.ended, counts.unreadable),
+                (0, closed, 0),
+                "{result}"
+            );
+        }
+    }
 }

@@ -22,7 +22,7 @@ const ROUNDS_MAX: u32 = 3;
 
 // The API's codes for the `result` of a mail that is left unchanged.
 const IN_OTHER_STATE: &str = "not_dead";
-pub(super) const STAYS_ENDED: &str = "stays";
+pub(crate) const STAYS_ENDED: &str = "stays";
 pub(super) const WOULD_FAIL_AGAIN: &str = "still_unreadable";
 
 /// Retries the mails among `ids` that are in the state `expected`, and returns the decision for each. Unknown ids are
