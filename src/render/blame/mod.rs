@@ -37,7 +37,7 @@ pub(super) fn blame(trace: &Trace, error: &Error, traced_error: Option<&Error>) 
     let error = innermost(error);
     // Sealpost's checks and filters attach a `Refusal` with the rejected value. The engine's own errors have none.
     let refusal = traced_error.map_or(error, innermost).source();
-    let refusal = refusal.and_then(|source| source.downcast_ref::<Refusal>());
+    let refusal = refusal.and_then(|cause| cause.downcast_ref::<Refusal>());
     let missing_name = undefined_name(error);
     let code = refusal.map_or_else(|| code_of(error.kind(), missing_name), |refusal| refusal.error);
     let search = Search {
@@ -70,7 +70,7 @@ pub(super) fn blame(trace: &Trace, error: &Error, traced_error: Option<&Error>) 
 }
 
 fn innermost(error: &Error) -> &Error {
-    let inner = error.source().and_then(|source| source.downcast_ref::<Error>());
+    let inner = error.source().and_then(|cause| cause.downcast_ref::<Error>());
     inner.map_or(error, innermost)
 }
 
@@ -84,23 +84,24 @@ fn undefined_name(error: &Error) -> Option<&str> {
 struct Search<'a> {
     trace: &'a Trace,
     code: RenderError,
-    /// The source of the failed expression, including its checks.
+    /// The text of the failed expression, including its checks.
     expression: &'a str,
 }
 
 impl Search<'_> {
-    /// Finds a rejected value in the data, or else the values that it was computed from.
+    /// Finds a rejected value in the data, or else what it was computed from: in this expression, or in an earlier tag.
     fn rejected_value(&self, Refusal { value, site, .. }: &Refusal, name_from_engine: Option<&str>) -> Option<Path> {
         if value.is_undefined() {
+            // Prefer the check's name where it is the fuller one, such as `offer.name` for the engine's `offer`.
             let name_from_check = name_in_site(site);
-            return match name_from_engine {
-                Some(other_name) if !name_from_check.contains(other_name) => self.missing_value(other_name),
-                _ => self.missing_value(name_from_check),
-            };
+            let unrelated_name = name_from_engine.filter(|name| !name_from_check.contains(name));
+            return self.missing_value(unrelated_name.unwrap_or(name_from_check));
         }
-        self.locate(value, if site.is_empty() { self.expression } else { site })
+        // Only checks have a site. Ordinary filters leave it empty.
+        let template_text = if site.is_empty() { self.expression } else { site };
+        self.locate(value, template_text)
             .or_else(|| self.faulty_operands())
-            .or_else(|| self.source_of_string(value.as_str()?))
+            .or_else(|| self.origin_of_string(value.as_str()?))
     }
 
     /// Finds the missing value that the template calls `name`. For `offer.name`, the path ends in `offer.name` even if
@@ -138,8 +139,8 @@ impl Search<'_> {
     /// Finds a value in the data, unless the template computed it.
     ///
     /// Strings, lists and maps are matched by identity. Other values are matched by equality, preferring the latest
-    /// look-up whose key occurs in `source`.
-    fn locate(&self, value: &Value, source: &str) -> Option<Path> {
+    /// look-up whose key occurs in `template_text`.
+    fn locate(&self, value: &Value, template_text: &str) -> Option<Path> {
         if value.as_object().is_some() {
             return path_of_object(value);
         }
@@ -148,7 +149,10 @@ impl Search<'_> {
             None => look_up.found.kind() == value.kind() && look_up.found == *value,
         };
         let candidates = self.trace.look_ups.iter().filter(is_same_value);
-        match candidates.clone().rfind(|look_up| is_mentioned_in(look_up, source)) {
+        match candidates
+            .clone()
+            .rfind(|look_up| is_mentioned_in(look_up, template_text))
+        {
             Some(look_up) => Some(look_up.path()),
             None => common_prefix(candidates.map(LookUp::path)),
         }
@@ -168,16 +172,16 @@ impl Search<'_> {
 
     /// Finds the string from which an earlier tag made `derived`, such as `url` after `{% set tidy = url|trim %}`. It
     /// recognises arithmetic, trimming and changes of case.
-    fn source_of_string(&self, derived: &str) -> Option<Path> {
+    fn origin_of_string(&self, derived: &str) -> Option<Path> {
         self.trace.operands.iter().rev().find_map(|operand| {
             let text = operand.value.as_str()?;
-            let is_source = if type_verdict(operand) == Verdict::Invalid {
+            let is_origin = if type_verdict(operand) == Verdict::Invalid {
                 // A string was used as a number: `"a" * 2` contains it, and `"a" * 0` is empty.
                 derived.contains(text) || derived.is_empty()
             } else {
                 derived.trim().eq_ignore_ascii_case(text.trim())
             };
-            if is_source {
+            if is_origin {
                 self.locate(&operand.value, "")
             } else {
                 None
@@ -186,7 +190,7 @@ impl Search<'_> {
     }
 }
 
-/// Whether a piece of template source mentions the key of this look-up.
+/// Whether a piece of template text mentions the key of this look-up.
 fn is_mentioned_in(look_up: &LookUp, text: &str) -> bool {
     let mut names = text.split(|c: char| !c.is_alphanumeric() && c != '_');
     match look_up.key.as_str() {
@@ -206,11 +210,11 @@ fn common_prefix(paths: impl Iterator<Item = Path>) -> Option<Path> {
     })
 }
 
-fn code_of(kind: ErrorKind, missing_value: Option<&str>) -> RenderError {
+fn code_of(kind: ErrorKind, missing_name: Option<&str>) -> RenderError {
     use ErrorKind::{CannotUnpack, InvalidOperation, OutOfFuel, UndefinedError, UnknownMethod, WriteFailure};
     if matches!(kind, OutOfFuel | WriteFailure) {
         RenderError::ContentTooLarge
-    } else if kind == UndefinedError || missing_value.is_some() {
+    } else if kind == UndefinedError || missing_name.is_some() {
         RenderError::DataIncomplete
     } else if matches!(
         kind,

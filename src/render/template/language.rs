@@ -6,6 +6,7 @@
 //! | Reader  | Key of the files | Language of the mail |
 //! |---------|------------------|----------------------|
 //! | `de-AT` | `de`             | `de-AT`              |
+//! | `en-GB` | `DEFAULT_FILES`  | `en-GB`              |
 //! | `fr`    | `DEFAULT_FILES`  | `en`                 |
 
 use sealpost_languages::{DEFAULT_FILES, IsDefaultLanguage, default_key, is_same_language, keys};
@@ -24,27 +25,28 @@ pub(super) struct Translation {
 }
 
 impl Template {
+    /// Returns the translation nearest to `wanted`, or else the files of the default language.
     pub(super) fn choose_translation(&self, wanted: Option<&str>, family_language: Option<&str>) -> Translation {
         let has_key = |key: &String| self.languages.contains_key(key);
         let default_language = family_language.unwrap_or(DEFAULT_LOCALE);
-        let fallback_in = |lang: &str| Translation {
+        let mut lang = default_language;
+        if let Some(wanted) = wanted {
+            let wants_default_language = is_same_language(wanted, default_language);
+            let default_files_suit = wants_default_language && self.languages.contains_key(DEFAULT_FILES);
+            if let Some(translation) = best_translation(wanted, default_files_suit, has_key) {
+                return translation;
+            }
+            // The reader's tag still decides the formats if the text is in their language, as with `en-GB` and `en`.
+            // It is also trusted if neither the family nor a translation indicates the template's language.
+            let is_language_unknown = family_language.is_none() && !self.is_translated();
+            if wants_default_language || is_language_unknown {
+                lang = wanted;
+            }
+        }
+        Translation {
+            // The default language may have files under its own key, such as `en`, instead of untranslated ones.
             key: default_key(default_language, has_key).unwrap_or_default(),
             lang: lang.to_owned(),
-        };
-        let Some(wanted) = wanted else {
-            return fallback_in(default_language);
-        };
-        let is_default_language = is_same_language(wanted, default_language);
-        let default_files_suit = is_default_language && self.languages.contains_key(DEFAULT_FILES);
-        if let Some(translation) = best_translation(wanted, default_files_suit, has_key) {
-            return translation;
-        }
-        // If neither the family nor a translation indicates the template's language, trust the app's locale.
-        let is_language_unknown = family_language.is_none() && !self.is_translated();
-        if is_default_language || is_language_unknown {
-            fallback_in(wanted)
-        } else {
-            fallback_in(default_language)
         }
     }
 
@@ -58,25 +60,26 @@ impl Templates {
     /// else the default.
     pub fn unsubscribe_page(&self, wanted: &[String], family_language: Option<&str>) -> (Option<&Texts>, String) {
         let pages = &self.compiled.unsubscribe_page;
-        let family_language = family_language.unwrap_or(DEFAULT_LOCALE);
-        for tag in wanted.iter().map(String::as_str).chain([family_language]) {
-            let is_default_language = is_same_language(tag, family_language);
-            let default_files_suit = is_default_language && self.compiled.has_own_page;
+        let default_language = family_language.unwrap_or(DEFAULT_LOCALE);
+        for tag in wanted.iter().map(String::as_str).chain([default_language]) {
+            let wants_default_language = is_same_language(tag, default_language);
+            let default_files_suit = wants_default_language && self.compiled.has_own_page;
             if let Some(Translation { key, lang }) =
                 best_translation(tag, default_files_suit, |key| pages.contains_key(key))
             {
                 return (pages.get(&key), lang);
             }
-            if is_default_language {
+            if wants_default_language {
                 return (pages.get(DEFAULT_FILES), tag.to_owned());
             }
         }
+        // Not reached: the last tag is the default language.
         (pages.get(DEFAULT_FILES), String::new())
     }
 }
 
 /// Returns the nearest translation, or `None` if the default files are the best match. `default_files_suit` means that
-/// those are written in the wanted language, so that they rank above related languages.
+/// those exist and are written in the wanted language, so that they rank above related languages.
 fn best_translation(wanted: &str, default_files_suit: bool, has_key: impl Fn(&String) -> bool) -> Option<Translation> {
     let best_first = keys(wanted, IsDefaultLanguage(default_files_suit)).into_iter();
     let key = best_first.take_while(|key| key != DEFAULT_FILES).find(has_key)?;
