@@ -167,30 +167,19 @@ impl<S: Sockets> Client<S> {
             {
                 return Ok((slot, idle));
             }
-            let open_new = async {
-                let mut connection = Connection::open(&self.sockets, server, mail, &mut report.step).await?;
-                self.has_connected.set(true);
-                report.step = Step::Sender;
-                connection.mail_from(mail).await.map(|_| connection)
+            let stop = match self
+                .start_on_new_connection(server, mail, clock, &mut report.step)
+                .await
+            {
+                Ok(connection) => return Ok((slot, connection)),
+                Err(stop) => stop,
             };
-            // Some servers let excess connections hang. Abandon this one if it is slow and another connection has
-            // meanwhile been returned to the pool.
-            let returned_before = pool.return_count();
-            let another_works = async {
-                clock.sleep(SLOW_CONNECT_WAIT).await;
-                pool.wait_until(|| pool.return_count() > returned_before).await;
-            };
-            let stop = match run_until(another_works, open_new).await {
-                Some(Ok(connection)) => return Ok((slot, connection)),
-                // The server rejects this mail's sender or size, so another connection would not help.
-                Some(Err(Stop::Reply(reply)))
-                    if report.step == Step::Sender && reply.code != CLOSING && !limits_connections(&reply) =>
-                {
-                    return Err(Stop::Reply(reply));
-                }
-                Some(Err(stop)) => stop,
-                None => Stop::Abandoned,
-            };
+            // If the server rejects this mail's sender or size, another connection would not help.
+            let is_mail_refused = report.step == Step::Sender
+                && matches!(&stop, Stop::Reply(reply) if reply.code != CLOSING && !limits_connections(reply));
+            if is_mail_refused {
+                return Err(stop);
+            }
             // The server is either at its connection limit or down. The other connections show which: retry once one
             // has logged in, and fail if none is left.
             slot.release_and_lower_limit();
@@ -200,6 +189,33 @@ impl<S: Sockets> Client<S> {
                 return Err(stop);
             }
         }
+    }
+
+    /// Connects, logs in and sends `MAIL FROM`. After a failure, `step` says how far it got.
+    ///
+    /// Some servers let excess connections hang. This one is therefore abandoned if it is slow and another connection
+    /// has meanwhile been returned to the pool.
+    async fn start_on_new_connection(
+        &self,
+        server: &Server,
+        mail: &Mime<'_>,
+        clock: &impl Clock,
+        step: &mut Step,
+    ) -> Result<Connection<S::Socket>, Stop> {
+        let start = async {
+            let mut connection = Connection::open(&self.sockets, server, mail, step).await?;
+            self.has_connected.set(true);
+            *step = Step::Sender;
+            connection.mail_from(mail).await.map(|_| connection)
+        };
+        let returned_before = self.pool.return_count();
+        let another_works = async {
+            clock.sleep(SLOW_CONNECT_WAIT).await;
+            self.pool
+                .wait_until(|| self.pool.return_count() > returned_before)
+                .await;
+        };
+        run_until(another_works, start).await.ok_or(Stop::Abandoned)?
     }
 }
 
