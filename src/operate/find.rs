@@ -34,7 +34,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<WordSea
     let Context { world, config, .. } = context;
     let arguments: SearchArguments = context.request.json_body()?;
     let cursor = arguments.after.as_deref().unwrap_or_default();
-    let (scan_below, skip_exact_from) = parse_cursor(cursor).ok_or_else(query_invalid)?;
+    let (scan_below, exact_listed_from) = parse_cursor(cursor).ok_or_else(query_invalid)?;
     let page = Page::new(arguments.limit, Some(scan_below.to_owned()))?;
     let is_first_page = page.after.is_none();
     let (text, apps) = (arguments.text()?, arguments.apps(config));
@@ -44,22 +44,24 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<WordSea
         return Err(Failure::invalid_query("Send q with at least one word."));
     }
     let attribution = context.attribution(arguments.note.as_deref())?;
+    // This page may scan from `filter.before`, which is `scan_below` as a number, down to `scan_floor`.
     let scan_floor = log_and_bound_scan(world.database(), filter.before, &attribution).await?;
 
     // Read two pages of exact matches, because the first page of results may already have listed up to a page of them.
     let rows_max = 2 * i64::from(ROUND_ROWS);
     let exact = exact_matches(world, config, text, Filter { rows_max, ..filter }).await?;
     let mut listed = scan(&context, &words, filter, scan_floor, &exact, page.limit).await?;
-    let exact_floor = if is_first_page { 0 } else { listed.scanned_to };
-    let exact_range = exact_floor..skip_exact_from.unwrap_or(i64::MAX);
+    // Add the exact matches that no earlier page has listed. Only the first page looks below its scanned range.
+    let lowest_exact = if is_first_page { 0 } else { listed.scanned_down_to };
+    let exact_range = lowest_exact..exact_listed_from.unwrap_or(i64::MAX);
     let exact_seqs = exact.rows.iter().map(|row| row.seq);
     listed.seqs.extend(exact_seqs.filter(|seq| exact_range.contains(seq)));
     listed.keep_newest(page.limit);
 
-    let (rows, looked_back_to) = read_found(world.database(), &listed.seqs, listed.scanned_to).await?;
+    let (rows, looked_back_to) = read_found(world.database(), &listed.seqs, listed.scanned_down_to).await?;
     // Sequence numbers start at 1.
-    let has_older_mails = listed.scanned_to > 1;
-    arguments.refuse_unknown(config, rows.len(), !has_older_mails)?;
+    let is_last_page = listed.scanned_down_to <= 1;
+    arguments.refuse_unknown_app_or_family(config, rows.len(), is_last_page)?;
     let recipient_hash = exact.recipient_hash.as_deref();
     let items = rows.iter().filter_map(
         |row| match exact.rows.iter().find(|exact_row| exact_row.seq == row.seq) {
@@ -74,17 +76,17 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<WordSea
     Ok(WordSearchResults {
         items: items.collect(),
         refused: refused.into_iter().map(RefusedMail::from).collect(),
-        next: has_older_mails.then(|| listed.next_cursor(skip_exact_from)),
+        next: (!is_last_page).then(|| listed.next_cursor(exact_listed_from)),
         looked_back_to: looked_back_to.map(time),
     })
 }
 
-/// Splits `SCAN_BELOW` or `SCAN_BELOW-SKIP_EXACT_FROM`. The first part is validated later, with the filters.
+/// Splits `SCAN_BELOW` or `SCAN_BELOW-EXACT_LISTED_FROM`. The first part is validated later, with the filters.
 fn parse_cursor(cursor: &str) -> Option<(&str, Option<i64>)> {
     match cursor.split_once('-') {
         None => Some((cursor, None)),
         Some(("", _)) => None,
-        Some((scan_below, skip_exact_from)) => Some((scan_below, Some(skip_exact_from.parse().ok()?))),
+        Some((scan_below, exact_listed_from)) => Some((scan_below, Some(exact_listed_from.parse().ok()?))),
     }
 }
 
@@ -93,7 +95,7 @@ struct Listed {
     /// Their sequence numbers, highest first.
     seqs: Vec<i64>,
     /// The next page scans the mails below this `seq`.
-    scanned_to: i64,
+    scanned_down_to: i64,
 }
 
 impl Listed {
@@ -102,16 +104,16 @@ impl Listed {
         if self.seqs.len() > limit {
             self.seqs.truncate(limit);
             // The next page has to scan the mails again that did not fit.
-            self.scanned_to = self.scanned_to.max(self.seqs.last().copied().unwrap_or(0));
+            self.scanned_down_to = self.scanned_down_to.max(self.seqs.last().copied().unwrap_or(0));
         }
     }
 
-    /// Writes the next page's cursor. It carries `skip_exact_from` along until the scan has passed it.
-    fn next_cursor(&self, skip_exact_from: Option<i64>) -> String {
-        let scan_below = self.scanned_to;
+    /// Writes the next page's cursor. It carries `exact_listed_from` along until the scan has passed it.
+    fn next_cursor(&self, exact_listed_from: Option<i64>) -> String {
+        let scan_below = self.scanned_down_to;
         let oldest_listed = self.seqs.last().copied();
-        match skip_exact_from.or(oldest_listed) {
-            Some(skip_exact_from) if skip_exact_from < scan_below => format!("{scan_below}-{skip_exact_from}"),
+        match exact_listed_from.or(oldest_listed) {
+            Some(exact_listed_from) if exact_listed_from < scan_below => format!("{scan_below}-{exact_listed_from}"),
             _ => scan_below.to_string(),
         }
     }
@@ -151,12 +153,10 @@ async fn scan<W: World>(
             // A failure can be ignored, because the next search builds these texts again.
             let _ = store_search_texts(world.database(), &new_texts).await;
         }
-        if rows.len() != usize::from(ROUND_ROWS) {
-            // No candidates are left in the range.
-            return Ok(Listed {
-                seqs,
-                scanned_to: scan_floor,
-            });
+        let is_range_exhausted = rows.len() != usize::from(ROUND_ROWS);
+        if is_range_exhausted {
+            filter.before = scan_floor;
+            break;
         }
         if seqs.len() > limit {
             break;
@@ -164,7 +164,7 @@ async fn scan<W: World>(
     }
     Ok(Listed {
         seqs,
-        scanned_to: filter.before,
+        scanned_down_to: filter.before,
     })
 }
 

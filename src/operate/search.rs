@@ -76,7 +76,12 @@ impl SearchArguments {
     ///
     /// A removed app may still have old mails, so an app is refused only if this one page covered all mails. `is_last`
     /// means that no page follows.
-    pub(super) fn refuse_unknown(&self, config: &Config, rows_found: usize, is_last: bool) -> Result<(), Failure> {
+    pub(super) fn refuse_unknown_app_or_family(
+        &self,
+        config: &Config,
+        rows_found: usize,
+        is_last: bool,
+    ) -> Result<(), Failure> {
         let covers_all_mails = is_last && self.after.is_none();
         if rows_found == 0
             && covers_all_mails
@@ -111,7 +116,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundMa
         let matches = exact_matches(world, config, text, filter).await?;
         (matches.rows, None, matches.recipient_hash)
     };
-    arguments.refuse_unknown(config, rows.len(), next.is_none())?;
+    arguments.refuse_unknown_app_or_family(config, rows.len(), next.is_none())?;
     if rows.len() > page.limit {
         rows.truncate(page.limit);
         next = rows.last().map(|last| last.seq);
