@@ -13,7 +13,7 @@ use super::endpoints::is_public_form;
 use super::form_abuse::check_sender;
 use super::form_pages::{confirmation, for_browser};
 use crate::config::Config;
-use crate::flows::request::FormControls;
+use crate::flows::form::FormControls;
 use crate::flows::{Done, FlowMail};
 use crate::http::auth;
 use crate::http::message::{Request, Response, has_media_type, is_json};

@@ -10,7 +10,8 @@
 
 use serde_json::{Value, json};
 
-use super::request::{Form, Link, Message, Name, Rule, flow_request, required, rules};
+use super::form::Form;
+use super::request::{Link, Message, Name, Rule, flow_request, required, rules};
 use super::{Done, FlowMail, build_mail_results, parse_drafts, record_form, text};
 use crate::config::Config;
 use crate::db::flows::applications::{Application, Decision, application, decide};

@@ -3,7 +3,8 @@
 
 use serde_json::{Value, json};
 
-use super::request::{Form, Line, Message, Rule, flow_request};
+use super::form::Form;
+use super::request::{Line, Message, Rule, flow_request};
 use super::{Done, parse_drafts, record_form, text};
 use crate::config::Config;
 use crate::db::flows::forms::{BusinessRecord, Submission};

@@ -15,11 +15,12 @@
 
 pub mod applications;
 pub mod demo_requests;
+pub(crate) mod form;
 pub mod invitations;
 mod links;
 pub mod pledges;
 pub mod renewals;
-pub(crate) mod request;
+mod request;
 mod revision_keys;
 mod text;
 

@@ -3,7 +3,8 @@
 
 use serde_json::{Value, json};
 
-use super::request::{Form, Name, Rule, flow_request, required, rules};
+use super::form::Form;
+use super::request::{Name, Rule, flow_request, required, rules};
 use super::{Done, parse_drafts, record_form, text};
 use crate::config::Config;
 use crate::db::flows::forms::{BusinessRecord, Submission};

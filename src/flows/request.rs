@@ -17,7 +17,7 @@ use serde_json::Value;
 use super::text;
 use crate::mail::codes::RefusalCode;
 use crate::mail::message::address::Address;
-use crate::mail::message::fields::{self, Member};
+use crate::mail::message::fields::Member;
 use crate::mail::problem::{Fault, Problem, Problems};
 
 /// A validation rule for one member of a request.
@@ -27,7 +27,8 @@ pub(crate) trait Rule {
     /// Whether a blank string, which browsers send for an empty field, counts as absent if the member is optional.
     const BLANK_IS_ABSENT: bool = true;
 
-    /// Returns `None` only with an error in `problems`.
+    /// Returns `None` with an error in `problems`. Only the rule of an optional member may omit the error, and so
+    /// ignore the value.
     fn check(member: &Member<'_>, problems: &mut Problems) -> Option<Self::Checked>;
 
     /// Checks a whole request, and returns it or all its errors.
@@ -111,7 +112,7 @@ macro_rules! flow_request {
             pub(crate) fn take(object: &mut fields::Object<'_>, problems: &mut Problems) -> Option<Self> {
                 $(let $group = $group_type::take(object, problems);)*
                 $(
-                    // The first entry is the explicit JSON name if there is one, and otherwise the default name.
+                    // The list is `[explicit name, default name]` or just `[default name]`.
                     let [json_name, ..] = [$($sent_as.to_owned(),)? fields::camel_case(stringify!($member))];
                     let $member = <$rule>::check(&object.take(&json_name), problems);
                 )*
@@ -142,7 +143,7 @@ macro_rules! flow_request {
 pub(super) use flow_request;
 
 // The rules that the flows share. `Line` is any single line, `Person` must also be a valid display name, and `Name`
-// must also be free of links and telephone numbers. `TextOrIgnored` never reports an error.
+// must also be free of links and telephone numbers.
 rules! {
     #[schemars(length(min = text::ID_CHARS_MIN, max = text::ID_CHARS_MAX), pattern("^[A-Za-z0-9_-]+$"))]
     Id(String) -> String = required(text::id);
@@ -155,40 +156,4 @@ rules! {
     #[schemars(length(max = text::MESSAGE_CHARS_MAX))]
     Message(String) -> String = required(text::message);
     Link(String) -> String = required(text::link);
-    TextOrIgnored(Value) -> String = |member, _| member.get()?.as_str().filter(|text| !text.is_empty()).map(str::to_owned),
-        BLANK_IS_ABSENT = false;
-}
-
-// `Form` has the fields that every public form shares. `FormControls` are its technical fields, for spam protection (a
-// honeypot, and Cloudflare's CAPTCHA Turnstile) and for the redirect after submitting.
-flow_request! {
-    struct FormControls {
-        /// A hidden field. A form with a text in it is refused.
-        leave_empty: Option<TextOrIgnored>,
-        /// For a page without a script: where the browser goes afterwards, within `FORM_ORIGINS`.
-        redirect_to: Option<TextOrIgnored>,
-        /// The token of Turnstile, where it is set up.
-        turnstile_token: Option<TextOrIgnored>,
-        /// The same token, as its widget names it.
-        widget_token "cf-turnstile-response": Option<TextOrIgnored>,
-        /// The page's character set, as a browser fills it in.
-        _charset "_charset_": Option<TextOrIgnored>,
-    }
-
-    struct Form {
-        .._controls: FormControls,
-        /// Made by the page when it is shown. A form that is sent again under its id is recorded once.
-        id: Id,
-        name: Name,
-        email: Address,
-    }
-}
-
-impl FormControls {
-    /// Reads the members that `api::forms` uses for spam protection and redirects. Invalid values are ignored.
-    pub(crate) fn of(form: &Value) -> Option<Self> {
-        let form = Member::<()>::root(form);
-        // `|_| false`: no value is to be treated as absent.
-        Self::take(&mut form.members(|_| false), &mut Problems::default())
-    }
 }

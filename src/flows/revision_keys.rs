@@ -15,7 +15,7 @@
 use crate::config::{Config, KeySpaces, Owners};
 use crate::db::intake::revisions::RevisionKey;
 use crate::mail::intent::Intent;
-use crate::mail::proof::keys::{business_keys, revisionless_keys};
+use crate::mail::proof::keys::{business_keys, revisionless_keys as notice_keys};
 
 /// How many lower revisions, besides revision 0, a correction looks up by business key.
 const REVISIONS_BELOW_MAX: u32 = 16;
@@ -28,7 +28,7 @@ pub(super) fn revision_keys(config: &Config, notices: &[Intent]) -> Vec<Revision
     let mut earlier_notice_keys = Vec::new();
     for (position, notice) in notices.iter().enumerate() {
         let spaces = owners.key_spaces(&notice.family);
-        let notice_key = revisionless_keys(&config.keys, &spaces.current, &notice.identity)
+        let notice_key = notice_keys(&config.keys, &spaces.current, &notice.identity)
             .into_iter()
             .next();
         let earlier_position = earlier_notice_keys.iter().position(|other| *other == notice_key);
@@ -49,21 +49,24 @@ fn keys_in_space(
     spaces: &KeySpaces,
     space: &str,
 ) -> Vec<RevisionKey> {
+    // All keys are looked up. Notice keys are also stored, in the spaces in which the app records new mails.
     let stores_notice_keys = space == spaces.current || spaces.stored.iter().any(|other| other == space);
     let to_look_up = |key| RevisionKey {
         key_group,
         key,
         secret_id: None,
+        // In a space that apps share, the database ignores the notices of other apps.
         is_shared: spaces.shared.as_deref() == Some(space),
     };
     // Each secret gives one key for each spelling of the fields: the normalised one, and the app's if it differs.
+    // With the secrets A and B and two spellings, `all_notice_keys` is [A normalised, A as sent, B normalised, …].
     let keys_per_secret = notice.identity.spellings().len();
-    let all_notice_keys = revisionless_keys(&config.keys, space, &notice.identity);
+    let all_notice_keys = notice_keys(&config.keys, space, &notice.identity);
     let mut keys = Vec::new();
-    for (secret, notice_keys) in config.keys.accepted().zip(all_notice_keys.chunks(keys_per_secret)) {
+    for (secret, notice_keys_of_secret) in config.keys.accepted().zip(all_notice_keys.chunks(keys_per_secret)) {
         let keys_of_revision = |revision| business_keys(secret, space, &notice.identity, revision);
-        for (notice_key, business_key) in notice_keys.iter().zip(keys_of_revision(0)) {
-            keys.push(to_look_up(business_key));
+        for (notice_key, revision_0_key) in notice_keys_of_secret.iter().zip(keys_of_revision(0)) {
+            keys.push(to_look_up(revision_0_key));
             keys.push(RevisionKey {
                 // The database also stores a key that comes with the id of its secret.
                 secret_id: stores_notice_keys.then(|| secret.id().to_owned()),
