@@ -64,11 +64,7 @@ impl DatabaseView<'_> {
             return Phase::Restoring;
         }
         if self.state.is_closed {
-            let has_newest_data = match self.awaited_backup() {
-                Some(awaited) => self.state.closed_by.as_ref() == Some(awaited),
-                None => self.state.closed_by.is_some() && !self.other_database_was_used(),
-            };
-            return if has_newest_data || self.is_empty() {
+            return if self.was_closed_with_newest_data() || self.is_empty() {
                 Phase::Closed
             } else {
                 self.phase_before_restore()
@@ -79,6 +75,15 @@ impl DatabaseView<'_> {
             None => Phase::Empty,
             Some(_) if self.state.holds_data => Phase::Conflict,
             Some(_) => self.phase_before_restore(),
+        }
+    }
+
+    /// Whether no other database has newer data than this closed one, whether or not a backup was taken of it.
+    fn was_closed_with_newest_data(&self) -> bool {
+        match self.awaited_backup() {
+            // If the awaited backup closed this very database, its data is already here.
+            Some(awaited) => self.state.closed_by.as_ref() == Some(awaited),
+            None => self.state.closed_by.is_some() && !self.other_database_was_used(),
         }
     }
 
@@ -138,7 +143,10 @@ impl DatabaseView<'_> {
             .moves
             .iter()
             .any(|away| away.epoch <= self.config.database_epoch);
-        has_moved_back || self.unrecorded_leave_mails_id().is_some()
+        // A version from `deploy --leave-mails` records its id whenever it closes the database. If the id is missing,
+        // the database was closed before that deployment, and another may have sent its mails meanwhile.
+        let was_closed_before_deployment = self.unrecorded_leave_mails_id().is_some();
+        has_moved_back || was_closed_before_deployment
     }
 
     /// The latest move away from this database, if it is newer than this version of the Worker.
@@ -148,9 +156,6 @@ impl DatabaseView<'_> {
     }
 
     /// The `none_…` id that `deploy --leave-mails` gave this version, as long as the database lacks it.
-    ///
-    /// A backup stores this id before it closes the database. So a closed database that lacks the id was closed before
-    /// that deployment. It must stay closed, because another database may have sent its mails meanwhile.
     pub(super) fn unrecorded_leave_mails_id(&self) -> Option<&String> {
         self.config
             .leave_mails_marker

@@ -58,8 +58,10 @@ pub struct State {
     pub closed_by: Option<String>,
     /// The backup that is being restored.
     pub restoring_from: Option<String>,
-    /// The ids of the backups and deployments since which the database has been open for writes. A listed backup is
-    /// outdated, and a listed deployment no longer waits for a restore.
+    /// Each id marks a moment after which the database has been open for writes:
+    ///
+    /// - The taking of a backup. That backup is outdated, because it lacks those writes.
+    /// - A deployment that switched to this database. That deployment no longer waits for a restore.
     pub open_since_ids: Vec<String>,
     /// The moves away from this database since it was last open.
     pub moves: Vec<moves::Move>,
@@ -128,8 +130,8 @@ fn while_unchanged(state: &State, kind: TransactionKind) -> TransactionBuilder {
         query!(
             "backup/is_as_read",
             closed_by = state.closed_by.as_ref(),
-            loading = state.restoring_from.as_ref(),
-            restored = json(&state.open_since_ids),
+            restoring_from = state.restoring_from.as_ref(),
+            open_since_ids = json(&state.open_since_ids),
             moves = json(&state.moves)
         ),
     );
@@ -150,14 +152,16 @@ fn serve_from(version: i64) -> Statement {
 
 /// Lets the current deployment reopen the database later, if it is open now. Call it before closing the database.
 ///
-/// Only a deployment that switched databases without a backup (`deploy --leave-mails`) needs this, and has a `marker`:
-/// a random id. It reopens only a database that lists this id. Any other was closed before the switch, so another
-/// database may have sent its mails since.
-fn allow_reopening(transaction: &mut TransactionBuilder, state: &State, marker: Option<&String>) {
-    if let Some(marker) = marker
+/// Only a deployment that switched databases without a backup (`deploy --leave-mails`) has a `leave_mails_id`. When it
+/// finds the database closed, it looks for that id in `open_since_ids`:
+///
+/// - If the id is listed, this deployment closed the database, and may reopen it.
+/// - If not, the database was closed before the switch. It stays closed, as another may have sent its mails since.
+fn allow_reopening(transaction: &mut TransactionBuilder, state: &State, leave_mails_id: Option<&String>) {
+    if let Some(leave_mails_id) = leave_mails_id
         && !state.is_closed
     {
-        let open_since_ids = Vec::from_iter(state.open_since_ids.iter().chain([marker]));
+        let open_since_ids = Vec::from_iter(state.open_since_ids.iter().chain([leave_mails_id]));
         transaction.add(query!("backup/opened", open_since_ids = json(&open_since_ids)));
     }
 }

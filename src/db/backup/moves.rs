@@ -34,20 +34,20 @@ json_lists!(Move);
 /// It fails if another backup, restore or move has changed `state` since the caller read it. With `needs_empty`, it
 /// also fails if the database is open and has data.
 ///
-/// `marker` identifies a deployment that may reopen the database afterwards.
+/// `leave_mails_id` identifies a deployment that may reopen the database afterwards.
 pub async fn retire(
     database: &impl Database,
     state: &State,
     new_move: &Move,
     needs_empty: bool,
-    marker: Option<&String>,
+    leave_mails_id: Option<&String>,
     by: &Attribution<'_>,
 ) -> Result<(), DatabaseError> {
     let mut transaction = while_unchanged(state, TransactionKind::Backup);
     if needs_empty {
         transaction.guard(IN_USE, query!("backup/may_be_replaced", closed = CLOSED));
     }
-    allow_reopening(&mut transaction, state, marker);
+    allow_reopening(&mut transaction, state, leave_mails_id);
     if !state.is_closed {
         close_database(&mut transaction, CLOSED_BY_MOVE, by);
     }

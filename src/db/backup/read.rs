@@ -36,16 +36,16 @@ const EVENTS: [(&str, &[&str]); 3] = [
 
 /// Begins a backup, which supersedes any that is running, and writes a line to the operator log.
 ///
-/// `marker` identifies a deployment that may reopen the database if this backup closes it.
+/// `leave_mails_id` identifies a deployment that may reopen the database if this backup closes it.
 pub async fn begin(
     database: &impl Database,
     state: &State,
     backup: &str,
-    marker: Option<&String>,
+    leave_mails_id: Option<&String>,
     by: &Attribution<'_>,
 ) -> Result<(), DatabaseError> {
     let mut transaction = while_unchanged(state, TransactionKind::Backup);
-    allow_reopening(&mut transaction, state, marker);
+    allow_reopening(&mut transaction, state, leave_mails_id);
     drop_change_triggers(&mut transaction);
     transaction.add(query!("backup/set_running_backup", backup, now = by.now));
     transaction.add(log_entry(by, "backed_up", backup, "begun"));

@@ -9,4 +9,5 @@
 INSERT INTO guards (broken)
 SELECT 'backup'
 FROM outbox_backup
-WHERE id = 1 AND (closed_by IS NOT :closed_by OR loading IS NOT :loading OR restored <> :restored OR moves <> :moves)
+WHERE id = 1
+  AND (closed_by IS NOT :closed_by OR loading IS NOT :restoring_from OR restored <> :open_since_ids OR moves <> :moves)
