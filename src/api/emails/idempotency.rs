@@ -4,9 +4,16 @@
 //! `0 KEY`, `1 KEY` and so on. Each is stored with a *fingerprint*, a hash of the whole request. A different request
 //! with the same key therefore always conflicts at number 0.
 //!
-//! A *permissive* batch is recorded without its invalid mails. If the second of three mails is invalid, the numbers 0
-//! and 1 stand for the positions 0 and 2. The fingerprints then include the positions, so that the first response can
-//! be rebuilt. A repetition does not record the missing mail, even if changed settings would accept it.
+//! A *permissive* batch is recorded without its invalid mails, so a mail's *number* can differ from its *position* in
+//! the request. The fingerprints then include the positions, so that the first response can be rebuilt:
+//!
+//! | Position | Number and key | Fingerprint made from |
+//! |---|---|---|
+//! | 0 | `0 KEY` | `HASH 0 of 2` |
+//! | 1 (invalid) | | |
+//! | 2 | `1 KEY` | `HASH 2 of 2` |
+//!
+//! A repetition does not record the missing mail, even if changed settings would accept it.
 
 use std::sync::Arc;
 
@@ -34,8 +41,8 @@ pub(super) struct KeyedRequest {
     /// The caller's key, or a random one.
     key: String,
     /// Whether the caller sent a key. Without one, no other request counts as a repetition of this one.
-    is_repeatable: bool,
-    /// The hash of the whole request. It is left empty unless the request is repeatable.
+    has_callers_key: bool,
+    /// The hash of the whole request. It is left empty unless the caller sent a key.
     pub(super) hash: String,
     /// The hash as releases up to 0.3.0 computed it, which is needed to recognise the requests that they recorded.
     former_hash: String,
@@ -57,7 +64,7 @@ impl KeyedRequest {
         mail_count: usize,
         random: &impl Random,
     ) -> Self {
-        let is_repeatable = key.is_some();
+        let has_callers_key = key.is_some();
         let (key, [hash, former_hash]) = match key {
             // The prefix keeps the callers' keys apart from the random ones.
             Some(key) => (format!("key {key}"), hashes_of(document, uploads)),
@@ -65,7 +72,7 @@ impl KeyedRequest {
         };
         Self {
             key,
-            is_repeatable,
+            has_callers_key,
             hash,
             former_hash,
             mail_count,
@@ -89,7 +96,7 @@ impl KeyedRequest {
 
     /// The text that follows the hash in a mail's fingerprint. It is empty if the whole request is recorded.
     fn position_suffix(&self, position: usize, recorded_count: usize) -> String {
-        if recorded_count == self.mail_count || !self.is_repeatable {
+        if recorded_count == self.mail_count || !self.has_callers_key {
             return NO_POSITION.to_owned();
         }
         format!(" {position} of {recorded_count}")
@@ -115,10 +122,11 @@ impl KeyedRequest {
         config: &Config,
         recipient_hashes: &[AtPosition<String>],
     ) -> Result<Vec<AtPosition<EmailId>>, DatabaseError> {
-        if !self.is_repeatable {
+        if !self.has_callers_key {
             return Ok(Vec::new());
         }
-        // Keys are stored as hashes, in a namespace for each app.
+        // Keys are stored as hashes, in a namespace for each app. `/emails` has no revisions, and a look-up needs no
+        // fingerprint.
         let owners = Arc::new(Owners::of_caller(config));
         let spaces = owners.emails_key_spaces();
         let revision = 0;
@@ -144,12 +152,12 @@ impl KeyedRequest {
     ) -> Option<Vec<AtPosition<EmailId>>> {
         let recorded_count = rows.len();
         let mut found = Vec::new();
-        // The rows are in the order of the request. Each mail therefore comes after the previous one, and leaves room
-        // for the later ones. If 3 of 5 mails were recorded, the first is at position 0, 1 or 2.
+        // The rows are in the order of the request, so each mail comes after the previous one. Its position is its
+        // number plus the mails left out before it. If 2 were left out in all, number 0 is at position 0, 1 or 2.
         let mut earliest = 0;
-        let mut latest = self.mail_count.saturating_sub(recorded_count);
-        for row in rows {
-            let mut candidates = earliest..=latest;
+        let left_out_count = self.mail_count.saturating_sub(recorded_count);
+        for (number, row) in rows.into_iter().enumerate() {
+            let mut candidates = earliest..=number.saturating_add(left_out_count);
             let position = if self.has_fingerprint(config, &row, NO_POSITION) {
                 // If the whole request was recorded, there is only one candidate. Earlier releases also recorded parts
                 // of a request without positions, and then the recipient decides.
@@ -170,7 +178,6 @@ impl KeyedRequest {
             };
             found.push(AtPosition { position, value });
             earliest = position.saturating_add(1);
-            latest = latest.saturating_add(1);
         }
         Some(found)
     }

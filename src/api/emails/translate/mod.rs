@@ -10,7 +10,12 @@
 //! | the tag `sealpost_locale` | `locale` |
 //!
 //! Each field is a `Member`: an optional JSON value, and its path in the request for error messages.
-//! `Member::default()` is an omitted field, and `Member::ready` holds a value that is already parsed.
+//!
+//! | The field is | With a path | Without one |
+//! |---|---|---|
+//! | JSON, still to be validated | `Member::new` | `Member::root` |
+//! | already parsed | `Member::ready` | |
+//! | absent | `omitted` | `Member::default` |
 
 pub(in crate::api) mod bodies;
 pub(in crate::api) mod refused_mail;
@@ -67,9 +72,24 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
     }
 
     let family = Value::from(family_name(&template, tags.as_ref()));
-    let (placeholder_key, no_variables) = (json!("-"), json!({}));
-    let variables = has_template.then(|| template.variables.get().unwrap_or(&no_variables));
-    let locale = tags.as_ref().and_then(|tags| tags.get(LOCALE_TAG));
+    let placeholder_key = json!("-");
+    // This identifies the mail when duplicates are detected.
+    let mail_key = MailKeyRequest {
+        identity: IdentityRequest {
+            key: Member::default(),
+            idempotency_key: Member::root(&placeholder_key),
+        },
+        family: Member::root(&family),
+        revision: Member::default(),
+    };
+    let schedule = ScheduleRequest {
+        not_before: Member::ready(mail.scheduled_at.path, scheduled_at),
+        not_after: Member::default(),
+        // A family with a sending window reports this field as missing.
+        business_at: omitted("businessAt"),
+        delay: Member::default(),
+        time_zone: Member::default(),
+    };
 
     // The validation at the end reports an invalid list of attachments.
     let ignored_problems = &mut Problems::default();
@@ -78,7 +98,15 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
             .entries(ATTACHMENTS_MAX, fields::REQUIRED, ignored_problems),
     );
     let mut html = mail.html;
-    let attachments = Vec::from_iter(entries.iter().map(|entry| attachment(entry, &mut html)));
+    let files = Vec::from_iter(
+        entries
+            .iter()
+            .map(|entry| translate_and_relink_attachment(entry, &mut html)),
+    );
+    let attachments = Member {
+        ready: mail.attachments.is_sent().then_some(files),
+        ..Member::new(mail.attachments.path.clone(), mail.attachments.get())
+    };
 
     let (top_level_subject, content_subject) = if has_template {
         (mail.subject, omitted("subject"))
@@ -99,16 +127,11 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
         text: mail.text,
     };
 
+    let no_variables = json!({});
+    let variables = has_template.then(|| template.variables.get().unwrap_or(&no_variables));
+    let locale = tags.as_ref().and_then(|tags| tags.get(LOCALE_TAG));
     let request = IntentRequest {
-        // The `mail_key` is what identifies a mail when duplicates are detected.
-        mail_key: MailKeyRequest {
-            identity: IdentityRequest {
-                key: Member::default(),
-                idempotency_key: Member::root(&placeholder_key),
-            },
-            family: Member::root(&family),
-            revision: Member::default(),
-        },
+        mail_key,
         recipients: RecipientsRequest {
             to: mail.to,
             cc: mail.cc,
@@ -119,14 +142,7 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
             reply_to: mail.reply_to,
             headers: mail.headers,
         },
-        schedule: ScheduleRequest {
-            not_before: Member::ready(mail.scheduled_at.path, scheduled_at),
-            not_after: Member::default(),
-            // A family with a sending window reports this field as missing.
-            business_at: omitted("businessAt"),
-            delay: Member::default(),
-            time_zone: Member::default(),
-        },
+        schedule,
         send: SendRequest {
             id: Member::default(),
             secret: mail.secret,
@@ -135,10 +151,7 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
         data: Member::new(root.path.field("data"), variables),
         content: Member::ready(root.path.clone(), has_content.then_some(content)),
         tags: Member::new(mail.tags.path.clone(), tags.as_ref()),
-        attachments: Member {
-            ready: mail.attachments.is_sent().then_some(attachments),
-            ..Member::new(mail.attachments.path.clone(), mail.attachments.get())
-        },
+        attachments,
         locale: Member::new(mail.tags.path.clone(), locale),
     };
     // Validate the assembled request as a single intent.
@@ -248,7 +261,7 @@ fn map_member(member: Member<'_>, change: impl FnOnce(Value) -> Value) -> Member
 }
 
 /// Translates one attachment. If its content id must be replaced, the references in `html` are updated too.
-fn attachment<'a>(entry: &'a Member<'_>, html: &mut Member<'_>) -> AttachmentRequest<'a> {
+fn translate_and_relink_attachment<'a>(entry: &'a Member<'_>, html: &mut Member<'_>) -> AttachmentRequest<'a> {
     let mut file = EmailAttachment::take(&mut non_empty_fields(entry));
     file.filename.value = Some(Cow::Owned(normalise::file_name(file.filename.get(), file.path.get())));
     file.content_id.value = file.content_id.value.or(file.inline_content_id.value);
