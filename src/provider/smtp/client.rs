@@ -86,8 +86,15 @@ impl<S: Sockets> Client<S> {
             id: mail.frozen.id.clone(),
             ..Report::default()
         };
+        // The lease outlives step 1, so that the connection can be released even if that step fails or times out.
         let mut lease = None;
-        let writing = self.write_message(server, mail, clock, handover, &mut lease, &mut report);
+        let writing = async {
+            let (_, connection) = lease.insert(self.start_mail(server, mail, clock, &mut report).await?);
+            let retry_stage = handover.retry_stage();
+            // The last chunk has the final dot, and stays unwritten.
+            let last_chunk = connection.send_until_final_dot(mail, retry_stage, &mut report).await?;
+            Ok((connection, last_chunk))
+        };
         let written = run_until(clock.sleep(timeout), writing).await;
         let outcome = match written {
             Some(Ok((connection, last_chunk))) => {
@@ -114,23 +121,6 @@ impl<S: Sockets> Client<S> {
             _ => {}
         }
         report.into_response()
-    }
-
-    /// Step 1. Returns the connection and the unwritten last chunk, which has the final dot. The connection is kept in
-    /// `lease`, so that the caller can release it even if this step fails or times out.
-    async fn write_message<'pool, 'lease>(
-        &'pool self,
-        server: &Server,
-        mail: &Mime<'_>,
-        clock: &impl Clock,
-        handover: &impl Handover,
-        lease: &'lease mut Option<Lease<'pool, S::Socket>>,
-        report: &mut Report,
-    ) -> Result<(&'lease mut Connection<S::Socket>, String), Stop> {
-        let (_, connection) = lease.insert(self.start_mail(server, mail, clock, report).await?);
-        let retry_stage = handover.retry_stage();
-        let last_chunk = connection.send_until_final_dot(mail, retry_stage, report).await?;
-        Ok((connection, last_chunk))
     }
 
     /// Steps 2 and 3. If `handover` cancels the mail, the server discards the message when the connection is dropped.

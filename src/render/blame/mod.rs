@@ -107,10 +107,9 @@ impl Search<'_> {
     /// Finds the missing value that the template calls `name`. For `offer.name`, the path ends in `offer.name` even if
     /// `offer` itself is missing.
     fn missing_value(&self, name: &str) -> Option<Path> {
-        let Some(failed) = self
-            .look_up_of_absent_key(name)
-            .or(self.look_up_of_non_object_parent(name))
-        else {
+        let mut look_ups = self.trace.look_ups.iter();
+        let of_absent_key = look_ups.rfind(|look_up| look_up.found.is_undefined() && is_mentioned_in(look_up, name));
+        let Some(failed) = of_absent_key.or(self.look_up_of_non_object_parent(name)) else {
             return self.faulty_operands();
         };
         let steps_after_failure = name
@@ -120,11 +119,6 @@ impl Search<'_> {
         let mut path = failed.path();
         path.extend(steps_after_failure.map(str::to_owned));
         Some(path)
-    }
-
-    fn look_up_of_absent_key(&self, name: &str) -> Option<&LookUp> {
-        let mut look_ups = self.trace.look_ups.iter();
-        look_ups.rfind(|look_up| look_up.found.is_undefined() && is_mentioned_in(look_up, name))
     }
 
     /// For `offer.name`, returns the latest look-up of `offer` if it gave no object, but a string, for example.
