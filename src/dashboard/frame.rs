@@ -139,8 +139,8 @@ impl Visit<'_> {
     pub(super) fn page(&self, status: u16, menu_path: &str, title: &dyn Render, body: &Markup) -> Response {
         // The menu has sections, and a section has tabs. The pages in `SET_UP` form a third level: they share the tab
         // of the first of them, and get an extra row of links.
-        let is_set_up = SET_UP.iter().any(|(path, _)| *path == menu_path);
-        let current_tab = if is_set_up { SET_UP_TAB } else { menu_path };
+        let is_in_set_up_tab = SET_UP.iter().any(|(path, _)| *path == menu_path);
+        let current_tab = if is_in_set_up_tab { SET_UP_TAB } else { menu_path };
         let current = MENU
             .iter()
             .find(|(_, tabs)| tabs.iter().any(|(path, _)| *path == current_tab));
@@ -153,7 +153,7 @@ impl Visit<'_> {
                     }
                 }
             }
-            @if is_set_up {
+            @if is_in_set_up_tab {
                 p.switch {
                     @for (path, name) in SET_UP {
                         (menu_link(path, name, (*path == menu_path).then_some("true")))

@@ -46,8 +46,8 @@ pub(super) async fn redirect_to_result<W: World>(context: &PageContext<'_, W>) -
         }
     };
     let needs_word_search = match &found.recipient_hash {
-        Some(hash) => means_more_than_recipient(context, text, hash, &found).await,
-        None => found.items.is_empty() || means_more_than_key(context, text, &found).await,
+        Some(hash) => prefers_word_search_to_recipient(context, text, hash, &found).await,
+        None => found.items.is_empty() || prefers_word_search_to_key(context, text, &found).await,
     };
     if needs_word_search {
         // The words are passed in a cookie, and the URL has only a number that refers to them.
@@ -71,7 +71,7 @@ pub(super) async fn exact_search<W: World>(context: &PageContext<'_, W>, text: &
 }
 
 /// Whether a text in which the exact search has recognised a recipient is better served by the word search.
-async fn means_more_than_recipient<W: World>(
+async fn prefers_word_search_to_recipient<W: World>(
     context: &PageContext<'_, W>,
     text: &str,
     hash: &str,
@@ -84,7 +84,7 @@ async fn means_more_than_recipient<W: World>(
 }
 
 /// Whether a text that has matched an id or a key is better served by the word search.
-async fn means_more_than_key<W: World>(context: &PageContext<'_, W>, text: &str, found: &FoundMails) -> bool {
+async fn prefers_word_search_to_key<W: World>(context: &PageContext<'_, W>, text: &str, found: &FoundMails) -> bool {
     // `bare` reduces `Re: #4711` to `4711`.
     let is_only_the_key = bare(text) == text;
     let wants_personal_data = context.visit.reveal_note.is_some() || context.visit.params.has("reveal");
