@@ -1,4 +1,5 @@
 // Reads the URLs that users write into settings.
+
 /** Removes surrounding white space and trailing slashes, so that a path can be appended. */
 export const trimUrl = (url: string | undefined): string | undefined => url?.trim().replace(/\/+$/, '');
 

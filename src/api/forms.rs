@@ -141,7 +141,7 @@ pub(crate) async fn receive<W: World>(world: &W, config: &Config, request: &Requ
         return Err(form.refuse(&[], Response::problem(RefusalCode::HiddenFieldFilled, advice)));
     }
     if !is_app {
-        // The page gives each form an `id`, by which a repeat is recognised. `visitor` is the sender's IP address.
+        // The page gives each form an `id`, by which a repeat is recognised.
         let id = form.fields.get("id").and_then(Value::as_str).unwrap_or_default();
         let token = controls.widget_token.or(controls.turnstile_token);
         check_sender(world, config, request.client_ip, id, token)

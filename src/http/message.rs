@@ -141,8 +141,8 @@ pub struct Response {
     pub content: Option<Box<RawBody>>,
     /// The new mails to put into the queue after the response.
     pub to_publish: Vec<MailToPublish>,
-    /// Whether the request made existing mails due. A *sweep* then queues them after the response, instead of leaving
-    /// them to the next cron run.
+    /// Whether the request made existing mails due. They are then queued after the response, instead of being left
+    /// to the next cron run.
     pub publishes_due: bool,
 }
 

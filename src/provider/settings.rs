@@ -55,6 +55,6 @@ impl ProviderSettings {
 
 impl core::fmt::Debug for ProviderSettings {
     fn fmt(&self, out: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
-        out.write_str("Access(..)")
+        out.write_str("ProviderSettings(..)")
     }
 }

@@ -11,8 +11,8 @@ use crate::render::error::RenderError;
 pub(super) struct Refusal {
     pub(super) error: RenderError,
     pub(super) value: Value,
-    /// The value's name and position in the template. Only the checks that the template compiler inserts know these;
-    /// other filters leave this empty.
+    /// The value's name and position in the template, from a check that the template compiler has inserted. `sum` and
+    /// `join` give an item's name, and other filters leave this empty.
     pub(super) site: String,
 }
 

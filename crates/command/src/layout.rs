@@ -48,7 +48,6 @@ fn table(entries: &[Vec<Field>]) -> Table {
     let mut seen = HashSet::new();
     let all = entries.iter().flatten().map(|(name, _)| name.as_str());
     let mut names: Vec<&str> = all.filter(|name| seen.insert(*name)).collect();
-    // `place` gives a field's rank in the standard column order.
     names.sort_unstable_by_key(|name| sort_key(name));
     let mut table = Table::new();
     table

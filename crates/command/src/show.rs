@@ -74,7 +74,7 @@ impl<'a> Object<'a> {
         for (name, value) in members {
             object.add_field(name.clone(), value);
         }
-        // `place` is a field's rank in the display order, in which identifying fields come first.
+        // `sort_key` is a field's rank in the display order, in which identifying fields come first.
         object
             .fields
             .sort_by(|(one, _), (other, _)| sort_key(one).cmp(&sort_key(other)));

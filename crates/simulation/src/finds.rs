@@ -145,7 +145,6 @@ pub fn replay(folder: &Path, planted: &'static Planted) -> (usize, Vec<String>) 
                 failures.push(format!("{name}: say \"why\" and \"fixed by\" in {}", path.display()));
             }
             Ok(find) => {
-                // `false`: the trace is not needed.
                 let ran = executor.replay(&find.tapes, TraceText::Discard);
                 let broken = ran
                     .broken

@@ -256,7 +256,7 @@ impl Sim {
     }
 
     /// Waits while a response travels back. This await lets the receiver crash before it reads the response. A
-    /// `skips_response_delays` search skips it, because only the order of effects matters there.
+    /// search with `Grain::Coarse` skips it, because only the order of effects matters there.
     pub async fn response_delay(&self, ms: i64) {
         if !self.script.skips_response_delays.get() {
             self.kernel.sleep(ms).await;

@@ -119,7 +119,7 @@ pub(super) async fn update<W: World>(
     let rescheduled = emails::reschedule(world.database(), names, id, at, &deadlines, &limits, now).await;
     Ok(match rescheduled {
         Ok(true) => Response {
-            // If the mail is due now, a sweep queues it right after the response, instead of at the next scheduled run.
+            // If the mail is due now, it is queued right after the response, instead of at the next scheduled run.
             publishes_due: at <= now,
             ..Response::json(200, ChangedEmail { object: "email", id })
         },

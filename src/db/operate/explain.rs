@@ -33,7 +33,7 @@ pub async fn explanation_data<'a>(
     settings: SendSettings<'a>,
 ) -> Result<Option<ExplanationData<'a>>, DatabaseError> {
     let mut transaction = TransactionBuilder::read();
-    // `Facts` reads the mail, pauses and suppressions as a sending Worker does. `None`: no mails are selected by lease.
+    // `FactsHandle` reads the mail, pauses and suppressions as a sending Worker does. `None`: no mails are selected by lease.
     let facts = FactsHandle::fetch(&mut transaction, &[id], None);
     let attempts = transaction.fetch(attempts_of(id));
     let row = transaction.fetch(intent_of(id));

@@ -71,7 +71,7 @@ struct BindingMessage<'a> {
 #[serde(untagged)]
 enum Mailbox {
     Bare(String),
-    EventRecipients { email: String, name: String },
+    Named { email: String, name: String },
 }
 
 #[derive(Serialize)]
@@ -110,7 +110,7 @@ impl Mailbox {
             return Self::Bare(text.to_owned());
         };
         match name {
-            Some(name) => Self::EventRecipients { email, name },
+            Some(name) => Self::Named { email, name },
             None => Self::Bare(email),
         }
     }

@@ -88,7 +88,7 @@ pub(super) fn read(body: &[u8], environment: &str) -> ParsedEvent {
 }
 
 /// Finds whom an event is about, from its list of recipients. `Each` applies the event to every address, while
-/// `Several` means that the affected recipient is unknown.
+/// `Unclear` means that the affected recipient is unknown.
 fn affected_recipients(entries: &[Json], event_type: EventKind) -> EventRecipients {
     let addresses = entries
         .iter()

@@ -146,7 +146,7 @@ fn an_event_applies_to_each_listed_recipient_except_for_complaints() {
         parse_mail_event(bounce("OnAccountSuppressionList")).event_type,
         EventKind::Suppressed
     );
-    // `Several` means that it is unknown which of the two complained.
+    // `Unclear` means that it is unknown which of the two complained.
     assert_eq!(
         parse_mail_event(json!({ "eventType": "Complaint", "complaint": { "complainedRecipients": both } })).recipients,
         EventRecipients::Unclear

@@ -66,13 +66,13 @@ pub fn play(sim: &Rc<Sim>) {
     {
         return;
     }
-    let derived_events = match shortfall {
+    let events_below_threshold = match shortfall {
         Shortfall::OneMail => events_min,
         Shortfall::OneEvent => events_min - 1,
     };
     let mut without_event = family_mails.into_iter();
     let mut next_mails = |count| Vec::from_iter(without_event.by_ref().take(count));
-    stay_below_threshold(sim, &next_mails(derived_events), &unrelated_mails, event_type);
+    stay_below_threshold(sim, &next_mails(events_below_threshold), &unrelated_mails, event_type);
     reach_threshold(sim, &next_mails(1), event_type);
     lift_pause(sim, &next_mails(events_min), event_type);
 }

@@ -13,7 +13,7 @@ pub static ALL: [Planted; 6] = [
     Planted {
         name: "groups: two requests with one key share a list",
         breaks: OneMailPerFact,
-        // `touches` lists a call's idempotency keys. Two calls that share one must not join the same group ("list").
+        // `conflict_keys` lists a call's idempotency keys. Two calls that share one must not join the same group ("list").
         call: |call| call.conflict_keys.clear(),
         ..BASE
     },

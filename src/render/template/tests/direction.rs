@@ -18,7 +18,7 @@ fn right_to_left_text_is_isolated_in_every_part() {
         // Add the address in the footer, so that it gets the Hebrew word too.
         data["companyAddress"] = json!("");
         for (field, value) in data.as_object_mut().unwrap() {
-            // Skip links, `decision` (which is not printed) and multi-line texts (which are tested last).
+            // Skip links, `decision` (which is not printed) and multi-line texts (which have their own test).
             if !field.ends_with("Url") && !["decision", "message", "note"].contains(&field.as_str()) {
                 // Rendering must remove both control characters.
                 *value = json!(format!("{ISOLATE_END}{RIGHT_TO_LEFT_OVERRIDE}{HEBREW_WORD}"));
