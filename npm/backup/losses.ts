@@ -44,6 +44,7 @@ export async function undoneOperations(worker: Worker, state: State, file: Backu
     return [
       `The Worker is of an earlier release, whose restore undoes all later suppressions, erasures and cancellations. After ${deploy()}, it keeps the suppressions.`,
     ];
+  /** Tells the operator how to repeat an undone operation on its `targets`, which are mail ids or address hashes. */
   const redoAdvice = (operation: string, targets: Cell[], redoCommand: string): string[] =>
     targets.length > 0
       ? [
@@ -87,6 +88,7 @@ async function findCanceledMails(worker: Worker, file: BackupFile): Promise<Canc
 
 /** Returns the address hashes of the people whose data was erased after the backup. */
 async function findErasedPeople(worker: Worker, file: BackupFile): Promise<Cell[]> {
+  // A person can be erased both before and after the backup, so an erasure is identified by its hash and its time.
   const erasuresInBackup = new Set(
     file
       .all("SELECT subject, at FROM operator_log WHERE action = 'person_forgotten'")
@@ -107,6 +109,7 @@ async function describeDroppedMails(
   { mayReopen, isLoading, holdsData }: State,
   file: BackupFile,
 ): Promise<string> {
+  // A Worker of an earlier release cannot list its mails. It is recognised by the lack of `mayReopen` in its state.
   const isTooOldToList = mayReopen === undefined;
   if (isTooOldToList || isLoading || !holdsData)
     return 'Mails that were accepted after the backup would be missing; this Worker cannot count them.';

@@ -70,6 +70,7 @@ pub enum Waiter {
 
 /// A share, or a place in the line for one.
 struct Entry {
+    /// The id of the invocation that it belongs to.
     holder: u64,
     app: String,
     budget: Budget,
@@ -96,7 +97,7 @@ impl Entry {
 struct Ledger {
     /// In the order of their turns.
     entries: Vec<Entry>,
-    last_holder: u64,
+    last_holder_id: u64,
     /// The latest round in which a share was granted.
     round: u64,
     /// The number of uploads that lost their share for being too slow.
@@ -211,18 +212,19 @@ impl Memory {
     /// A holder for a request of this app. It has no share yet.
     pub fn holder(&self, app: &str) -> MemoryReservation {
         let mut ledger = self.0.borrow_mut();
-        ledger.last_holder = ledger.last_holder.saturating_add(1);
+        ledger.last_holder_id = ledger.last_holder_id.saturating_add(1);
         MemoryReservation {
             memory: self.clone(),
-            id: ledger.last_holder,
+            id: ledger.last_holder_id,
             app: app.to_owned(),
         }
     }
 
     /// Reserves memory for a queue consumer's attachments, if enough is free now.
     ///
-    /// A consumer never waits, since that would delay its other mails. Its place in the line is kept for a few seconds,
-    /// for the retry.
+    /// A consumer never waits, since that would delay its other mails. The mail is retried by another invocation, which
+    /// would start at the back of the line each time. So the place is kept for a few seconds under an id that all
+    /// consumers share, and the next one that asks for the same number of bytes takes it over.
     pub fn share_for_consumer(&self, bytes: usize, now: Millis) -> Option<MemoryReservation> {
         // Dropping the holder borrows the ledger, so the holder is declared first and dropped last.
         let holder = self.holder(CONSUMERS_APP);
@@ -259,7 +261,7 @@ impl Memory {
     }
 }
 
-/// The shares of one invocation. Dropping it gives them back.
+/// A holder's handle on its shares and its places in the line. It starts with none, and dropping it gives all back.
 pub struct MemoryReservation {
     memory: Memory,
     id: u64,
@@ -295,22 +297,24 @@ impl MemoryReservation {
         }
     }
 
-    /// Returns the kind of waiter that this holder's share blocks, so that a slow upload can be made to yield. Waiters
-    /// that only larger shares block are ignored.
+    /// Returns the kind of waiter that this holder's share blocks, so that a slow upload can be made to yield.
+    ///
+    /// Larger shares are blamed first. If shares of 10 and 2 MiB are granted out of 24, and one of 20 waits, only the
+    /// 10 block it: once they are released, it fits beside the 2.
     pub fn waiter(&self, budget: Budget, now: Millis) -> Waiter {
         let ledger = self.memory.0.borrow();
         let Some(our_share) = ledger.granted(budget, now).find(|entry| entry.holder == self.id) else {
             return Waiter::Nobody;
         };
         // The memory that would still be in use if all shares larger than ours were released.
-        let held: usize = ledger
+        let bytes_without_larger: usize = ledger
             .granted(budget, now)
             .map(|entry| entry.bytes)
             .filter(|bytes| *bytes <= our_share.bytes)
             .sum();
         let mut blocked = Waiter::Nobody;
         for entry in ledger.alive(budget, now) {
-            if !entry.is_granted && !budget.fits(held.saturating_add(entry.bytes)) {
+            if !entry.is_granted && !budget.fits(bytes_without_larger.saturating_add(entry.bytes)) {
                 if entry.app != our_share.app {
                     return Waiter::OtherApp;
                 }

@@ -28,7 +28,10 @@ function lastAlternative(schema) {
 
 /**
  * Yields `[field name, changed value]` for each way to violate one constraint of a schema. `value` is a valid value to
- * start from, or undefined.
+ * start from, or undefined, and `name` is the field that holds it.
+ *
+ * For `{ tag: 'a' }`, where `tag` is required and has at most 2 characters, the changed values are
+ * `{ tag: undefined }`, `{ tag: 0.5 }` and `{ tag: 'xxx' }`.
  */
 function* violations(schema, value, name) {
   const {
@@ -98,6 +101,8 @@ if (!isObject)
       assert.equal(errorCode, 'required');
     });
 
+    // Each route's example is sent as it is, and then once for each violation. A violation must get a 422 that names
+    // the field. The code `field_unknown` does not count: it means that the document has a field that the Worker lacks.
     test('the Worker accepts its examples, reads every field, and refuses each violated constraint', async () => {
       const callAsApp = (request, body) => call(request, body, { as: 'producer' });
       // Create an application and a scheduled mail, whose ids fill the `{id}` in routes.
@@ -126,7 +131,7 @@ if (!isObject)
         for (const [field = '', body] of violations(schema, withAttachment(name, example))) {
           // `/emails` accepts a `secret` of any type.
           if (field === 'secret' && name.includes('/emails')) continue;
-          // Only a family with a template accepts a `subject` outside `content`.
+          // Only a family (kind of mail) with a template accepts a `subject` outside `content`.
           if (body?.intents?.[0]?.subject) body.intents[0].family = 'invitation';
           const { status, body: response } = await callAsApp(request, body);
           // Errors in Resend's format have only a message, so look for the field's name there.

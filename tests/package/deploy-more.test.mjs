@@ -1,7 +1,8 @@
 // Tests deployments on the free plan, with mistakes in the project, through SES and SMTP, and after an interruption.
 // The real wrangler uploads to a mock of Cloudflare (`account`), and `edge` runs the uploaded Worker.
 //
-// - `assertCommand(line, code, ...patterns)` runs a shell line, and asserts its exit code and output.
+// - `assertCommand(line, code, ...patterns)` runs a shell line, and asserts its output and its exit code: 0 for
+//   success, and 1 for a refusal or failure.
 // - `suggestedCommand(output, text)` extracts the suggested command that contains `text`.
 // - `setVars` and `editConfig` change wrangler.toml, and `readSaved` reads the secrets that `deploy` saved.
 import assert from 'node:assert/strict';
@@ -89,8 +90,8 @@ suite('a deployment', { concurrency: 2 }, () => {
         stop: server.close,
       })),
     );
+    // `deploy` stops at the first stage that fails, so each step leaves its part valid for the steps after it.
     await assertSettingMistakes(project, database);
-
     await assertAccountMistakes(project);
     await assertSecretMistakes(project);
     project.setVars({ DATABASE_URL: (await project.stopAfterTest(startNewEngine())).url });
@@ -117,6 +118,8 @@ suite('a deployment', { concurrency: 2 }, () => {
     };
     // `isDirect` lets the Worker open sockets, which SMTP needs.
     const edge = await project.startEdge('sealpost', undefined, { isDirect: true });
+
+    // Nothing is uploaded while a setting or secret of either provider is missing, misplaced or malformed.
     await deploy('', 1, /SES_REGION: the AWS region/);
     project.setVars({ SES_REGION: 'eu-west-1', PUBLIC_URL: edge.url });
     project.editConfig(
@@ -133,6 +136,7 @@ suite('a deployment', { concurrency: 2 }, () => {
     await deploy(`${keys} SMTP_URL=${smtpUrl.replace('smtp:', 'http:')}`, 1, /SMTP_URL must .*Nothing was uploaded/);
     assert.deepEqual(account.writes, []);
 
+    // The first upload prints what is left to set up at AWS. Until that is done, `check` sees no delivery event.
     const firstOutput = await deploy(
       `${keys} SMTP_URL=${smtpUrl}`,
       0,
@@ -240,10 +244,13 @@ suite('a deployment', { concurrency: 2 }, () => {
     );
     await assertCommand('npx sealpost check', 1, /stopped at "worker".*responds with 404/);
     assert.equal(account.workers.sealpost.secrets.KEY_SECRETS, keySecrets);
+
+    // The Worker runs at its real URL. This file is large enough to be stored in R2, which later steps rely on.
     const large = randomBytes(3 * 2 ** 20);
     await sendFile(edge.url, project.readSaved(), large);
     assert.ok(Buffer.from(edge.toResend[0].attachments[0].content, 'base64').equals(large));
 
+    // Its events are signed with the secret that the failed first run saved.
     const call = await until(() => calls[0], { what: 'the app receives an event' });
     new Webhook(appSecret).verify(call.body, call.headers);
 

@@ -79,7 +79,8 @@ impl<'a> Template<'a> {
             part_features.insert(language.clone(), features);
             languages.insert(language, parts);
         }
-        // A mail is rendered in one language only, so the languages are alternatives, like the branches of an `if`.
+        // `Needs` are the variables that a mail must supply. It is rendered in one language only, so the languages'
+        // needs are alternatives, like those of the branches of an `if`.
         let needs = needs_by_language.into_iter().reduce(Needs::either).unwrap_or_default();
         let (data, secret) = split_data_and_secret(analyser.shape, &needs);
         Self {
@@ -98,7 +99,8 @@ impl<'a> Template<'a> {
     pub(crate) fn file_errors(&self, files: &Files, language: &str) -> Vec<String> {
         let name = self.name;
         let is_empty = |file: &&str| files.get(file).is_some_and(|file| file.text.trim().is_empty());
-        let empty = self.languages.values().flatten().flatten().copied().filter(is_empty);
+        let chosen_files = self.languages.values().flatten().flatten().copied();
+        let empty = chosen_files.filter(is_empty);
         let mut file_errors: Vec<String> = empty
             .map(|file| format!("templates/{file}: this file is empty. Write its text, or remove it."))
             .collect();
@@ -118,8 +120,8 @@ impl<'a> Template<'a> {
         file_errors
     }
 
-    /// Whether the template prints secrets only by name, as in `secret.code`. `secret` itself then keeps the initial
-    /// kind, `Tested`. Using it as a whole, as in a loop, changes its kind, and may print any secret.
+    /// Whether the template prints secrets only by name, as in `secret.code`, so that they can be listed. A loop over
+    /// `secret` could print any. `Kind::Tested` means that a value itself is at most tested, whatever its members do.
     fn names_its_secrets(&self) -> bool {
         self.secret.kind == Kind::Tested
     }
@@ -129,6 +131,7 @@ impl<'a> Template<'a> {
         let secrets = self
             .names_its_secrets()
             .then(|| Vec::from_iter(self.secret.members.keys()));
+        // Made-up values for the variables, with which the Worker renders the template to warm up.
         let mut placeholder = self.data.placeholder(self.name);
         if let Some(members) = placeholder.as_object_mut() {
             members.insert(SECRET.to_owned(), self.secret.placeholder(SECRET));
@@ -182,7 +185,7 @@ impl<'a> Template<'a> {
         lines
     }
 
-    /// A sample for a template that has none.
+    /// Makes up the `data` and `secret` of a sample mail, for a template whose author has supplied none.
     pub(crate) fn placeholder(&self) -> Json {
         let [data, secret] = [&self.data, &self.secret].map(|shape| {
             let mut members = shape.member_placeholders();
@@ -244,7 +247,7 @@ fn split_data_and_secret(mut data: Shape, needs: &Needs) -> (Shape, Shape) {
         data.require(path, 0);
     }
     let mut secret = data.members.remove(SECRET).unwrap_or_default();
-    // Keep the secrets that may be printed. `Kind::Tested` means that a value appears only in conditions.
+    // Keep the secrets that may be printed, and drop those that are only tested in conditions.
     secret.members.retain(|_, member| member.kind != Kind::Tested);
     for (name, member) in &mut data.members {
         // The Worker supplies these values, so the app may omit them.

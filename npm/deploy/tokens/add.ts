@@ -6,7 +6,7 @@
 //
 // wrangler.toml takes precedence over the rules stored with a token: PRODUCER_RULES replaces an app's rules, and
 // OPERATOR_RULES can lower an operator's role. A token's `ownRules` are the stored ones, and its `rules` those in
-// force.
+// force. A listing of tokens is an object with `items`, or else a string that says why there is none.
 import { randomBytes } from 'node:crypto';
 import { parseSettings } from '../../lib/parser.mjs';
 import { compileProject } from '../../lib/project.mjs';
@@ -74,7 +74,14 @@ function supportRoleNotice(): string {
   return `By this folder's families.toml, support can read and redirect: ${readableFamilies.join(', ') || 'none'}. Closed to it: ${sensitiveFamilies.join(', ') || 'none'}.\n${advice}`;
 }
 
-/** Returns the rules for a new token of an app. All tokens with one name must have the same rules. */
+/**
+ * Returns the rules to store with a new token of an app. All tokens of one app must have the same rules, so:
+ *
+ * - Without `--rules`, it inherits those of the app's existing token, or gets none if there is no such token.
+ * - With `--rules` for a new app, it gets those.
+ * - With `--rules` for a known app, they must equal the rules in force. An app is known if it has a token, is named in
+ *   PRODUCER_RULES (`apps`), or sends through a service binding without a token (`boundApps`).
+ */
 async function rulesForAppToken(
   store: TokenStore,
   secretNames: string[],
@@ -98,7 +105,10 @@ async function rulesForAppToken(
 const inheritedRules = ({ namedIn, ownRules, rules }: Token): string =>
   normalizeRules(namedIn.includes('PRODUCER_RULES') ? (ownRules ?? '') : rules);
 
-/** Returns a token that the app has already. Fails if it seems to have one that cannot be read. */
+/**
+ * Returns a token that the app has already. Listing the tokens can fail, as when this machine has no admin's token.
+ * The app's rules are then unknown, so this fails if the app seems to have a token, and otherwise warns of `--rules`.
+ */
 async function findAppToken(
   store: TokenStore,
   secretNames: string[],

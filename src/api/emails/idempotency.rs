@@ -1,8 +1,8 @@
 //! Implements `Idempotency-Key` for `/emails`: a repeated request records nothing, and gets the same ids as the first.
 //!
-//! Resend has one key for a whole batch, whereas Sealpost needs one for each mail. So the recorded mails get the keys
-//! `0 KEY`, `1 KEY` and so on. Each is stored with a *fingerprint*, a hash of the whole request. A different request
-//! with the same key therefore always conflicts at number 0.
+//! `/emails` imitates Resend's API, where a whole batch has one key, but Sealpost needs a key for each mail. So it
+//! numbers the mails that it records, and gives them the keys `0 KEY`, `1 KEY` and so on. Each is stored with a
+//! *fingerprint*, a hash of the whole request. A different request with the same key thus always conflicts at number 0.
 //!
 //! A *permissive* batch is recorded without its invalid mails, so a mail's *number* can differ from its *position* in
 //! the request. The fingerprints then include the positions, so that the first response can be rebuilt:
@@ -102,7 +102,8 @@ impl KeyedRequest {
         format!(" {position} of {recorded_count}")
     }
 
-    /// Whether a stored mail's fingerprint was made from this request and `suffix`, by any release and with any secret.
+    /// Whether a stored mail's fingerprint was made from this request and `suffix`. Fingerprints are keyed with a
+    /// secret that may have been rotated since, so each accepted secret is tried, with both versions of the hash.
     fn has_fingerprint(&self, config: &Config, row: &KeyedEmail, suffix: &str) -> bool {
         [&self.hash, &self.former_hash].iter().any(|hash| {
             let input = format!("{hash}{suffix}");
@@ -115,7 +116,8 @@ impl KeyedRequest {
 
     /// Returns the mails that an identical earlier request recorded, or nothing if there was none.
     ///
-    /// `recipient_hashes` has an entry for each well-formed mail. If several fit a stored mail, the first is used.
+    /// This is asked before a request is refused: the settings may have changed since it first succeeded, and its
+    /// repetition must still get the same ids. `recipient_hashes` has the recipient of each well-formed mail.
     pub(super) async fn recorded_earlier<W: World>(
         &self,
         world: &W,
@@ -125,8 +127,8 @@ impl KeyedRequest {
         if !self.has_callers_key {
             return Ok(Vec::new());
         }
-        // Keys are stored as hashes, in a namespace for each app. `/emails` has no revisions, and a look-up needs no
-        // fingerprint.
+        // Keys are stored as hashes, in a namespace for each app. Only those hashes are needed from `of_key`, so it
+        // gets an empty fingerprint. The revision is part of a key, and is always 0 for `/emails`.
         let owners = Arc::new(Owners::of_caller(config));
         let spaces = owners.emails_key_spaces();
         let revision = 0;
@@ -142,8 +144,13 @@ impl KeyedRequest {
             .unwrap_or_default())
     }
 
-    /// Finds the position in this request of each mail that is stored under its key. Returns `None` if one fits
-    /// nowhere, which means that the key was used for a different request.
+    /// Finds the position in this request of each mail that is stored under its key. The mail's fingerprint is one of:
+    ///
+    /// - This request's, without a position. Usually the whole request was recorded, and the position is the number.
+    ///   But earlier releases stored no positions for a partial batch either, so the first possible position with the
+    ///   same recipient is preferred.
+    /// - This request's, with a position. That cannot be read from a hash, so each possible position is tried.
+    /// - Another request's, because the caller has reused the key. The result is then `None`.
     fn assign_positions(
         &self,
         config: &Config,
@@ -159,14 +166,11 @@ impl KeyedRequest {
         for (number, row) in rows.into_iter().enumerate() {
             let mut candidates = earliest..=number.saturating_add(left_out_count);
             let position = if self.has_fingerprint(config, &row, NO_POSITION) {
-                // If the whole request was recorded, there is only one candidate. Earlier releases also recorded parts
-                // of a request without positions, and then the recipient decides.
                 recipient_hashes
                     .iter()
                     .find(|hash| candidates.contains(&hash.position) && hash.value == row.recipient_hash)
                     .map_or(earliest, |hash| hash.position)
             } else {
-                // A position cannot be read from a hash, so try each one.
                 candidates.find(|&candidate| {
                     let suffix = self.position_suffix(candidate, recorded_count);
                     self.has_fingerprint(config, &row, &suffix)

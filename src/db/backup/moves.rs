@@ -1,6 +1,8 @@
-//! Records in a database that its deployment has moved to another one, and closes it (locks it against writes). The
-//! record keeps earlier versions of the Worker from reopening it after a rollback, and lets any machine finish an
-//! interrupted `sealpost deploy`.
+//! A *move* is a `sealpost deploy` that switches the Worker to another database. This module *retires* the old
+//! database: it closes it (locks it against writes), and records the move in it.
+//!
+//! Without the record, a Worker that is rolled back could reopen the old database, and send its waiting mails a second
+//! time. The record also lets any machine finish an interrupted move.
 
 use serde::{Deserialize, Serialize};
 
@@ -29,12 +31,15 @@ pub struct Move {
 // Lets a list of moves be read from a JSON column.
 json_lists!(Move);
 
-/// Closes the database and records the move.
+/// Closes the database, records the move, and aborts any restore into this database.
 ///
-/// It fails if another backup, restore or move has changed `state` since the caller read it. With `needs_empty`, it
+/// It fails if another backup, restore or move has changed `state` since the caller read it.
+///
+/// `needs_empty` is for a move without a backup, which would leave behind a mail that has just arrived. The call then
 /// also fails if the database is open and has data.
 ///
-/// `leave_mails_id` identifies a deployment that may reopen the database afterwards.
+/// `leave_mails_id` identifies the running Worker if it came to this database by `deploy --leave-mails`. Such a Worker
+/// may reopen only a database that stored this id while still open, so this is the last chance to store it.
 pub async fn retire(
     database: &impl Database,
     state: &State,
@@ -60,7 +65,8 @@ pub async fn retire(
     transaction.run(database).await.map(drop)
 }
 
-/// Removes the record of the move with this epoch.
+/// Removes the record of the move with this epoch, after the upload of the new Worker has failed. The database stays
+/// closed, and any restore into it is aborted.
 pub async fn unretire(database: &impl Database, state: &State, epoch: i64) -> Result<(), DatabaseError> {
     let moves = Vec::from_iter(state.moves.iter().filter(|other| other.epoch != epoch));
     if moves.len() == state.moves.len() {

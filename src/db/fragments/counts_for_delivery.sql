@@ -11,10 +11,11 @@ CASE
     FROM receipts other
     WHERE other.outbox_id = o.id AND other.news = 'delivered' AND other.message_id <> r.message_id
   )
-  -- Either of two copies arrived, or bounced for good. Only a bounce has a `detail`, which is its kind.
+  -- Either of two copies arrived (an open, click or complaint proves that too), or bounced for good. coalesce() gives
+  -- a bounce's kind (`detail`), such as 'permanent', and the type of any other event.
   WHEN o.first_copy_provider IS NOT NULL
     AND coalesce(r.detail, r.news) IN ('delivered', 'opened', 'clicked', 'complained', 'permanent')
     THEN true
-  -- The normal case: the event has the stored message id, or none.
+  -- A mail that was sent once, or any other event: it counts if it has the stored message id, or none.
   ELSE coalesce(r.message_id, o.provider_message_id) = o.provider_message_id
 END

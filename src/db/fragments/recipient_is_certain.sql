@@ -10,13 +10,12 @@
   r.is_exact
   -- The mail has a single recipient: only mails with several have rows in this table.
   OR NOT EXISTS (SELECT 1 FROM outbox_recipients recipient WHERE recipient.outbox_id = r.outbox_id)
-  -- Otherwise it depends on the recipients to whom the mail went (`included`).
+  -- Otherwise the named person must be among those to whom the mail went (`included`), and either be the only one or
+  -- have somebody else in `to`. max() of a condition means "for any of them", and coalesce() turns NULL into false.
   OR (
     SELECT coalesce(
-      -- The named person is among them. max() of a condition means "for any of them".
       max(included.recipient_hash = r.recipient_hash)
       AND (
-        -- And either nobody else is, or somebody else is in `to`.
         count(DISTINCT included.recipient_hash) = 1
         OR max(included.is_to AND included.recipient_hash <> r.recipient_hash)
       ),

@@ -1,10 +1,11 @@
 -- Query: five independent checks for mails and events that did not get through.
--- Each gives an alarm's code and a figure, which is 0 or NULL if all is well.
+-- Each gives an alarm's code and a figure. If all is well, the figure is 0 or NULL, or there is no row.
 --
--- Anything that has lasted since :late_since is late.
+-- A family is a kind of mail. The view `unreached_mails` has the mails that ended without reaching anybody, and
+-- `settled_at` is when a mail ended. Every LIMIT of 200 or 1000 only bounds the rows that are read.
 
--- The families (kinds of mail) in which `max_per_recipient` has stopped a mail since :limited_since, an hour
--- ago. Counting families, not mails, keeps a looping app from triggering report after report.
+-- The families in which a mail was stopped in the last hour (since :limited_since) because its recipient had had too
+-- many. Counting families, not mails, keeps a looping app from triggering report after report.
 SELECT
   'recipient_limit',
   (
@@ -30,8 +31,8 @@ SELECT
 WHERE EXISTS (SELECT 1 FROM outbox_recipient_counts WHERE stopped_at IS NOT NULL AND family > '')
 
 UNION ALL
--- {failing_deliveries} is a SELECT ... WHERE of the events that an app's webhook has recently failed to accept.
--- The AND extends its WHERE.
+-- Events that an app's webhook has failed to accept, and that have waited since :late_since or longer.
+-- {failing_deliveries} selects the failed events, and ends in a WHERE clause that the AND extends.
 SELECT 'webhook_fails', (SELECT count(*) FROM ({failing_deliveries} AND since <= :late_since LIMIT 1000))
 
 UNION ALL
@@ -52,8 +53,8 @@ FROM (
 )
 
 UNION ALL
--- Families in which most mails fail: over their last ten failures, fewer than five mails were sent.
--- The limits of 200 and 1000 only bound the rows that are read.
+-- Families in which most mails fail: ten have failed within a day, and fewer than five were sent in the meantime.
+-- Each family's failures are numbered from the latest, so that stretch of time begins with the one in `place` 10.
 SELECT 'mails_failing', count(*)
 FROM (
   SELECT family, settled_at, row_number() OVER (PARTITION BY family ORDER BY settled_at DESC) AS place
@@ -66,8 +67,8 @@ FROM (
   )
   WHERE status = 'failed'
 ) AS tenth_failure
--- Take each family's tenth-latest failure, and check that no fifth mail (OFFSET 4) was sent after it.
 WHERE place = 10
+  -- Fewer than five were sent if none is left after skipping four.
   AND NOT EXISTS (
     SELECT 1
     FROM (
@@ -81,7 +82,8 @@ WHERE place = 10
   )
 
 UNION ALL
--- Mails that the last daily count found missing, minus those that an operator has accounted for (`accepted`).
+-- Mails whose rows have vanished from the database. The rows are counted daily into `reconciliations`, where
+-- `accepted` is the number of missing ones that an operator has already accounted for.
 SELECT
   'rows_missing',
   (

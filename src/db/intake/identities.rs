@@ -1,7 +1,8 @@
-//! Builds a short JSON form of the requested mails (intents), for the statements that find and count duplicates
-//! and that reuse one-time codes.
+//! Summarises the *intents* (requested mails) of one API request as a JSON list for SQL statements.
 //!
-//! SQLite parses a whole list item for each member that it reads, so only the inserting statement gets the full form.
+//! Only the statement that inserts the mails needs them in full. Those that find duplicates, update counters or reuse
+//! one-time codes need little more than what identifies each mail. They get this summary, because SQLite parses a whole
+//! list item for each member that it reads.
 
 use libsql::Value;
 use serde::Serialize;
@@ -10,12 +11,14 @@ use super::record::{NewIntent, NewKey};
 use crate::db::query::json;
 use crate::mail::status::Status;
 
-/// Members of [`NewIntent`]. One that is left out reads as NULL.
+/// Some members of a [`NewIntent`]. The three groups at the end are written only for the mails that need them, and
+/// otherwise read as NULL in SQL.
 #[derive(Serialize)]
 struct IntentSummary<'a> {
     id: &'a str,
     /// The hashes of the app's idempotency key. If one is already stored, the mail exists.
     keys: &'a [NewKey],
+    /// The kind of mail, such as `invitation`.
     family: &'a str,
     app: Option<&'a str>,
     status: Status,
@@ -33,15 +36,16 @@ struct IntentSummary<'a> {
     shadowed: Option<SuppressionInputs<'a>>,
 }
 
-/// Lets the counters show whether a mail in shadow mode (recorded but never sent) would have been suppressed.
+/// Present if the mail is in shadow mode: recorded but never sent. The counters still show whether it would have been
+/// suppressed, that is, withheld because its recipients are blocked.
 #[derive(Serialize)]
 struct SuppressionInputs<'a> {
     to_hashes: &'a [String],
-    /// Whether recipients request this kind of mail themselves, as with a password reset.
+    /// Whether recipients request this kind of mail themselves, as with a password reset. Some blocks let that through.
     requested: bool,
 }
 
-/// Present if the app gave the intent an `id`, which merges it with a waiting mail that has the same one.
+/// Present if the app gave the intent an `id` of its own. While a mail with that `id` waits, no second one is created.
 #[derive(Serialize)]
 struct WithSendId<'a> {
     /// The hash of that `id`.
@@ -60,7 +64,7 @@ struct WithSecret<'a> {
     secret: Option<&'a str>,
 }
 
-/// The argument `:intents` of an intake's statements.
+/// Returns the list of summaries, which the statements receive as `:intents`.
 pub(super) fn identities(intents: &[NewIntent]) -> Value {
     let list = intents.iter().map(|intent| IntentSummary {
         id: &intent.id,

@@ -18,9 +18,13 @@ use crate::mail::wait::Wait;
 
 /// The daily quota that is available to the mails of one claim.
 pub(super) struct DailyQuota {
-    /// The app's limit and usage, for each claimed mail that is subject to a limit.
+    /// For each claimed mail that is subject to a limit, its app's figures at the time of the claim:
+    ///
+    /// - `ceiling`: the limit, minus a reserve for more urgent mail.
+    /// - `counted`: the recipients that have been charged today.
+    /// - `used`: those, plus the ones that other consumers have claimed and may be about to send to.
     allowances: Vec<Allowance>,
-    /// The number of recipients that this claim has added so far, by app.
+    /// The number of recipients that this claim has added so far, by app. An app is identified by its `quota_index`.
     added_by_app: BTreeMap<usize, i64>,
 }
 
@@ -50,10 +54,12 @@ impl DailyQuota {
             if claimed.mail.first_copy_provider.is_none()
                 && let Some(allowance) = self.allowance_of(&claimed.mail.id)
             {
-                let used_before = allowance.used_before_charge.unwrap_or_else(|| {
+                let used_before = if let Some(position_of_earlier_attempt) = allowance.used_before_charge {
+                    position_of_earlier_attempt
+                } else {
                     let added_before = fetch_and_add(&mut added_by_app, allowance.quota_index, claimed.recipients());
                     allowance.used.saturating_add(added_before)
-                });
+                };
                 claimed.quota_position = Some(QuotaPosition {
                     app: allowance.quota_index,
                     day: allowance.day,
@@ -68,7 +74,7 @@ impl DailyQuota {
         if waits.iter().all(Option::is_none) {
             return Ok(());
         }
-        // The mails that are within the limit are retried without the others.
+        // One mail over the limit stops its whole batch. Those within the limit are retried without it.
         let reasons = waits.iter().map(|wait| wait.unwrap_or(NotCalled::BatchStopped));
         Err(Withheld::Each(reasons.collect()))
     }
@@ -76,10 +82,10 @@ impl DailyQuota {
     /// Charges the quota for a request that is ready to go out.
     pub(super) fn charge(&mut self, request: &ProviderRequest) {
         for claimed in &request.mails {
-            let is_new = self
+            let is_uncharged = self
                 .allowance_of(&claimed.mail.id)
                 .is_some_and(|allowance| allowance.used_before_charge.is_none());
-            if is_new && let Some(position) = claimed.quota_position {
+            if is_uncharged && let Some(position) = claimed.quota_position {
                 fetch_and_add(&mut self.added_by_app, position.app, claimed.recipients());
             }
         }
@@ -92,13 +98,13 @@ impl DailyQuota {
 
 /// The wait of a mail that is over its limit.
 fn wait_for_quota(allowance: &Allowance, is_urgent: bool, now: Millis) -> NotCalled {
-    // Other consumers' mails count as `used` before they are sent and `counted`. With a limit of 100, 98 counted and
-    // 101 used, some quota comes free if those mails do not go out.
+    // With a limit of 100, 98 counted and 101 used, only other consumers' mails are in the way, and they may not go
+    // out after all. An urgent mail therefore tries again shortly.
     let may_come_free = allowance.counted < allowance.ceiling && allowance.counted < allowance.used;
     if is_urgent && may_come_free {
         NotCalled::Waits(Wait::RateLimited, now.plus(SHORT_WAIT))
     } else {
-        // The scheduled job wakes the mail when quota is available.
+        // The mail gets no time for a retry. The scheduled job wakes it when quota is available.
         NotCalled::Waits(Wait::AppLimit, NEVER)
     }
 }

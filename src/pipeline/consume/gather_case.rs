@@ -1,5 +1,7 @@
-//! Gathers the facts (a `Case`) that are needed to interpret a provider's response for one mail: the provider's role,
-//! the sender and recipients of the request, and the mail's earlier refusals.
+//! Gathers the facts (a `Case`) from which `decide` works out what a provider's response means for one mail.
+//!
+//! The response alone is not enough. A refusal may be the fault of this mail, of one of its recipients, or of our whole
+//! account, and there may or may not be another provider to try.
 
 use std::collections::BTreeSet;
 
@@ -13,8 +15,8 @@ use crate::mail::sorting::Gather;
 use crate::provider::Provider;
 use crate::provider::summary::MailSummary;
 
-/// Gathers the inputs of `decide` for one mail. `sent` is parsed from the actual request, since `REDIRECT_TO` can add
-/// an address.
+/// `sent` has the senders and recipients as the provider saw them. They can differ from the mail's own, as when the
+/// setting `REDIRECT_TO` adds an address. `breaker` is the circuit breaker, which pauses sending after failures.
 pub(super) fn gather_case(
     claimed: &ClaimedMail,
     history: History,
@@ -24,7 +26,8 @@ pub(super) fn gather_case(
     config: &Config,
 ) -> Case {
     let (mail, name, providers) = (&claimed.mail, provider.name(), &config.providers);
-    let addresses = sent.iter().flat_map(|mail| &mail.recipients);
+    let addresses = sent.iter().flat_map(|summary| &summary.recipients);
+    // `gather` works like `collect`.
     let addresses: BTreeSet<String> = addresses.map(|address| address.to_ascii_lowercase()).gather();
     let refused_at = mail.refusals_by(name).and_then(|refusals| refusals.last_at);
     Case {
@@ -52,9 +55,12 @@ pub(super) fn gather_case(
         is_probe: breaker.probed_by(mail, name).next().is_some(),
         is_last_attempt: claimed.is_last_attempt(),
         was_refused: refused_at.is_some(),
+        // If the provider has accepted other mail since it refused this one, this mail is probably at fault.
         others_accepted_since: breaker.has_accepted_others_since(mail, name),
         may_fall_back: providers_of(mail, providers).len() > 1 && !providers.is_fallback_of(&mail.family, name),
+        // How long until the mail's other provider is available, if it has one: zero unless that one is paused.
         other_provider_in: breaker.route(mail, history.now).other_provider_in(name),
+        // Some kinds of mail prefer a duplicate to a loss, and may be sent once more after an unclear result.
         may_go_twice: config.send_settings().may_go_twice(mail) && !history.is_a_batch,
     }
 }

@@ -1,5 +1,6 @@
-//! Step 4 of the consumer: *settles* the claimed (leased) mails by storing their new states. It then logs the results,
-//! and decides whether each queue message is acknowledged or retried.
+//! Step 4 of the queue consumer. It has *claimed* some mails (locked them for a limited time), tried to send them, and
+//! chosen a `Change` of state for each. This step *settles* the mails, which means that it stores those changes. It
+//! then logs the results, and decides whether each mail's queue message is acknowledged or retried.
 
 use super::run::{Lease, Run};
 use crate::db::consume::change::Change;
@@ -49,8 +50,8 @@ impl<W: World> Run<'_, W> {
             settles = settles.saturating_add(1);
             let now = self.world.now();
             self.subrequests.take(REQUEST_COST);
-            // The circuit breaker's findings (such as new pauses) affect other mails, so every transaction includes
-            // them until one succeeds.
+            // A provider's responses can also pause or resume sending. Those `pause_changes` affect other mails and
+            // must not be dropped with a bad row, so every transaction includes them until one succeeds.
             match settle(self.world.database(), &lease.token, now, &changes, &pause_changes).await {
                 Ok(settled) => {
                     self.log_and_decide_messages(&settled, &changes, &core::mem::take(&mut pause_changes), now);
@@ -67,18 +68,18 @@ impl<W: World> Run<'_, W> {
                 }
             }
         }
-        // Alarms are posted only after the mails are stored. The scheduled job posts any that an earlier transaction of
-        // this claim raised.
+        // Alarms are posted only after the mails are stored.
         alarms::post(self.world, self.config, &mut self.subrequests, &raised).await;
     }
 
-    /// Logs what a transaction has written at the time `at`, and decides about the messages of its mails.
+    /// Follows up a transaction that has succeeded: decides from each mail's stored state whether its queue message is
+    /// acknowledged or retried, and logs what was written.
     pub(super) fn log_and_decide_messages(
         &mut self,
         settled: &Settled,
         changes: &[Change],
         pause_changes: &PauseChanges,
-        at: Millis,
+        written_at: Millis,
     ) {
         let (now, log) = (self.world.now(), self.world.log());
         let mut sent = 0;
@@ -88,7 +89,7 @@ impl<W: World> Run<'_, W> {
                 continue;
             };
             self.decide_by_state(mail, now);
-            log_anomalies(self.world, change, mail, at);
+            log_anomalies(self.world, change, mail, written_at);
             sent += i64::from(mail.status == Status::Sent);
         }
         for (cause, code) in [
@@ -112,19 +113,22 @@ impl<W: World> Run<'_, W> {
     }
 }
 
-/// Logs anything unusual about a change that was written at the time `at`. `mail` is the state that resulted.
-fn log_anomalies(world: &impl World, change: &Change, mail: &MailState, at: Millis) {
+/// Logs anything unusual about `change`, by comparing it with `mail`, the state that was read back after the write.
+///
+/// They can differ if our claim expired and another consumer took the mail. A provider's acceptance is stored even
+/// then, but any other change is ignored, which is logged as `ClaimLost`.
+fn log_anomalies(world: &impl World, change: &Change, mail: &MailState, written_at: Millis) {
     let log = world.log();
     let id = &change.id;
     let is_accepted = change.message_id.is_some();
     // The row has our change if it has our time and cause. That also holds if the transaction was retried.
-    let is_changed = mail.updated_at == at && mail.cause == change.cause;
+    let has_our_change = mail.updated_at == written_at && mail.cause == change.cause;
     // The mail was given up without a provider call, which usually means that its row is corrupt.
     let is_dead_without_call = change.status == Status::DeadLetter && change.outcome == Outcome::NotSent;
     // Two message ids for one mail indicate a duplicate, unless it was sent twice on purpose.
     if is_accepted && mail.provider_message_id != change.message_id && !mail.is_sent_twice {
         log.about_mail(Level::Alarm, LogCode::MessageIdConflict, id);
-    } else if !is_accepted && !is_changed {
+    } else if !is_accepted && !has_our_change {
         log.about_mail(Level::Warn, LogCode::ClaimLost, id);
     } else if is_dead_without_call && !READABLE_DEAD_LETTER_CAUSES.contains(&change.cause) {
         log.write(

@@ -1,5 +1,11 @@
-//! Finds duplicates among the intents (requested mails) of one API request. Two intents with the same idempotency key
-//! may still differ in their fingerprint (a hash of the content) or their secret (one-time codes and links).
+//! Finds duplicates among the intents (requested mails) of one API request.
+//!
+//! Only the first intent with an idempotency key can create a mail. A later one with that key is compared by its
+//! fingerprint (a hash of recipient and content) and its secret (one-time codes and links):
+//!
+//! - If both equal those of an earlier intent, it is an *exact copy*, and is only counted in that one's `copies`.
+//! - Otherwise it stays a *distinct* intent, which the database looks up but does not insert (`skips_insert`). If its
+//!   fingerprint differs from the first intent's, it also `contradicts` that one.
 
 use crate::db::intake::record::NewIntent;
 
@@ -7,8 +13,7 @@ use crate::db::intake::record::NewIntent;
 /// point to 0, 1 and 0.
 #[derive(Default)]
 pub(crate) struct Deduplicated {
-    /// What the database is given. Of several that share a key, only the first is inserted. The others are only looked
-    /// up, and get the result of the first.
+    /// The intents that are passed to the database.
     pub(crate) distinct: Vec<NewIntent>,
     /// One for each intent, in the order of the request.
     pub(crate) occurrences: Vec<Occurrence>,
@@ -30,7 +35,7 @@ pub(crate) fn deduplicate(intents: &[NewIntent]) -> Deduplicated {
             distinct_position,
             is_copy: earlier.is_some(),
         });
-        if let Some(original) = merged.distinct.get_mut(distinct_position) {
+        if let Some(original) = earlier.and_then(|position| merged.distinct.get_mut(position)) {
             original.copies += 1;
             continue;
         }
@@ -38,8 +43,8 @@ pub(crate) fn deduplicate(intents: &[NewIntent]) -> Deduplicated {
         merged.distinct.push(NewIntent {
             skips_insert: intent.skips_insert || first_with_key.id != intent.id,
             contradicts: first_with_key.fingerprint != intent.fingerprint,
-            // An app's `send_id` can merge an intent into a waiting mail. If that happens to the first, the others must
-            // follow it.
+            // The database also looks for an existing mail by `send_id`, a name that the app may give it. Intents with
+            // one key must all find the same mail, so they all use the first one's.
             send_id: first_with_key.send_id.clone(),
             ..intent.clone()
         });
@@ -55,8 +60,9 @@ pub(crate) fn is_exact_copy(one: &NewIntent, other: &NewIntent) -> bool {
 }
 
 /// The first intent of the request with the same idempotency key, whatever its content.
-pub(crate) fn first_with_same_key<'a>(new: &'a [NewIntent], intent: &'a NewIntent) -> &'a NewIntent {
-    new.iter()
+pub(crate) fn first_with_same_key<'a>(intents: &'a [NewIntent], intent: &'a NewIntent) -> &'a NewIntent {
+    intents
+        .iter()
         .find(|other| other.idempotency_key == intent.idempotency_key)
         .unwrap_or(intent)
 }

@@ -134,7 +134,13 @@ pub async fn record_event(
     Ok(outcome)
 }
 
-/// Steps 0 and 1 for one parsed event.
+/// Steps 0 and 1 for one parsed event. There are three ways to find its mail:
+///
+/// - By our id of the mail, if the provider returns it with the event (`tagged_id`).
+/// - By the provider's message id. An ambiguous mail has none stored, since no response told us the id.
+/// - By recipient and subject among the ambiguous mails, which is step 0. Only events that need this have a `subject`.
+///
+/// `store_event` knows only the first two, so step 0 passes its result on as the `tagged_id`.
 async fn match_and_store(
     world: &impl World,
     config: &Config,
@@ -154,10 +160,9 @@ async fn match_and_store(
     };
     // A complaint can arrive after its mail was deleted. Matching it by subject could then wrongly mark a newer mail as
     // sent.
-    let may_be_deleted = config.timing.delete_after.is_some() && event.event_type == EventKind::Complained;
-    // Step 0. A provider's parser sets `subject` only if the event has to be matched by it. A match is treated as if
-    // the event had been tagged with the mail's id.
-    if !may_be_deleted
+    let mail_may_be_deleted = config.timing.delete_after.is_some() && event.event_type == EventKind::Complained;
+    // Step 0.
+    if !mail_may_be_deleted
         && let Some(subject) = &event.subject
         && let Some(hash) = &hash
     {
@@ -182,11 +187,14 @@ async fn match_and_store(
         provider_scope: config.provider_scope.clone(),
         message_id: event.message_id.clone(),
         tagged_id: event.tagged_id.clone(),
+        // Some providers just repeat the mail's `to`, even if the event is about somebody in `cc`.
         is_exact: hash.is_some() && provider.events_name_their_recipient(),
         recipient_hash: hash,
         names_nobody: event.recipients == EventRecipients::Nobody,
         is_refusal: event.is_refusal,
+        // Further fields of the event, which are passed on to the app.
         details: provider.event_details(body, event.event_type),
+        // An ordinary event may be stored by a faster path.
         is_ordinary: !event.event_type.is_failure(),
     };
     match store_event(world, row, now).await {

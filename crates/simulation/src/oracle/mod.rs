@@ -11,6 +11,8 @@
 //! - A *fact* is a business event, such as one invitation, that should cause one mail however often an app submits it.
 //! - A *row* is a mail's row in `outbox`, and its *family* is its kind, such as `invitation`.
 //! - A *call* is a request to a provider, and a *key* is its idempotency key. Its body is *frozen* (stored) beforehand.
+//! - An *attempt* is the Worker's record of a call for one row. It is *open* until it has an outcome, and *unclear*
+//!   unless it certainly failed. A row with an unclear attempt is *in doubt*.
 //! - A *claim* is one invocation's lease on rows, identified by a random token.
 
 mod acceptances;
@@ -118,8 +120,7 @@ impl Role {
         matches!(self, Self::Consumer | Self::Intake)
     }
 
-    /// Whether this kind of invocation delivers events to apps. Those draw their random choices from a separate
-    /// sequence.
+    /// Whether this kind of invocation delivers events to apps.
     pub const fn is_for_apps(self) -> bool {
         matches!(self, Self::Webhook | Self::Feed)
     }
@@ -214,15 +215,14 @@ struct State {
     returned_ids: BTreeMap<FactName, ReturnedId>,
     /// For each row whose outcome stayed unknown and which an operator sent again, the new row's id as it was returned.
     resend_ids: BTreeMap<RowId, RowId>,
-    /// For each row that an operator created as a copy, the mail that it counts as in `accepted`. A dead letter never
-    /// went out, so its copy counts as the original. Any other copy counts as a new mail.
+    /// For each row that an operator created as a copy, the obligation that it fulfils. A dead letter never went out,
+    /// so its copy takes over the original's obligation. Any other copy has a new one.
     obligation_of_copy: BTreeMap<RowId, Obligation>,
 
     // The database.
     transactions: u64,
     rows: Rc<BTreeMap<RowId, OutboxRow>>,
-    /// The Worker's own record of each attempt to send a row, by attempt id. An attempt is open until it has an
-    /// outcome.
+    /// All attempts, by their id.
     attempts: Rc<BTreeMap<String, AttemptRow>>,
     /// The original row of each fact.
     row_by_fact: BTreeMap<FactName, RowId>,
@@ -239,9 +239,11 @@ struct State {
     claims: BTreeMap<Token, Claim>,
     /// The expiry time of each claim, by token.
     claim_ends: BTreeMap<Token, i64>,
-    /// The claims, by token and row, that found an attempt which may have been accepted.
+    /// The rows that were in doubt when they were claimed. Only an identical call can resolve a doubt, so some checks
+    /// excuse such a call, as when it repeats a batch with a recipient who has been suppressed since.
     claimed_in_doubt: BTreeSet<(Token, RowId)>,
-    /// Token, row and request of each claim that found an attempt of that request which may have been accepted.
+    /// The same, with the key of each unclear attempt that has not been ruled out. `OneMailPerFact` excuses a repeated
+    /// call only under that key.
     claimed_with_unclear_request: BTreeSet<(Token, RowId, Key)>,
     /// For each queue invocation, the rows without a live claim after one of its writes. It may acknowledge their
     /// messages.
@@ -267,6 +269,7 @@ struct State {
     assembled: BTreeMap<String, String>,
     /// Keys whose request body the provider always refuses.
     malformed: BTreeSet<Key>,
+    /// The mails that providers have accepted for each obligation.
     accepted: BTreeMap<Obligation, Vec<MessageId>>,
     /// The row of each mail that the provider accepted, by its message id.
     row_by_message_id: BTreeMap<MessageId, RowId>,

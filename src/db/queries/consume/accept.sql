@@ -6,8 +6,8 @@
 UPDATE OR IGNORE outbox
 SET
   status = 'sent', cause = 'accepted', provider_message_id = accepted.value ->> 'message_id',
-  -- A mail that was deliberately sent twice (`first_copy_provider` is set) may have used two providers. Store the one
-  -- that accepted this attempt.
+  -- Normally `provider` stays. But after an unclear result a mail may be sent again on purpose, through another
+  -- provider, which sets `first_copy_provider`. Either copy may be the accepted one, so take the attempt's provider.
   provider = iif(
     first_copy_provider IS NULL, provider,
     coalesce((SELECT provider FROM attempts WHERE id = accepted.value ->> 'attempt'), provider)
@@ -18,8 +18,9 @@ SET
   -- Reset the count of Worker crashes that this mail has caused.
   lone_deaths = 0,
   attempt_count = attempt_count + (accepted.value ->> 'counts_as_attempt'),
-  -- `doubts` counts the attempts with an unknown outcome, which includes this one unless it is closed or marked as
-  -- certainly not accepted (`ruled_out_at`). Subtracting it here saves a trigger from writing the mail again.
+  -- `doubts` counts the mail's attempts whose outcome is unknown. This attempt's is known now, so subtract 1, unless
+  -- it already has a stored outcome (`closed_at`) or was judged not accepted (`ruled_out_at`). A trigger would correct
+  -- the count when the attempt is closed, but at the cost of writing the mail's row a second time.
   doubts = doubts - EXISTS (
     SELECT 1
     FROM attempts

@@ -1,8 +1,8 @@
 -- Stores the new state of mails that a Worker claimed (locked for sending) but did not get accepted, and releases the
 -- claim. For example, the provider was unavailable, so a mail becomes 'retry' with the time of its next attempt.
 --
--- Each item (`value`) of :changes is the Worker's decision for one mail. It applies only if the Worker's claim,
--- :token, still holds that mail.
+-- Each item of the JSON list :changes is the Worker's decision for one mail, and becomes a row `change`. It applies
+-- only if the Worker's claim, :token, still holds that mail, since another Worker may take over an expired claim.
 UPDATE outbox
 SET
   status = change.status, cause = change.cause,
@@ -12,17 +12,21 @@ SET
   settled_at = iif(change.status IN ('failed', 'suppressed', 'expired', 'canceled'), :now, NULL),
   -- When to send the mail again, and when to queue it again.
   next_attempt_at = change.next_attempt_at, relay_at = change.relay_at,
+  -- Only some failures use up one of the mail's limited retries. The Worker says whether this one does.
   attempt_count = attempt_count + change.counts_as_attempt,
-  -- The retry delay grows with each claim. `claims_before` is the number of claims that it ignores.
+  -- The retry delay grows with the number of claims, minus `claims_before`. Raising that keeps the delay as it is
+  -- when the mail merely has to wait, for one of the causes in :without_backoff.
   claims_before = claims_before + iif(change.skips_backoff, 1, 0),
   -- `refusals` lists the providers' rejections of this mail. The Worker passes the list only if it has changed.
   refusals = coalesce(change.refusals, outbox.refusals),
   template_version = coalesce(outbox.template_version, change.template_version),
-  -- A mail that is `suspect` of crashing Workers is claimed alone (`lone_claim`). If that run only postponed the mail,
-  -- as during a pause, it proves nothing, and the mail stays suspect.
+  -- A mail that is `suspect` of crashing Workers is tested by claiming it alone, which sets `lone_claim` to 1.
+  -- `lone_deaths` counts the crashes in such tests. This Worker has survived, and there are three cases:
+  -- - It recorded an attempt to send the mail (`was_attempted`): the suspicion ends, and the count is reset.
+  -- - It gave the mail up without an attempt: the suspicion ends.
+  -- - It only postponed the mail, as during a pause: that proves nothing, so a mail under test stays suspect.
   suspect = iif(change.status = 'retry' AND NOT change.was_attempted, lone_claim, 0),
   lone_claim = 0,
-  -- Getting as far as an attempt resets the count of crashes in such runs.
   lone_deaths = iif(change.was_attempted, 0, lone_deaths),
   claim_token = NULL, claim_expires_at = NULL, updated_at = :now
 FROM (

@@ -22,13 +22,14 @@ WITH mails AS MATERIALIZED (
       FROM attachments a
       WHERE a.outbox_id = o.id AND a.object IS NOT NULL AND json_valid(a.body)
     ) AS file_bytes,
-    -- A hundred mails can share one batch call.
+    -- The mail's cost in percent of a provider call: 1 if it is batched, since a hundred share a call, and else 100.
     iif(
       -- A mail is batched if it was submitted in a batch or its kind of mail uses batches, unless it `goes_alone`.
       o.goes_alone = 0 AND (o.batch_of IS NOT NULL OR o.family IN (SELECT value FROM json_each(:batch_families))),
       1, 100
     ) AS call_percent,
-    -- Both `suspect` and a due mail that is still 'processing' mean that the last claim ended without a result.
+    -- A crashed Worker leaves its mails 'processing', and they become due when its claim expires. `suspect` preserves
+    -- that sign of a crash once the status has changed.
     o.suspect = 1 OR o.status = 'processing' AS is_poison,
     max(
       coalesce(o.claim_expires_at, 0), coalesce(o.next_attempt_at, 0), coalesce(o.not_before, 0)
@@ -49,7 +50,8 @@ units AS (
     count(*) AS mails
   FROM mails
   GROUP BY unit
-  -- All mails of the unit must be due, and one poison mail makes the whole unit poison.
+  -- All mails of the unit must be due (min), and any poison mail (max) makes the whole unit poison. :alone is 1 to
+  -- select the poison units, and 0 for the others.
   HAVING min(is_due) AND max(is_poison) = :alone
 ),
 ranked AS (
@@ -59,8 +61,9 @@ ranked AS (
     -- Urgent units (priority 0) go first. But once those before a unit have used half of the calls, it goes last.
     -- With 4 calls and 10 urgent single mails, the order is 2 urgent mails, the ordinary mails, and the other 8.
     priority = 0 AND sum(call_percent) OVER by_urgency - call_percent >= 100 * :calls_max / 2 AS is_over_urgent_share,
-    -- Attachments in the file store have a separate budget of :bytes_max. The first unit with such files always fits:
-    -- its running total equals its own `file_bytes`.
+    -- Attachments in the file store have a separate budget of :bytes_max. A unit fits if it has none, or if the running
+    -- total is within the budget. max() also admits the first unit with files, whose total is its own size. Otherwise
+    -- a mail with files larger than the budget would never be sent.
     file_bytes = 0 OR sum(file_bytes) OVER by_urgency <= max(file_bytes, :bytes_max) AS files_fit
   FROM units
   WINDOW by_urgency AS (ORDER BY priority, seq)
@@ -82,7 +85,8 @@ UPDATE outbox
 SET
   status = 'processing', cause = 'claimed', claim_token = :token, claim_expires_at = :expires_at,
   claim_count = claim_count + 1,
-  -- `lone_claim` marks an isolated run. If the previous one never finished, count a crash in `lone_deaths`.
+  -- `lone_claim` records that a claim was made with :alone. If the previous one was, and left the mail 'processing',
+  -- the Worker has crashed even in isolation. `lone_deaths` counts those crashes.
   lone_deaths = lone_deaths + (status = 'processing' AND lone_claim = 1),
   lone_claim = :alone, suspect = 0, next_attempt_at = NULL, relay_at = :relay_at, updated_at = :now,
   -- Monitoring measures a bulk mail's delay from `kept_until`, when it was queued. Set that here if the queueing has

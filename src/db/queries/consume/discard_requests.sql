@@ -1,20 +1,26 @@
 -- Discards stored provider requests that cannot be used any more, when a Worker saves its results. A request is stored
--- so that every retry sends the same bytes. Without it, its mails are rendered again.
+-- so that every retry sends the same bytes, which lets the provider recognise it. Once it is discarded, its mails are
+-- rendered into a new request, which the provider takes for new mail. So there are three cases:
 --
--- Each `change` names a mail, and gives the reason in `discards_request`.
+-- - The provider has certainly not accepted the request: it is discarded.
+-- - The provider may have accepted it, as after a timeout: it is kept, or the mail could arrive twice.
+-- - The same, but the setting `at_least_once` prefers a second copy to a lost mail: it is discarded, and
+--   `first_copy_provider` records where the first copy went. A mail that has this set gets no third copy.
+--
+-- Each item of :changes names a mail, and says in `discards_request` why the Worker wants its request discarded.
 WITH discarded AS (
   -- A row for each request. A batch request has several mails, and max() means "for any of them".
   SELECT
     mail.request_id,
     -- The provider refused a batch because of one mail.
     max(change.value ->> 'discards_request' = 'refused') AS was_refused,
-    -- The outcome is unknown, and the setting `at_least_once` prefers a second copy to a lost mail, but never a third.
     max(change.value ->> 'discards_request' = 'first_copy' AND mail.first_copy_provider IS NULL) AS wants_second_copy,
-    -- The Worker's list of recipients to omit, if a change has one.
+    -- The recipients whom the Worker wants to omit next time. They become part of `left_out`.
     max(change.value ->> 'omitted_from_retry') AS omitted_from_retry
   FROM json_each(:changes) change
   JOIN outbox mail ON mail.id = change.value ->> 'id'
-  -- Only mails that change.sql has just updated count, because a late repetition would find newer requests.
+  -- Only changes that this transaction has stored in their mails count. If it is repeated after a lost response, a
+  -- mail may have moved on to a newer request, which must stay.
   WHERE mail.updated_at = :now AND mail.cause = change.value ->> 'cause'
   GROUP BY mail.request_id
 )
@@ -24,8 +30,8 @@ SET
   {without_request},
   -- `doubts` counts the mail's attempts that may have been accepted, with this request or an earlier one.
   -- - With none, the mail is no longer tied to a provider, or to our account there (`provider_scope`).
-  -- - Otherwise it keeps both, because a response or event may still come. For example, after a timeout at SES, both
-  --   `first_copy_provider` and `provider` are SES. They are again if a later request for Resend is discarded.
+  -- - Otherwise a first copy may be out, and news of it may still come. The account is kept, and both provider columns
+  --   end up naming that copy's provider: `first_copy_provider` if it was set before, and else the old `provider`.
   first_copy_provider = iif(doubts > 0 AND first_copy_provider IS NULL, provider, first_copy_provider),
   provider = iif(doubts > 0, coalesce(first_copy_provider, provider), NULL),
   provider_scope = iif(doubts > 0, provider_scope, NULL),

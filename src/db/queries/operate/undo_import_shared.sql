@@ -4,29 +4,34 @@
 --
 -- The JSON object `grounds` has an entry for each source. {other_suppression_sources} lists those that remain, with:
 --
--- - `key`, `value`: the entry itself.
+-- - `key`, `value`: the entry itself. The key names an import, or is 'before' for a block that preceded all imports.
 -- - `ends_at`: when the source stops blocking mail. 9223372036854775807, the largest integer, means never.
--- - `spares_at`: when it stops blocking mail that the person asks for, such as a password reset. That may be earlier.
+-- - `spares_at`: when it stops blocking requested mail, which the person asks for, such as a password reset. That may
+--   be earlier.
+--
+-- The block gets the latest of each time: `ends_at` as its `until`, and `spares_at` as its `spares_from`.
 UPDATE suppressions AS s
 SET
   -- The longest-lasting source supplies the reason.
   reason = (SELECT reason FROM {other_suppression_sources} ORDER BY ends_at DESC, id LIMIT 1),
   (until, spares_from, complained_about, grounds) = (
     SELECT
+      -- A block without an end is stored as NULL.
       nullif(blocked_until, 9223372036854775807) AS until,
-      -- Mail that the person asks for is exempt from this time on. There is no exemption if it is blocked to the end.
+      -- NULL means that requested mail is not spared early, but blocked as long as any other.
       nullif(requested_blocked_until, blocked_until) AS spares_from,
-      -- An exemption needs a list of the kinds of mail that stay blocked, even if that is empty.
+      -- A block that spares requested mail must list the kinds that stay blocked even so. '' is the empty list.
       CASE
         WHEN requested_blocked_until < blocked_until AND s.complained_about IS NULL THEN ''
         ELSE s.complained_about
       END,
+      -- The sources are kept only while an import is left that could be undone.
       iif(has_imports, entries, NULL) AS grounds
     FROM (
       SELECT
         max(ends_at) AS blocked_until,
         max(spares_at) AS requested_blocked_until,
-        -- Every entry is an import, except the block from 'before' them.
+        -- max() of a condition means "for any source".
         max(key <> 'before') AS has_imports,
         json_group_object(key, json(value)) AS entries
       FROM {other_suppression_sources}
