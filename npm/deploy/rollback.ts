@@ -8,8 +8,16 @@ import type { Facts } from './facts.ts';
 import type { WorkerVersion } from './worker-version.ts';
 
 /**
- * Chooses between the deployed version (`running`) and the last upload (`newest`). Fails if the facts do not show which
- * of the two has the mails.
+ * Chooses between the deployed version (`running`) and the last upload (`newest`).
+ *
+ * A move begins by closing the old database, which then neither accepts nor sends mail. But a backup can close it too,
+ * so being closed does not prove a move. If the two versions name different databases, the cases are:
+ *
+ *   The database of `running`                   `newest` was once deployed   `newest` may be a branch
+ *   has_the_mails: open, or never replaced      running                      running
+ *   moved: it names its replacement             newest                       running
+ *   closed: for an unknown reason               newest                       fails
+ *   unknown: it may be open or closed           fails                        fails
  */
 export function versionWithMails({ environment, running, newest, health }: Facts): WorkerVersion | undefined {
   if (!running || !newest || newest.database === running.database) return running;
@@ -18,7 +26,7 @@ export function versionWithMails({ environment, running, newest, health }: Facts
   const isRolledBack = status !== 'unknown' && wasOnceDeployed(newest, running);
   // A rollback does not undo the Durable Object migrations that Cloudflare has applied, so their tag is kept.
   if (isRolledBack) return { ...newest, migrationTag: running.migrationTag, isRolledBack };
-  // The newest version is a branch, and the deployed one reports where the mails went.
+  // The deployed version no longer has the mails, but its report tells the planner where they went.
   if (status === 'moved') return running;
   throw new Failure(`The deployed version has ${running.database}, which is closed or did not respond, and the newest version has ${newest.database}. Nothing was uploaded.
 The wrong one would lack mails, or send some a second time. \`${environment.wrangler('deployments list')}\` shows which versions have run.
@@ -29,13 +37,12 @@ If they have never left ${running.database}, as after the upload of a branch, na
 Then ${environment.deployAgain}.`);
 }
 
-/** Says what is known about the deployed version's database. A `closed` one may or may not have been replaced. */
 function databaseStatus(
   { databaseReport, vars }: WorkerVersion,
   { body }: Facts['health'],
 ): 'has_the_mails' | 'moved' | 'closed' | 'unknown' {
   if (databaseReport) {
-    // Workers before 0.5.0 omit `move`, so only null confirms that no other database has replaced this one.
+    // `move` names the replacement, or is null if there is none. Workers before 0.5.0 omit it, which proves nothing.
     if (!databaseReport.isClosed || databaseReport.move === null) return 'has_the_mails';
     return databaseReport.move ? 'moved' : 'closed';
   }
@@ -46,6 +53,7 @@ function databaseStatus(
   return body.troubles.some(mayHideClosedDatabase) ? 'unknown' : 'has_the_mails';
 }
 
+/** With a failing database or invalid settings, `/health` may be unable to see that the database is closed. */
 const mayHideClosedDatabase = (trouble: string): boolean =>
   /^(database_|setting)/.test(trouble) && !trouble.startsWith('database_full');
 

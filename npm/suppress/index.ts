@@ -116,12 +116,16 @@ async function isConfirmed(dryRun: () => Promise<Outcome>): Promise<boolean> {
   return /^y(es)?$/i.test(response?.trim() ?? '');
 }
 
-/** Takes a batch out of `waiting`, and posts it. If the Worker is too old for `importId`, the job drops that. */
+/**
+ * Takes a batch out of `waiting`, and posts it.
+ *
+ * This command may be newer than the deployed Worker, and Workers up to 0.5.0 refuse `importId` with `order_invalid`.
+ * An undo then fails. An import clears `job.importId` and goes on without it, so it cannot be undone later.
+ */
 async function sendNextBatch(job: Job, waiting: Entry[], { undo }: { undo?: true } = {}): Promise<BatchResponse> {
   try {
     return await takeAndPostBatch(job, waiting, undo);
   } catch (error) {
-    // This is the response of a Worker up to 0.5.0.
     const isImportIdRefused = job.importId && hasCode(error, 'order_invalid');
     if (!isImportIdRefused) throw error;
     if (undo)
@@ -200,6 +204,7 @@ async function sendImport(job: Job): Promise<Outcome> {
   const { entries, leftOut, repeated, unit } = list;
   const report: Report = { dryRun, reasons: {}, repeated, unit, lifted: [], leftOut: [...leftOut] };
   let done = 0;
+  // A request has one reason for all its addresses, so each reason gets its own batches.
   for (const reason of REASONS) {
     const waiting = entries.filter((entry) => entry.reason === reason);
     try {
@@ -213,6 +218,8 @@ async function sendImport(job: Job): Promise<Outcome> {
         );
       }
     } catch (error) {
+      // Without `--family`, an unsubscription applies to the families that allow unsubscribing. If the project has
+      // none, those entries are left out, and the other reasons are still imported.
       const noFamilyAllowsUnsubscribing = options.family === undefined && hasCode(error, 'family_unknown');
       if (!noFamilyAllowsUnsubscribing) throw withResumeAdvice(error, done, job);
       for (const { at } of waiting)

@@ -47,7 +47,10 @@ export class Stack {
   #child: (ChildProcess & { home: string }) | undefined;
   /** Chains the calls of `#run`, so that a stack starts only after the previous one has ended. */
   #running = Promise.resolve();
-  /** The app's requests wait while the stack or its Worker starts, until it is ready or has failed. */
+  /**
+   * Whether requests to the app have to wait, because a mail that they send would find no Sealpost. It is true from
+   * each start of the stack, or restart of its Worker, until that is ready or has failed.
+   */
   #holdsRequests = false;
 
   constructor(config: Config) {
@@ -117,7 +120,10 @@ export class Stack {
     await until(() => this.#isReplaced(target) || stackPidOf(target.home) !== pid || !isRunning(Number(pid)));
   }
 
-  /** Runs a child. If it exits by itself, this waits until the user edits the project or starts a stack. */
+  /**
+   * Runs a child. If it exits by itself, as with a broken template, an immediate restart would fail in the same way. So
+   * this then waits until the user edits the project, which changes `sourcesStamp`, or starts a stack by hand.
+   */
   async #runOwnStack(target: Target): Promise<void> {
     const { project, home } = target;
     const sourcesAtStart = sourcesStamp(project);

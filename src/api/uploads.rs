@@ -72,13 +72,13 @@ pub async fn with_body<W: World>(
         world,
         config,
         request,
-        holder: None,
+        shares: None,
         budget: None,
         speed_checks: SPEED_CHECKS,
     };
     match upload.receive(parts).await {
         // Shares expire unless they are renewed, which `holding` does while the handler runs.
-        Ok(body) => holding(upload.holder.as_ref(), world.clock(), handle(body)).await,
+        Ok(body) => holding(upload.shares.as_ref(), world.clock(), handle(body)).await,
         Err(refusal) => upload.refuse(refusal).await,
     }
 }
@@ -87,9 +87,9 @@ struct Upload<'a, W> {
     world: &'a W,
     config: &'a Config,
     request: &'a Request<'a>,
-    /// This request's shares. Dropping the holder releases them.
-    holder: Option<MemoryReservation>,
-    /// The budget in which memory is reserved for the rest of the body.
+    /// This request's shares. It is `None` until the request asks for one, and dropping it releases them all.
+    shares: Option<MemoryReservation>,
+    /// The budget whose share covers the rest of the body: `Text` or `Files`, or `None` until one is granted.
     budget: Option<Budget>,
     speed_checks: [SpeedCheck; 3],
 }
@@ -127,17 +127,17 @@ impl<W: World> Upload<'_, W> {
         next_part: impl Future<Output = T>,
         mut ticks: impl Stream + Unpin,
     ) -> Result<T, Refusal> {
-        let (Some(holder), Some(budget)) = (&self.holder, self.budget) else {
+        let (Some(shares), Some(budget)) = (&self.shares, self.budget) else {
             return Ok(next_part.await);
         };
         let clock = self.world.clock();
         let mut next_part = pin!(next_part);
         loop {
-            holder.renew(clock.now());
+            shares.renew(clock.now());
             if let Either::Left((part, _)) = select(&mut next_part, ticks.next()).await {
                 return Ok(part);
             }
-            let waiter = holder.waiter(budget, clock.now());
+            let waiter = shares.waiter(budget, clock.now());
             for check in &mut self.speed_checks {
                 check.add_step(waiter)?;
             }
@@ -149,24 +149,25 @@ impl<W: World> Upload<'_, W> {
     async fn reserve_for_rest(&mut self, reader: &BodyReader) -> Result<(), Refusal> {
         let Some((text_bytes, file_bytes)) = reader.buffered_bytes() else {
             // The body was too long and has been discarded, so it needs no memory.
-            (self.holder, self.budget) = (None, None);
+            (self.shares, self.budget) = (None, None);
             return Ok(());
         };
+        // A body of unknown length asks for the largest share that the budget grants.
         let length = self.request.header("content-length");
         let length = length.and_then(|length| length.parse().ok()).unwrap_or(usize::MAX);
         if file_bytes > UNRESERVED_BYTES_MAX && self.budget != Some(Budget::Files) {
-            // Switch budgets: while waiting, keep only as much of the text share as is in use, and release it
-            // afterwards.
-            if let Some(holder) = &self.holder {
-                holder.shrink(Budget::Text, text_bytes);
+            // The share of `Files` will cover the whole body. Until it is granted, the text that has already arrived
+            // still needs its part of the text share.
+            if let Some(shares) = &self.shares {
+                shares.shrink(Budget::Text, text_bytes);
             }
             // Give up if another request needs our text share. Otherwise a mail without files would indirectly wait for
             // the files' budget.
             let give_way_in = Some(Budget::Text);
             self.wait_for_share(Budget::Files, length, give_way_in).await?;
             self.budget = Some(Budget::Files);
-            if let Some(holder) = &self.holder {
-                holder.shrink(Budget::Text, 0);
+            if let Some(shares) = &self.shares {
+                shares.shrink(Budget::Text, 0);
             }
         } else if text_bytes > UNRESERVED_BYTES_MAX && self.budget.is_none() {
             self.wait_for_share(Budget::Text, length.min(reader.text_bytes_max()), None)
@@ -203,10 +204,10 @@ impl<W: World> Upload<'_, W> {
             return Ok(());
         };
         let (clock, app) = (self.world.clock(), self.app().to_owned());
-        let holder = self.holder.get_or_insert_with(|| memory.holder(&app));
+        let shares = self.shares.get_or_insert_with(|| memory.holder(&app));
         let gives_up_at = clock.now().plus(WAIT_MAX);
-        while !holder.ask(budget, bytes, clock.now()) {
-            let blocks_others = give_way_in.is_some_and(|held| holder.waiter(held, clock.now()) != Waiter::Nobody);
+        while !shares.ask(budget, bytes, clock.now()) {
+            let blocks_others = give_way_in.is_some_and(|held| shares.waiter(held, clock.now()) != Waiter::Nobody);
             if blocks_others || clock.now() >= gives_up_at {
                 return Err(Refusal::Busy);
             }
@@ -221,7 +222,7 @@ impl<W: World> Upload<'_, W> {
 
     /// Releases the shares, logs and counts the refusal, and builds the response.
     async fn refuse(mut self, refusal: Refusal) -> Response {
-        self.holder = None;
+        self.shares = None;
         let memory = self.world.memory().cloned().unwrap_or_default();
         let (code, log_code, detail) = match refusal {
             Refusal::Busy => {

@@ -41,15 +41,18 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
             &[("which", "sent"), ("family", context.visit.params.get("family"))],
         ));
     }
-    // The URL contains an address. Redirect to one with its hash.
+    // An address is personal data. Redirect to its hash, so that the page's links do not repeat it.
     if context.visit.params.get("q").contains('@') {
         return super::search_box::redirect_to_result(context).await;
     }
     show_all(context).await
 }
 
-/// Renders the mails that match the query and filters. If the query is a recipient, the page also shows their
-/// suppressions and refused mails.
+/// Renders the mails that match the query and filters, as one of two pages:
+///
+/// - If `q` is a recipient's hash, it is that recipient's page. Above the list are their suppressions (blocks on their
+///   address) and the mails that Sealpost refused to record. Below it are actions, such as erasing their data.
+/// - Otherwise it is the plain list.
 pub(super) async fn show_all<W: World>(context: &PageContext<'_, W>) -> Response {
     let (visit, params) = (&context.visit, &context.visit.params);
     let (found, search_error) = match context.read::<FoundMails>(params).await {
@@ -57,6 +60,7 @@ pub(super) async fn show_all<W: World>(context: &PageContext<'_, W>) -> Response
         Err(error) => (FoundMails::default(), Some(error)),
     };
     let ids: Vec<&str> = found.items.iter().map(|mail| &*mail.id).collect();
+    // The mails' addresses and subjects. There are none while the operator has personal data hidden.
     let revealed = Revealed::of(context, &ids).await;
     let mut rows: Vec<_> = found.items.iter().map(MailRow::from).collect();
 

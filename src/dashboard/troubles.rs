@@ -45,7 +45,7 @@ pub(super) struct Troubles {
     pub(super) stats: Option<QueueStats>,
     /// The monitoring samples of the last day. The relay writes them, so they also show whether it runs.
     pub(super) samples: Vec<Sample>,
-    /// How many mails were read to find their causes.
+    /// How many mails were read to find the holdups. The more rows a page reads, the less often it refreshes.
     pub(super) held_mails_read: i64,
 }
 
@@ -91,6 +91,7 @@ fn render(
     holdups.retain(|holdup| holdup.cause != ALARM_URL_FAILS);
     alarm_codes.retain(|code| !code.starts_with(RELAY) && !is_explained(code, &holdups));
 
+    // Two kinds of holdup are harmless: a few mistyped addresses, and mails that are held on purpose.
     let (typos, holdups): (Vec<_>, Vec<_>) = holdups.into_iter().partition(|holdup| is_typo(holdup, visit.now));
     // Holdups with the same title arrive next to each other, and share a card.
     let groups = holdups.chunk_by(|holdup, next| holdup.title == next.title);
@@ -146,7 +147,8 @@ fn has_class(holdups: &[Holdup], class: Class) -> bool {
     holdups.iter().any(|holdup| holdup.class == class)
 }
 
-/// Renders a warning if the relay has stopped. It raises the alarms, so only its samples and `/health` can show that.
+/// Renders a warning if the relay has stopped. No alarm reports that, because the relay itself raises the alarms. The
+/// evidence is the age of its last sample, or a code from `/health`.
 fn stopped_relay_card(
     visit: &Visit<'_>,
     samples: &[Sample],
@@ -168,7 +170,7 @@ fn stopped_relay_card(
     has_stopped.then(|| trouble_card(&badge("Relay", Tone::Bad), "The relay has stopped", &mails, advice, &[]))
 }
 
-/// Shows the refused mails of one recipient.
+/// Renders, for a recipient's page, the mails to them that an app submitted and Sealpost refused to record.
 pub(super) fn refused_mails(visit: &Visit<'_>, refused: &[RefusedMail]) -> Markup {
     if refused.is_empty() {
         return html! {};

@@ -11,7 +11,9 @@
 //! and all its copies, so the request can be repeated after a crash. The queue message is left alone: its consumer will
 //! find a finished mail and acknowledge it.
 //!
-//! Each of those mails has its own `status`. The response has the `reported_status`, which sums them all up.
+//! Each of those mails has its own `status`. The response has their common `reported_status`, which is that of the mail
+//! that got furthest. For example, if a waiting copy is canceled but the original was sent, the response has the status
+//! `sent` and `canceled: false`.
 
 use super::handler::{Context, Failure, no_such_intent};
 use crate::db::operate::cancel::{cancel_with_copies, is_canceled_on_request};
@@ -45,8 +47,8 @@ pub(crate) async fn cancel<W: World>(
             world.log().write(Level::Info, LogCode::IntentCanceled, &fields);
         }
     }
-    // The rows are sorted so that the last decides the response: an unfinished mail, or else a canceled one, or else
-    // the newest.
+    // The request succeeds only if it leaves nothing to be sent. So the query puts the deciding mail last: one that is
+    // still unfinished, or else a canceled one, or else the newest.
     let deciding = rows.last().ok_or_else(no_such_intent)?;
     let is_stopped = deciding.status == Status::Canceled
         || (deciding.status == Status::Unknown && is_canceled_on_request(&deciding.cause));
@@ -58,6 +60,7 @@ pub(crate) async fn cancel<W: World>(
         });
     }
     let problem = match deciding.status.phase() {
+        // `Open` means unfinished. Outside a batch, such a mail escapes cancellation only while it is being sent.
         Phase::Open if !deciding.is_in_batch => ProblemDocument::new(
             RefusalCode::BeingSent,
             "The mail is being sent at this moment. Ask again in a few minutes: it is sent by then, or can be canceled.",

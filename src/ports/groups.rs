@@ -151,6 +151,7 @@ impl Lane {
     fn schedule_next_group(&mut self, finished: &Group, clock: &impl Clock) {
         let mut callers = finished.calls.len();
         if let Some(open) = &self.open_group {
+            // Its members resume after this function has returned, and then read the new `due_at`.
             open.borrow_mut().wake();
             callers += open.borrow().calls.len();
         }
@@ -234,32 +235,37 @@ impl Member {
 
     /// Waits until this member becomes the leader or the group has ended. A leader must call [`Self::lead`] before any
     /// other await.
+    ///
+    /// Each pass of the loop finds the group in one of three states:
+    ///
+    /// - It has an outcome, so this member is served.
+    /// - It has a leader. This member waits, and gives up after `SILENCE_MAX` without a new heartbeat.
+    /// - It is still gathering. This member leads if the group is due or complete, and otherwise waits until it is due.
     pub(crate) async fn turn(&self, clock: &impl Clock) -> Turn {
-        let mut has_timed_out = false;
+        let mut has_waited_until_due = false;
+        let mut is_leader_silent = false;
         loop {
+            // No group is due later than `GATHER_IN_BACKGROUND` from now, unless the clock has gone back.
             let until_due = self.lane.borrow().due_at.since(clock.now()).min(GATHER_IN_BACKGROUND);
             if let Some(outcome) = &self.group.borrow().outcome {
                 return Turn::Served(Rc::clone(outcome));
             }
             let heartbeat = self.group.borrow().leader_heartbeat;
             let has_leader = heartbeat.is_some();
-            let timeout = if has_leader {
-                // Wait for the outcome, as long as the leader shows signs of life.
-                if has_timed_out {
+            if has_leader {
+                if is_leader_silent {
                     return Turn::LeaderLost;
                 }
-                SILENCE_MAX
+                let was_woken = self.wait(clock, SILENCE_MAX).await;
+                is_leader_silent = !was_woken && self.group.borrow().leader_heartbeat == heartbeat;
             } else {
-                // Wait for more members, and lead if nobody else does by the time that the group is due.
-                if has_timed_out || until_due.is_zero() || self.is_group_complete() {
+                if has_waited_until_due || until_due.is_zero() || self.is_group_complete() {
                     let group = self.group.borrow();
                     return Turn::Leads(group.calls.iter().map(|call| Rc::clone(&call.part)).collect());
                 }
-                until_due
-            };
-            let was_woken = self.wait(clock, timeout).await;
-            // A new heartbeat wakes nobody, but it restarts the timeout.
-            has_timed_out = !was_woken && self.group.borrow().leader_heartbeat == heartbeat;
+                let was_woken = self.wait(clock, until_due).await;
+                has_waited_until_due = !was_woken;
+            }
         }
     }
 
@@ -278,7 +284,7 @@ impl Member {
         let Some(unused_waker) = self.replace_waker(None) else {
             return true;
         };
-        // Nobody has woken this member. A signal that is never raised leaks its memory.
+        // Waking would have used the waker up, so this is a timeout. Raise the signal anyway, or it leaks its memory.
         unused_waker();
         false
     }

@@ -5,6 +5,10 @@
 // - `running`: the deployed version. It has a `databaseReport` if it responded.
 // - `saved`: the secrets and notes that `deploy` has stored on this machine.
 // - `turso`: the database in wrangler.toml, if it is hosted at Turso and is not a Durable Object.
+// - `abandonFlag`: the user's `--leave-mails` (give up old mails) or `--await-backup` (refuse mail until a restore).
+//
+// `deployedWith(before, after)` returns the facts once a Worker is deployed with the variables `before`, and
+// wrangler.toml is changed to `after`. The variables `{}` select the Durable Object.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Api, RESERVATION } from '../../npm/deploy/api.ts';
@@ -43,6 +47,8 @@ test('a database that may be a copy is verified first, refused if that is imposs
       () => planOf({ ...unverifiable, saved }),
       /two\.turso\.io is one\.turso\.io under another address, or a copy of it/,
     );
+
+  // A `retireCondition` would close the old database, which here may be the very one that the new version uses.
   assert.equal(planOf({ ...facts, abandonFlag: 'leave-mails' }).databasePlan.retireCondition, undefined);
 });
 
@@ -53,12 +59,14 @@ test('another machine can resume an interrupted first deployment, and still dete
     world.deploy(inCi(), { crashesAt });
     assert.deepEqual(world.deploy(inCi()).databasePlan, { epoch: 0 });
     world.deleteWorker();
+    // The queues outlive the Worker, and so show that there was one, whose mails are lost.
     assert.match(world.deploy(inCi(), { crashesAt: 'upload' }).databasePlan.lossEvidence, /its queues are there/);
     assert.match(world.deploy(inCi()).databasePlan.lossEvidence, /its queues are there/);
   }
 });
 
 test('a rollback to the empty Worker of a first deployment does not hide the later versions', async (context) => {
+  // A first deployment begins by uploading an empty version, whose only binding is `RESERVATION`.
   const { bindings } = deployedWith({});
   const versionWith = (bound) => ({ metadata: { bindings: bound }, secrets: {} });
   const sealpost = { ...versionWith(bindings), rolledBackTo: versionWith([RESERVATION]) };
@@ -71,7 +79,7 @@ test('a rollback to the empty Worker of a first deployment does not hide the lat
 
 test('a Worker of an earlier release is upgraded before it moves', () => {
   const facts = deployedWith({}, TURSO_ONE);
-  // A state without the field `move` comes from a release before 0.5.0.
+  // A report without the field `move` comes from a release before 0.5.0.
   facts.running.databaseReport = { holdsData: true, isClosed: true, expects: 'bkp_1' };
   assert.throws(() => planOf(facts), /must be upgraded before a move/);
 });
@@ -96,8 +104,10 @@ test('versions of 0.4.0 with two databases stop a deployment, unless the deploye
   for (const body of inconclusiveBodies)
     for (const awaitedBackup of [undefined, 'bkp_1'])
       assert.throws(() => planWith(body, awaitedBackup), asksWhichVersion);
+  // A closed database proves a move only together with the awaited backup.
   assert.throws(() => planWith({ troubles: ['database_closed'] }), asksWhichVersion);
   assert.throws(() => planWith({ troubles: ['database_closed'] }, 'bkp_1'), /The mails were moved to one\.turso\.io/);
+  // Late mails are the only trouble, so the database is open.
   assert.doesNotThrow(() => planWith({ troubles: ['rows_late'] }));
 });
 
@@ -124,7 +134,7 @@ test('mails at Turso need all key secrets of their last Worker, and unverifiable
 
 test('a database that has lost its tables gets new ones only once the Worker waits for a backup', () => {
   const { steps, databasePlan } = planOf({ ...deployedWith(TURSO_ONE), turso: { hasMails: false, isOpen: false } });
-  // The prefix `any_` means that any backup may be restored.
+  // `startCondition` names the awaited backup, and `any_…` accepts any. `migrate` creates the tables.
   assert.deepEqual(
     [namesOf(steps), databasePlan.startCondition.slice(0, 4)],
     [['secrets', 'upload', 'migrate', 'events'], 'any_'],

@@ -5,6 +5,9 @@
 // open, and it must have every accepted mail. For example, a user moves from A to B: they close A with a backup, deploy
 // a version with B, and restore the backup there. If they then roll the Worker back, A must stay closed, or its waiting
 // mails would go out twice. The flag `--leave-mails` gives the old mails up instead of moving them.
+//
+// `world.versions` lists every version that was ever deployed, and `world.deployed` is the current one. `world.branch`
+// is a newer upload that was never deployed. A version's `described` has its variables and the name of its database.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { versionWithMails } from '../../npm/deploy/rollback.ts';
@@ -80,6 +83,10 @@ class Simulation {
       if (!isClosed && versions.every(({ described }) => described.database !== name)) delete databases[name];
   }
 
+  /**
+   * Runs `sealpost deploy`. It may refuse, by throwing a `Failure`. Otherwise the version that it plans from
+   * (`plan.running`) is checked. In both cases the secrets must survive.
+   */
   deploy(machine) {
     const { options, deployedReport } = this.drawDeployment(machine);
     const before = {
@@ -96,7 +103,8 @@ class Simulation {
       if (options.abandonFlag) this.acceptedMails = [];
     } catch (error) {
       if (!(error instanceof Failure)) throw error;
-      this.recordOutcome(deployedReport?.move ? 'refused after a rollback' : 'refused');
+      const isDatabaseReplaced = Boolean(deployedReport?.move);
+      this.recordOutcome(isDatabaseReplaced ? 'refused after a rollback' : 'refused');
       if (error.message.includes('versions upload')) this.resolveAmbiguousVersion(machine, before.lastPublished);
     }
     // CI keeps no files between runs.
@@ -172,6 +180,7 @@ class Simulation {
     this.machines[1].saved = { ...this.machines[0].saved };
   }
 
+  /** Restores a backup, or tries to reopen the database without one. A refusal has no result. */
   restore() {
     const version = this.pickRespondingVersion();
     const file = this.pick([undefined, this.backups.at(-1), this.backups.at(-1), this.pick(this.backups)]);
@@ -213,6 +222,7 @@ class Simulation {
     this.recordOutcome('address taken');
   }
 
+  /** The user adds an operator's token and changes another secret by hand. Later deployments must preserve both. */
   changeSecret({ shell }) {
     // Cloudflare refuses to change a secret unless the newest version is deployed.
     if (this.world.branch || this.world.deployed !== this.world.versions.at(-1)) return;

@@ -127,6 +127,7 @@ async fn a_mail_in_doubt_stays_with_its_provider_and_its_retry_ends_the_pause() 
     assert!(list_items(&world, "/v1/alarms").await.is_empty());
 }
 
+/// Health checks fail on an invalid key. They thus detect this fault, and can end the pause without a probe.
 #[tokio::test]
 async fn a_pause_stays_until_a_health_check_that_has_failed_passes() {
     let world = world_with_fallback(&[]).await;
@@ -136,6 +137,7 @@ async fn a_pause_stays_until_a_health_check_that_has_failed_passes() {
     let id = send_urgent(&world, "b").await;
     assert_eq!(status_and_provider(&world, &id).await, sent_by("cloudflare"));
     end_outages(&world);
+    // The interval between health checks has grown to its maximum of 15 minutes.
     world.run_with_redelivery_for(16 * MINUTE, 4 * MINUTE).await;
     assert!(list_items(&world, "/v1/pauses").await.is_empty());
     assert_eq!(world.mailer.accepted_count(), 2);
@@ -205,6 +207,7 @@ async fn the_pause_of_the_fallback_ends_although_no_mail_goes_there() {
     assert!(list_items(&world, "/v1/pauses").await.is_empty());
 }
 
+/// Both providers are paused, and an operator lifts Resend's pause. Only one of the waiting mails may then test Resend.
 #[tokio::test]
 async fn a_lift_wakes_the_mails_that_have_no_provider_and_three_consumers_make_one_probe() {
     let world = world_with_fallback(&[]).await;
@@ -275,6 +278,8 @@ async fn urgent_mail_delays(world: &TestWorld) -> Vec<i64> {
     rows.iter().map(|row| integer(&row[0])).collect()
 }
 
+/// Once the fallback is removed from the settings, a tick deletes the leftover pauses of single providers. But while a
+/// fallback is being added, a tick of the old deployment may still run, and must leave the new one's pauses alone.
 #[tokio::test]
 async fn a_tick_without_a_fallback_ends_only_the_pauses_that_are_older_than_itself() {
     let mut world = world_with_fallback(&[]).await;
@@ -380,7 +385,7 @@ async fn a_probe_delayed_by_the_rate_limit_gets_the_next_slot() {
     let world = TestWorld::with(Config { policy, ..config }).await;
     world.mailer.fault_once("invalid_key");
     send_urgent(&world, "a").await;
-    // Wait until a mail may probe Resend. The first report becomes that probe.
+    // After this fault, a mail may probe Resend in three minutes. The first report becomes that probe.
     world.run_without_ticks(185 * SECOND).await;
     let ids = world.record(&["a", "b", "c"].map(ordinary_mail)).await;
     world.run_without_ticks(2 * SECOND).await;

@@ -210,6 +210,12 @@ async fn a_request_without_files_does_not_wait_for_stalled_uploads() {
     }
 }
 
+/// A batch is the mails that the queue delivers to a consumer together. The timeline is:
+///
+/// - 0 s: an upload reserves the memory for files, and stalls.
+/// - 0.1 s: a batch of three mails is delivered, and again every second. At first only the mail without a file is sent.
+/// - 1 s: a later upload starts to wait for the memory.
+/// - 2 s: the stalled upload is refused. Its memory goes to the waiting mail first, and then to the later upload.
 #[tokio::test]
 async fn mails_without_files_leave_at_once_from_a_batch_whose_files_must_wait() {
     let world = world_with_memory_limit().await;
@@ -223,10 +229,11 @@ async fn mails_without_files_leave_at_once_from_a_batch_whose_files_must_wait() 
     }
     // Pretend that the first mail has 18 MB of files. It must then wait for the stalled upload's memory, and the second
     // mail does not fit into the same batch. Only the third, which has no file, can be sent at once.
-    let larger = "UPDATE attachments SET body = json_set(body, '$.stored.bytes', 18000000) WHERE outbox_id = ?1";
-    world.sql(larger, vec![ids[0].as_str().into()]).await;
-    let larger = "UPDATE outbox SET letter_bytes = letter_bytes + 23600000 WHERE id = ?1";
-    world.sql(larger, vec![ids[0].as_str().into()]).await;
+    let enlarge_file = "UPDATE attachments SET body = json_set(body, '$.stored.bytes', 18000000) WHERE outbox_id = ?1";
+    world.sql(enlarge_file, vec![ids[0].as_str().into()]).await;
+    // The mail's total size grows by the added 17.7 MB, in Base64.
+    let enlarge_mail = "UPDATE outbox SET letter_bytes = letter_bytes + 23600000 WHERE id = ?1";
+    world.sql(enlarge_mail, vec![ids[0].as_str().into()]).await;
     let slow = stalled_file();
     let batch = [&*ids[0], &*ids[1], &*ids[2]];
     let first_batch = async {

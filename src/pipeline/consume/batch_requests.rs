@@ -10,7 +10,8 @@ use crate::ports::World;
 use crate::provider::{self, BATCH_BYTES_MAX, Batching, MAILS_MAX};
 
 /// Merges the new requests that may be batched, into batches as large as the provider and the database allow. A request
-/// that is left over goes out by itself. The order stays, the most urgent first: a batch takes the place of its first mail.
+/// that is left over goes out by itself. The order stays, the most urgent first: a batch takes the place of its first
+/// mail.
 pub(super) fn merge_into_batches(
     requests: Vec<ProviderRequest>,
     world: &impl World,
@@ -41,7 +42,9 @@ struct BatchKey {
     provider: &'static str,
     /// Unless the family sets `batch`, only mails that the app submitted together share a call.
     app_batch_id: Option<String>,
+    /// The recipient's offsets at the start and end of the retry period; `None` without quiet hours.
     utc_offsets: Option<[Option<i32>; 2]>,
+    /// When the mail expires (Unix ms); `None` if it outlasts the retry period, or is bulk (mass mail).
     early_expiry: Option<i64>,
 }
 
@@ -49,7 +52,8 @@ struct BatchKey {
 fn batch_key(request: &ProviderRequest, world: &impl World, config: &Config, now: Millis) -> Option<BatchKey> {
     let claimed = request.mails.first()?;
     let (mail, family) = (&claimed.mail, claimed.family?);
-    // `at_least_once` permits a second copy after an unclear result, which is never done for a batch.
+    // `mail.goes_alone` is set once the provider has refused a batch with this mail. A family with `at_least_once`
+    // wants a second copy after an unclear result, which is never sent for a batch.
     let goes_alone = mail.goes_alone || claimed.has_files || family.at_least_once;
     if request.is_frozen() || goes_alone || !config.providers.takes_batches_of(family.name) {
         return None;

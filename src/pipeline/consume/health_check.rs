@@ -32,8 +32,14 @@ const PASSES: u32 = 3;
 /// The interval between those checks, long enough for the lowest rate limit.
 const CHECK_INTERVAL: Duration = Duration::from_millis(1_100);
 
-/// Checks each paused provider whose pause has expired. Single providers are paused only if there is a fallback, so
-/// without one this does nothing.
+/// Checks each paused provider whose pause has expired. Expiry does not end a pause, but only allows the next test.
+///
+/// - If the check fails, the pause is renewed.
+/// - If it passes, the pause ends, provided that `can_end_pause` is set. That is false if a request without a recipient
+///   might miss the fault, such as an exhausted quota.
+/// - Otherwise the pause stays, for a later check or probe.
+///
+/// Single providers are paused only if there is a fallback, so without one this does nothing.
 pub(in crate::pipeline) async fn check_paused_providers(world: &impl World, config: &Config) {
     if config.providers.fallback.is_some()
         && let Err(error) = check_all(world, config).await
@@ -45,8 +51,8 @@ pub(in crate::pipeline) async fn check_paused_providers(world: &impl World, conf
 async fn check_all(world: &impl World, config: &Config) -> Result<(), DatabaseError> {
     let (token, now) = (claim_token(world.random()), world.now());
     let check_time = config.timing.provider_timeout.saturating_add(CHECK_INTERVAL);
-    let overdue_at = now.plus(check_time.saturating_mul(PASSES)).plus(config.timing.skew);
-    let checks = start_health_checks(world.database(), &config.providers, &token, now, overdue_at).await?;
+    let reserved_until = now.plus(check_time.saturating_mul(PASSES)).plus(config.timing.skew);
+    let checks = start_health_checks(world.database(), &config.providers, &token, now, reserved_until).await?;
     if checks.is_empty() {
         return Ok(());
     }
@@ -57,7 +63,6 @@ async fn check_all(world: &impl World, config: &Config) -> Result<(), DatabaseEr
             pause_changes.pauses.push(renewed_pause(scope, plan));
             continue;
         }
-        // A check cannot end a pause whose fault it might miss.
         if can_end_pause && passes(signal) {
             pause_changes.ended.insert(scope.clone());
         }
@@ -85,7 +90,7 @@ fn renewed_pause(scope: String, plan: PausePlan) -> NewPause {
         first: plan.initial_length,
         max,
         mail: None,
-        // Checks detect this fault, so they will also detect its end.
+        // Checks detect this fault, so they will also detect its end, and no probe has to be scheduled.
         mail_probes_at: None,
     }
 }
@@ -111,6 +116,7 @@ async fn check_repeatedly(world: &impl World, config: &Config, check: &HealthChe
     signal
 }
 
+/// Makes one call. Returns `None` if that is impossible, as with an unknown provider or an invalid sender address.
 async fn check_once(world: &impl World, config: &Config, scope: &str) -> Option<Signal> {
     let key = &format!("{HEALTH_CHECK_PREFIX}{}", claim_token(world.random()));
     let provider = provider::named(scope.strip_prefix(PAUSE_PREFIX)?)?;

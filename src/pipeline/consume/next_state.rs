@@ -58,13 +58,16 @@ pub(super) enum NotCalled {
 }
 
 /// When a request that has to wait is claimed again, unless something wakes it before.
+///
+/// That is normally the end of its wait. The exception is a pause for an exhausted provider quota, which is retested
+/// every few minutes for up to a month. Requeueing the whole backlog each time would use up the daily limits of
+/// Cloudflare's free plan. So if the pause began two hours ago, a mail that is not urgent sleeps two hours past the
+/// next test. `wake.sql` wakes the mails that the tests need.
 pub(super) fn due_after(waiting: &Waiting<'_>, request: &ProviderRequest, now: Millis) -> Millis {
     let until = waiting.until.unwrap_or(now.plus(BLOCKED_WAIT_MAX));
-    // An exhausted provider quota is retested every few minutes for up to a month. Requeueing the whole backlog each
-    // time would use up the daily limits of Cloudflare's free plan. So the backlog also sleeps for as long as the pause
-    // has lasted, and `wake.sql` wakes mails for the tests.
     let is_backlog = waiting.wait == Wait::Paused && !request.is_urgent();
     match waiting.pause {
+        // The two times differ while a test is under way. The mail then waits only for its result.
         Some(pause) if is_backlog && pause.is_for_a_quota() && pause.until == until.get() => {
             until.plus(now.since(Millis::new(pause.created_at)))
         }
@@ -97,7 +100,7 @@ pub(super) fn not_called(claimed: &ClaimedMail, reason: NotCalled, history: &His
                 ..to_change(claimed, &decision, history, timing)
             };
         }
-        // A new request can go to the other provider.
+        // The frozen request is tied to the provider that is down. A new one can go to the fallback provider.
         NotCalled::JustPaused(Wait::ProviderDown, _) if !history.is_in_doubt => {
             render_again(Cause::ProviderDown, DiscardReason::Outdated)
         }
@@ -167,6 +170,7 @@ pub(super) fn after_response(
         changes.push(with_refused(change, claimed, &refused, &config.recipient_secret));
         signals.push(signal);
     }
+    // One accepted mail proves that the provider works, whatever happened to the rest of the batch.
     if signals.contains(&Signal::Accepted) {
         return (changes, Signal::Accepted);
     }
@@ -209,6 +213,7 @@ fn to_change(claimed: &ClaimedMail, decision: &Decision, history: &History, timi
         discards_request: decision.discards_request,
         refusals: None,
         omitted_from_retry: match decision.discards_request {
+            // `Copies` means carbon copies: the retry goes only to the recipients in `to`.
             Some(DiscardReason::Copies) => claimed.cc_and_bcc_positions().collect(),
             _ => Vec::new(),
         },

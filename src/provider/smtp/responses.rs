@@ -84,21 +84,23 @@ impl Report {
     }
 }
 
-/// Classifies the outcome of one dialogue.
+/// Classifies the outcome of one dialogue. The last reply decides, with two exceptions:
+///
+/// - A health check's sender is refused without a clear reason. No mail can be at fault, so the server counts as down.
+/// - The server accepts an address in `to`, but refuses another recipient, such as a `bcc`. If that refusal may be
+///   temporary, our client stops before DATA, because a recipient who is left out never gets the mail. The account
+///   evidently works, so only this mail is retried. If the refusal persists, a later attempt leaves that address out.
 pub(super) fn classify(response: &CallResult) -> ProviderResponse {
     let Some(report) = Report::from_response(response) else {
         return ambiguous(Code::Disconnected);
     };
-    let response = classify_last_reply(&report);
+    let by_last_reply = classify_last_reply(&report);
     let is_refusal_of_the_address =
         || report.reply.code >= 400 && refusal::account_or_server_fault(report.step, &report.reply).is_none();
-    match (&response, report.step) {
-        // A health check has no mail that could be at fault.
+    match (&by_last_reply, report.step) {
         (&ProviderResponse::Unexplained { code }, Step::Sender) if report.id == HEALTH_CHECK_ID => {
             ProviderResponse::Unavailable { code }
         }
-        // The server accepted another recipient, so the account works. Retry only this mail: one bad address, such as a
-        // `bcc` on every mail, must neither pause sending nor fail the mail for the others.
         (ProviderResponse::Unexplained { .. } | ProviderResponse::Refused { .. }, Step::Recipient)
             if report.reaches_to && is_refusal_of_the_address() =>
         {
@@ -106,7 +108,7 @@ pub(super) fn classify(response: &CallResult) -> ProviderResponse {
                 code: Code::DeferredByServer,
             }
         }
-        _ => response,
+        _ => by_last_reply,
     }
 }
 
@@ -140,7 +142,8 @@ fn classify_last_reply(report: &Report) -> ProviderResponse {
     }
 }
 
-/// Returns every refused recipient if the mail may have been sent. Otherwise returns only the permanently refused ones.
+/// Returns the recipients who will never get the mail. If it may have been sent, these are all that were refused.
+/// Otherwise they are only the permanently refused ones, since a retry may reach the rest.
 pub(super) fn refused_recipients(response: &CallResult) -> Vec<RefusedRecipient> {
     let report = Report::from_response(response).unwrap_or_default();
     let may_be_accepted = report.step == Step::End && report.reply.code < 400;

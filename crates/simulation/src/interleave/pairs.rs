@@ -2,13 +2,16 @@
 //! whose steps are run in every order.
 //!
 //! A fact is a business event that should cause one mail. `prepare` brings that mail into a state, and `start` starts
-//! both invocations. `varies_response` repeats the search with different provider responses.
+//! both invocations. `varies_response` repeats the search with different provider responses. The search must find at
+//! least `orders_min` orders, since fewer would suggest that the invocations do not overlap. `profile` selects the
+//! settings: `Short`, for example, has short leases and timeouts.
 //!
 //! The intake records a new mail, and a consumer sends it. The relay, whose runs are called ticks, queues overdue
-//! mails.
+//! mails. The dead-letter consumer gets the messages that the queue has given up on. An event is the provider's report
+//! on a mail, such as a bounce.
 //!
-//! In the names, a mail is "in doubt" if the provider may have accepted it, and a "suspect" if a Worker crashed while
-//! holding it. The intake's "mark" sets a published mail to `enqueued`, and a lone "click" is an unsubscription.
+//! In the names, a "row" is the stored mail. It is "in doubt" if the provider may have accepted it, and a "suspect" if
+//! a Worker crashed while holding it.
 
 use super::Pair;
 use crate::plan::{Fact, Profile, START_MS};
@@ -26,6 +29,14 @@ fn one_invitation() -> Vec<Fact> {
 /// One mail that expires two minutes after the start.
 fn one_with_deadline() -> Vec<Fact> {
     vec![Fact::with_window(0, "invitation", None, Some(START_MS + 120_000))]
+}
+
+/// An operator's request to send an `unknown` mail again.
+const SEND_AGAIN: &str = r#"{"verdict":"send_again","note":"it matters"}"#;
+
+/// One mail that lacks data for its template, and therefore becomes a dead letter.
+fn one_unrenderable() -> Vec<Fact> {
+    vec![Fact::unrenderable(0)]
 }
 
 fn two_consumers(stage: &Stage) {
@@ -263,6 +274,7 @@ pub const ALL: &[Pair] = &[
         ..DEFAULTS
     },
     Pair {
+        // After publishing the queue message, the intake marks the mail as `enqueued`. A consumer may be faster.
         name: "intake's mark and a consumer",
         prepare: |_| {},
         start: |stage| {
@@ -312,6 +324,7 @@ pub const ALL: &[Pair] = &[
         ..DEFAULTS
     },
     Pair {
+        // The recipient clicks the link to unsubscribe.
         name: "a click and a consumer, a fresh row",
         start: |stage| {
             stage.start_consumer(&[MAIL]);
@@ -332,7 +345,7 @@ pub const ALL: &[Pair] = &[
     },
     Pair {
         name: "two retries of a dead letter",
-        facts: one_unreadable,
+        facts: one_unrenderable,
         prepare: Stage::make_dead_letter,
         start: |stage| {
             stage.retry_dead();
@@ -344,7 +357,7 @@ pub const ALL: &[Pair] = &[
     },
     Pair {
         name: "relay and a retry of a dead letter",
-        facts: one_unreadable,
+        facts: one_unrenderable,
         prepare: Stage::make_dead_letter,
         start: |stage| {
             stage.start_tick();
@@ -355,11 +368,3 @@ pub const ALL: &[Pair] = &[
         ..DEFAULTS
     },
 ];
-
-/// An operator's request to send an `unknown` mail again.
-const SEND_AGAIN: &str = r#"{"verdict":"send_again","note":"it matters"}"#;
-
-/// One mail that lacks data for its template, and therefore becomes a dead letter.
-fn one_unreadable() -> Vec<Fact> {
-    vec![Fact::unrenderable(0)]
-}

@@ -2,7 +2,7 @@
 //! recipient for one family (kind of mail) or for all (`*`). A recipient is identified by the hash of their address.
 //!
 //! Invariant `SuppressionsRespected` requires that a hard bounce or a complaint suppresses the recipient, and that no
-//! mail is withheld without a reason.
+//! mail is withheld without a reason. An *event* is the provider's report of such a bounce or complaint.
 //!
 //! The "requested family" is mail that its recipient asked for, such as a password reset. A spam complaint about
 //! another family does not stop it, but a bounce does.
@@ -17,8 +17,9 @@ use crate::store::{OutboxRow, Store};
 const LIFTED_AT: &str = "SELECT coalesce(max(at), 0) FROM suppression_history
   WHERE recipient_hash = ?1 AND family = '*' AND change = 'lifted'";
 
-/// Selects when an event (in table `receipts`) was matched with its mail: 0 if it has been deleted, `i64::MAX` if it is
-/// unmatched. The parameter is the message id, a space and the event type.
+/// Selects when an event (in table `receipts`) was applied to its mail, for comparison with the time of a lift. A
+/// deleted event gives 0, which is before any lift, and one that is not applied yet gives `i64::MAX`, which is after.
+/// The parameter is the message id, a space and the event type (`news`).
 const APPLIED_AT: &str = "SELECT iif(count(*) = 0, 0, coalesce(min(processed_at), 9223372036854775807))
   FROM receipts WHERE message_id || ' ' || news = ?1";
 
@@ -43,18 +44,18 @@ impl State {
             }
             let (hash, family) = suppression;
             // Count the recipient's active suppressions for a bounce or a complaint. `fact_at` is when that happened.
-            let by_event = store.one_number(
+            let bounces_and_complaints = store.one_number(
                 "SELECT count(*) FROM suppressions WHERE recipient_hash = ?1 AND fact_at IS NOT NULL
                    AND reason IN ('bounced', 'complained') AND lifted_at IS NULL",
                 hash,
             );
             // An address that the provider refused as nonexistent is suppressed without any event.
-            let by_event = by_event > 0 && !self.responses.unknown_users.contains(hash);
-            if by_event && !self.has_new_suppressing_event(hash, store) {
+            let needs_event = bounces_and_complaints > 0 && !self.responses.unknown_users.contains(hash);
+            if needs_event && !self.has_new_suppressing_event(hash, store) {
                 let what = "a recipient is suppressed of whom nobody said anything, or nothing new".to_owned();
                 self.add_violation(Invariant::SuppressionsRespected, what);
             }
-            if by_event && family == REQUESTED_FAMILY {
+            if needs_event && family == REQUESTED_FAMILY {
                 self.check_requested_suppression(hash);
             }
             self.ever_suppressed.insert(suppression.clone());
@@ -62,8 +63,11 @@ impl State {
         }
     }
 
-    /// Whether an event calls for this recipient's suppression. To restore a lifted suppression, it must be later than
-    /// all events that had been received and matched before the lift.
+    /// Whether an event calls for this recipient's suppression, and no lift has overruled it.
+    ///
+    /// For example, a mail bounces at 10:00, and an operator lifts the suppression at 11:00. If the provider reports
+    /// that bounce again, the lift must stand. So some event must have occurred later than all those that Sealpost had
+    /// acknowledged and applied before the lift. `skew_ms` allows for clocks that differ.
     fn has_new_suppressing_event(&self, hash: &str, store: &Store) -> bool {
         let suppresses_recipient = |reported: &&ReportedEvent| reported.suppresses.as_deref() == Some(hash);
         let occurred_events = self.occurred_events.iter().filter(suppresses_recipient);
@@ -72,12 +76,12 @@ impl State {
         };
         let lifted_at = store.one_number(LIFTED_AT, hash);
         let received_events = self.acknowledged_events.values().flatten().filter(suppresses_recipient);
-        let mut before_lift = received_events.filter(|reported| {
+        let mut overruled = received_events.filter(|reported| {
             let id_and_type = format!("{} {}", reported.message_id, reported.event_type);
             reported.acknowledged_at + self.settings.skew_ms < lifted_at
                 && store.one_number(APPLIED_AT, &id_and_type) < lifted_at
         });
-        before_lift.all(|reported| reported.at < latest_event_at)
+        overruled.all(|reported| reported.at < latest_event_at)
     }
 
     /// Checks that a suppression of the requested family has a stronger reason than a complaint about another family.

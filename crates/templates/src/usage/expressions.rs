@@ -83,8 +83,15 @@ impl<'a> Analyser<'a, '_> {
         }
     }
 
-    /// Analyses an expression's operands, and returns what the expression refers to. Unlike `visit_expression`, it
-    /// neither records nor checks the resulting value.
+    /// Returns what an expression refers to, and records and checks its operands on the way. The result is:
+    ///
+    /// - `Data` for a known path in the mail's data, such as `offer.title`.
+    /// - `UntracedData` for what may be data, but has no known path, such as `prices[plan]`.
+    /// - `Computed` for a new value, such as `a < b`.
+    /// - Another variant for a loop, macro or import of the template itself.
+    ///
+    /// Unlike `visit_expression`, it neither records nor checks that result. So `offer.title` gets one check, and its
+    /// parent `offer` gets none.
     pub(super) fn resolve(&mut self, expression: &'a Expr<'a>, usage: Use, kind: Kind) -> Referent<'a> {
         match expression {
             Expr::Var(name) => return self.variable(name.id, name.span()),
@@ -100,7 +107,7 @@ impl<'a> Analyser<'a, '_> {
             Expr::Call(call) => return self.call(call),
             // The remaining expressions always make a new value.
             Expr::Const(_) => {
-                // Printed words matter for the warning about untranslated subjects.
+                // A subject needs translating only if it prints words of its own, so note whether this literal may.
                 let may_be_printed = usage != Use::Optional && kind <= Kind::Printable;
                 let has_words = literal_text(expression).is_some_and(|text| text.contains(char::is_alphabetic));
                 self.features.has_words |= may_be_printed && has_words;

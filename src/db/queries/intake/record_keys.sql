@@ -12,9 +12,10 @@ FROM json_each(:intents) requested
 -- - It was merged into a waiting mail with another key: neither finds a mail, and nothing is stored.
 CROSS JOIN outbox existing ON existing.id = coalesce({mail_by_key}, requested.value ->> 'id')
 JOIN json_each(requested.value, '$.keys') hashed
--- Store each hash, unless it only serves to find earlier mails.
+-- A hash with `is_lookup_only` serves to find earlier mails, and is normally not stored.
 WHERE hashed.value ->> 'is_lookup_only' IS NOT TRUE
-  -- Store those too if the mail is another app's and has the same content. The two apps then share their keys, and the
-  -- caller must still find that mail if they stop sharing.
+  -- The exception is for apps that share their keys. Suppose that one app has sent `order-7`, and a second requests the
+  -- same mail, so {fingerprint_differs}, which compares `requested` with `existing`, is false. All the second app's
+  -- hashes are stored. Otherwise, once the apps stop sharing, its retry would miss that mail and send a duplicate.
   OR (existing.app IS NOT requested.value ->> 'app' AND NOT {fingerprint_differs})
 ON CONFLICT (key) DO NOTHING

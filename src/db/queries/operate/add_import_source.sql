@@ -4,22 +4,25 @@
 -- Example: an address is blocked until Friday, and an import blocks it for good. The JSON object `grounds` then gets
 -- two entries: 'before' with the old block, and :import_entry. Undoing the import brings back "until Friday".
 --
+-- `grounds` is NULL if there is nothing to undo. It holds at most :grounds_max entries, or a nightly import would grow
+-- it for ever. To "start afresh" is to store just the two entries of the example, which makes earlier imports final.
+--
 -- {import_stops_more} is true if the import is stricter than `s`: it lasts longer, or it ends an exemption
--- (`spares_from`) for mail such as password resets. The cases are:
+-- (`spares_from`) for mail such as password resets. WHERE skips the unchanged cases, and SET handles the numbered ones:
 --
 --   `grounds`                 import is stricter   import is not stricter
---   NULL                      start afresh         unchanged
 --   has this import already   unchanged            unchanged
---   has room                  add the entry        add the entry
---   is full                   start afresh         NULL
+--   has room                  1. add the entry     1. add the entry
+--   is NULL                   2. start afresh      unchanged
+--   is full                   2. start afresh      3. set to NULL
 UPDATE suppressions AS s
 SET grounds = CASE
-  -- Earlier imports have left entries, and one more fits.
+  -- 1. Even an import that is no stricter needs its entry, to keep the address blocked if the others are undone.
   WHEN grounds IS NOT NULL AND (SELECT count(*) FROM json_each(grounds)) < :grounds_max
     THEN json_patch(grounds, :import_entry)
-  -- There are no entries, or too many. Start afresh from the current block, which makes earlier imports final.
+  -- 2. Undoing this import will bring back the current block.
   WHEN {import_stops_more} THEN json_patch(json_object('before', json_array(reason, until, spares_from)), :import_entry)
-  -- Otherwise there are too many entries, and the import is no stricter. The block becomes final.
+  -- 3. The block becomes final. Otherwise undoing the other imports could lift it, although this one still wants it.
   ELSE NULL
 END
 WHERE recipient_hash IN (SELECT value FROM json_each(:hashes))

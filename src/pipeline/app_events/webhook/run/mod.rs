@@ -181,7 +181,8 @@ impl<'a, W: World> Run<'a, W> {
     fn abort_post(&mut self, index: usize, now: Millis) {
         let post = self.posts.remove(index);
         if let Some(state) = self.endpoint_states.get_mut(post.endpoint) {
-            state.end(None, now);
+            let response_time = None;
+            state.end(response_time, now);
             state.leased.push_front(post.delivery);
         }
     }
@@ -266,7 +267,8 @@ impl<'a, W: World> Run<'a, W> {
                 rows_max,
                 token: &token,
                 until,
-                // A lease that ends earlier has been held for longer than a quick endpoint needs.
+                // All leases are equally long. So if another run's lease ends before this time, that run has been
+                // posting for longer than a quick endpoint needs, which shows that the endpoint is behind.
                 recent_lease_ends_from: until.minus(connections::QUICK_TIME_MAX),
             };
             lease(world.database(), config, &request, world.now())
@@ -304,8 +306,11 @@ impl<'a, W: World> Run<'a, W> {
                 self.end_post(index, result);
             } else if let Some(Poll::Ready(leased)) = self.database_step.as_mut().map(|step| step.poll_unpin(context)) {
                 self.end_database_step(leased);
-            } else if wait.is_none() || timer.poll_unpin(context).is_pending() {
-                return Poll::Pending;
+            } else {
+                let has_timer_fired = wait.is_some() && timer.poll_unpin(context).is_ready();
+                if !has_timer_fired {
+                    return Poll::Pending;
+                }
             }
             Poll::Ready(())
         })
