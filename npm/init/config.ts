@@ -1,5 +1,8 @@
 // Reads a user's configuration files (JSON, JSON with comments or TOML), and looks up the environments and bindings of
 // a wrangler file.
+//
+// A wrangler file has a *table* of settings for each environment, such as `[env.staging]`. Its top level counts as one
+// more environment, whose name here is ''.
 import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { type ParseError, parse, printParseErrorCode } from 'jsonc-parser';
@@ -26,7 +29,7 @@ export interface RawConfig {
 
 export const isToml = (path: string): boolean => path.endsWith('.toml');
 
-/** Replaces a byte order mark with a space, so that offsets do not shift. */
+/** Hides a byte order mark from the parsers. A space takes its place, so that their offsets match the original. */
 export const withoutBom = (text: string): string => text.replace(/^\ufeff/, ' ');
 
 /** Returns the parsed file, or a string that describes its first syntax error. */
@@ -48,12 +51,13 @@ export function parseConfig(path: string, text: string): RawConfig | string {
   return value?.constructor === Object ? value : 'it is not an object';
 }
 
-/** Reads a file without complaint. All fields are undefined if it is missing or invalid. */
+/** Reads a file that the caller can do without. Returns an empty object if it is missing or invalid. */
 export function readLeniently<Config = RawConfig>(path: string): Config {
   const parsed = parseConfig(path, textOf(path));
   return (typeof parsed === 'string' ? {} : parsed) as Config;
 }
 
+/** Reads a wrangler file. Throws an error for the user if its syntax or its `services` are invalid. */
 export function readWrangler(path: string): RawConfig {
   const text = readFileSync(path, 'utf8');
   // NUL characters suggest that the file was saved as UTF-16.
@@ -68,7 +72,7 @@ export function readWrangler(path: string): RawConfig {
   return parsed;
 }
 
-/** The name of an environment's Worker; '' is the file's top level. */
+/** The name of an environment's Worker. Unless it sets one, wrangler appends the environment: `shop-staging`. */
 export function workerOf(config: RawConfig, env: string): string {
   return env ? (config.env?.[env]?.name ?? `${config.name}-${env}`) : String(config.name);
 }

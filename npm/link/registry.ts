@@ -27,8 +27,8 @@ export class RegistryLink {
   readonly #copies = new Copies();
   /** The names of the app's Workers. They stay reserved while a restarting Worker has no entry. */
   readonly #appNames = new Set<string>();
-  /** The last entry of the stack's Worker. It is kept during a restart, or another checkout would claim the name. */
-  #workerEntry: Entry | undefined;
+  /** Sealpost's entry is remembered while it restarts, or another checkout would claim the name. */
+  #lastSealpostEntry: Entry | undefined;
 
   /** Takes the folders of the machine's registry and, if it has one, of the app's private registry. */
   constructor(machine: string, app?: string) {
@@ -37,8 +37,16 @@ export class RegistryLink {
   }
 
   /**
-   * Brings the copies up to date. `project` is the stack's wrangler.toml.
-   * Returns a warning for each binding that does not reach its target.
+   * Brings the copies up to date, so that each registry has the Workers that its users may call:
+   *
+   * - The app's registry gets Sealpost and the unrelated Workers.
+   * - The machine's gets the app and Sealpost, under those of their names that are free.
+   * - The stack's gets the targets of Sealpost's bindings.
+   *
+   * An app without the Vite plugin has no registry of its own. It is then one of the unrelated Workers in the
+   * machine's registry, and finds Sealpost there. If another Sealpost holds the name, nothing is copied.
+   *
+   * `project` is the stack's wrangler.toml. Returns warnings about bindings that do not reach their targets.
    */
   sync(stackRegistry: string, project: RawConfig): string[] {
     const appEntries = this.#copies.entriesExceptOwnCopies(this.#appRegistry);
@@ -78,15 +86,19 @@ export class RegistryLink {
     return new Map([...machineEntries].filter(([name]) => !ownNames.includes(name)));
   }
 
-  /** Returns the entry of the stack's Worker, marked with its owner, once under each environment's Worker name. */
+  /**
+   * Rereads Sealpost's entry, and returns it once under each environment's Worker name. The entry gets a field
+   * `sealpost`, which other dev servers read as its `owner` to tell which stack it leads to.
+   */
   #refreshSealpostEntries(stackRegistry: string, project: RawConfig): NamedEntry[] {
     // The Worker registers under the name at the top level of wrangler.toml, which is the environment ''.
     const original = this.#copies.entriesExceptOwnCopies(stackRegistry).get(workerOf(project, ''));
     if (original) {
       const owner = { stack: stackRegistry, pid: process.pid };
-      this.#workerEntry = { ...original, text: JSON.stringify({ ...JSON.parse(original.text), sealpost: owner }) };
+      const text = JSON.stringify({ ...JSON.parse(original.text), sealpost: owner });
+      this.#lastSealpostEntry = { ...original, text };
     }
-    const entry = this.#workerEntry;
+    const entry = this.#lastSealpostEntry;
     if (!entry) return [];
     return workersOf(project)
       .filter((name) => !this.#appNames.has(name))
@@ -98,7 +110,8 @@ export class RegistryLink {
 function conflictWarning(machineEntries: Entries, stackRegistry: string, project: RawConfig): string | undefined {
   for (const name of workersOf(project)) {
     const entry = machineEntries.get(name);
-    // An entry that our stack owns is a copy by a second dev server that shares the stack.
+    // Two dev servers can share one stack, and each copies its entry. The other's copy leads to the same Sealpost as
+    // ours, so it is no conflict.
     if (!entry || entry.owner?.stack === stackRegistry) continue;
     const pid = entry.owner?.pid;
     return `Another ${name} runs on this machine${pid ? ` (process ${pid})` : ''}, and gets the app's mails. End it, and this stack takes over.`;
@@ -106,7 +119,10 @@ function conflictWarning(machineEntries: Entries, stackRegistry: string, project
   return undefined;
 }
 
-/** Finds the Worker behind each of Sealpost's own service bindings, and names it as that binding does. */
+/**
+ * Finds the Worker behind each of Sealpost's own service bindings, and names it as that binding does. Warns if it is
+ * missing for an `APP_EVENTS` binding, through which Sealpost tells an app what became of its mails.
+ */
 function bindingTargets(project: RawConfig, appEntries: Entries, unrelatedEntries: Entries) {
   const targets: NamedEntry[] = [];
   const warnings: string[] = [];

@@ -163,7 +163,9 @@ const CREATE_MIGRATIONS_TABLE: &str = "CREATE TABLE IF NOT EXISTS schema_migrati
   applied_at INTEGER NOT NULL
 ) STRICT";
 
-/// Applies what is missing. Safe to run again after any failure, and from two places at once.
+/// Applies the missing migrations in order. Safe to run again after any failure, and from two places at once.
+///
+/// `Hrana` is the client for libSQL's protocol of that name.
 pub async fn migrate<T: Transport, C: Clock>(
     database: &Hrana<T, C>,
     migrations: &[Migration],
@@ -174,8 +176,8 @@ pub async fn migrate<T: Transport, C: Clock>(
     let program_version = migrations.last().map_or(0, |migration| migration.version);
     let found = applied(database).await?.last().map_or(0, |applied| applied.version);
     if found > program_version {
-        // `is_applied` is called only for its error: if a recorded script differs from ours, the database belongs to
-        // another program, not to a newer one.
+        // The database is ahead of this program. Advising a newer program is right only if both have the same history,
+        // so check that first: `is_applied` fails with `OtherHistory` if a recorded script differs from ours.
         for migration in migrations {
             is_applied(database, migration).await?;
         }
@@ -187,7 +189,9 @@ pub async fn migrate<T: Transport, C: Clock>(
     let mut migrated = Migrated::default();
     for migration in migrations {
         if !is_applied(database, migration).await? {
-            // Keeping space for a backup is pointless until the schema allows one.
+            // The kind matters in a nearly full Durable Object. A `Migration` is refused unless it leaves space to take
+            // a backup. But no backup is possible before the schema `BACKUP_SCHEMA_MIN`, so the migrations that lead
+            // there count as preparing a `Backup`, which may use all the space.
             let kind = if i64::from(migration.version) <= BACKUP_SCHEMA_MIN {
                 TransactionKind::Backup
             } else {

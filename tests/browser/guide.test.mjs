@@ -1,6 +1,11 @@
 // Follows the guides docs/first-app.md and docs/better-auth.md with the packed package, as a new user would: it runs
 // their commands, writes their files and opens the app in Chromium. Each test continues where the previous one stopped,
-// so the tests cannot run alone.
+// so the tests cannot run alone. The order is:
+//
+// 1. first-app.md, up to its deployment.
+// 2. better-auth.md, which adds sign-in to the same app.
+// 3. The deployment that ends first-app.md.
+// 4. The guide of release 0.4.0 (commit 12fdd94), in a second app.
 import assert from 'node:assert/strict';
 import { hash } from 'node:crypto';
 import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
@@ -46,7 +51,11 @@ const steps = stepsOf(new URL('../../docs/first-app.md', import.meta.url));
 const authSteps = stepsOf(new URL('../../docs/better-auth.md', import.meta.url));
 /** The guide's versions of the home page. Each overwrites the one before, so the type check gets a copy of each. */
 const homePages = steps.filter(({ file }) => file === 'app/routes/home.tsx');
-let appUrl, browser, page, waitForOutput, stack;
+let appUrl, browser, page;
+/** Waits until the running dev server prints a pattern, and returns the match. */
+let waitForOutput;
+/** The URLs and tokens of the local Sealpost and its mock provider, which start with the dev server. */
+let stack;
 let visitors = 0;
 
 before(async () => {
@@ -60,7 +69,7 @@ after(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** Performs the guide's remaining steps up to `command`, and returns that command without running it. */
+/** Performs a guide's steps before `command`. Returns `command`, for the caller to run in the way that it needs. */
 async function followUpTo(command, remainingSteps = steps) {
   for (let step = remainingSteps.shift(); step.text !== command; step = remainingSteps.shift()) {
     if (step.file) reader.write(step);

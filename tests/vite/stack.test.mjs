@@ -60,11 +60,13 @@ await mustRun(
   inApp,
 );
 
+/** Every child process (`Part`) that the tests have started. */
 const parts = [];
 after(() => Promise.all(parts.map((part) => part.stop())));
+/** The current Vite process. Tests clear its `tail` (recent output), so that older lines cannot satisfy a wait. */
 let vite;
 
-/** Starts a Node program in the app's folder. The result's `tail` is its recent output, which tests may clear. */
+/** Starts a Node program, through a shell that first changes to the app's folder. */
 function start(name, nodeArgs, extraEnv = {}) {
   const args = ['-c', 'cd "$0" && exec "$@"', app.folder, pinnedNode, ...nodeArgs];
   parts.push(
@@ -94,6 +96,7 @@ async function until(condition, part = vite) {
 const waitForOutput = (text, part = vite) =>
   until(() => {
     if (part.tail.includes(text)) return true;
+    // `how` says how the process ended, and is unset while it runs.
     const hasEnded = Boolean(part.how);
     if (hasEnded) assert.fail(part.tail);
     return false;
@@ -166,6 +169,7 @@ test("both bindings and the stack's processes survive a changed setting and a re
   for (const text of [`http://localhost:${port}/hook`, `SEALPOST_WEBHOOK_SECRET=${appWebhookSecret}`])
     assert.ok(vite.tail.includes(text), vite.tail);
   assert.doesNotMatch(vite.tail, /reload|restart/);
+  // Any change to its configuration makes Vite restart.
   app.edit('vite.config.js', /$/, '\n');
   await waitForOutput('server restarted');
   await sendAndAwaitBounce('second');
@@ -183,8 +187,11 @@ test("Ctrl-C leaves no process and no entry in wrangler's registry", async () =>
 });
 
 test('`sealpost dev` warns of a missing plugin, and `vite preview` reuses its stack, then starts one when it stops', async () => {
+  // `vite preview` needs a build, and building must not start a stack.
   await mustRun('vite build', pinnedNode, [VITE, 'build'], { ...inApp, env: { ...env, CLOUDFLARE_ENV: 'staging' } });
   assert.ok(!existsSync(app.path('mail/.sealpost/dev.json')));
+
+  // Without the plugin, Vite would serve the stack's secret files, so `sealpost dev` must warn.
   const config = app.read('vite.config.js');
   app.edit('vite.config.js', /sealpost\(\),/, '');
   const dev = start('dev', [SEALPOST, 'dev']);
@@ -192,10 +199,13 @@ test('`sealpost dev` warns of a missing plugin, and `vite preview` reuses its st
   assert.match(dev.tail, /warning .* hands out the secrets in mail\/\.sealpost\/.*'sealpost\/vite'.*sealpost\(\)/s);
   app.write('vite.config.js', config);
 
+  // With the plugin restored, Vite uses the stack that `sealpost dev` is running.
   vite = startVite('preview');
   await waitForOutput('Sealpost runs already');
   await sendAndAwaitBounce('third');
-  // Before Vite starts its own stack, bind a second app that is not running, which must cause only a warning.
+
+  // When `sealpost dev` stops, Vite starts its own stack. These edits bind that stack to a second app, `blog`, which is
+  // not running and must cause only a warning.
   app.edit('mail/wrangler.toml', 'BINDING_APPS = "shop"', 'BINDING_APPS = "shop, blog"');
   app.edit('mail/wrangler.toml', /^APP_WEBHOOK_URL.*/m, '');
   app.edit('mail/wrangler.toml', '[[services]]', '$&\nbinding = "APP_EVENTS_BLOG"\nservice = "blog"\n$&');

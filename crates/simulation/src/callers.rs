@@ -4,6 +4,9 @@
 //! A *fact* is a business event that must lead to at most one mail. Sometimes a caller *contradicts* a fact: it submits
 //! the same key with different data, which must be reported as a conflict. Each submission and response is passed to
 //! the oracle, the simulation's invariant checker.
+//!
+//! Both sides of a request are here: `call` is the caller, and `handle` is the Worker's handler. They run as separate
+//! tasks, so that a handler carries on after its caller has given up. All chances are out of 1,000.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -101,19 +104,21 @@ fn draw_request(sim: &Sim, fact: Fact) -> Vec<Submission> {
     request
 }
 
-/// Draws how long a caller waits before it submits a fact.
+/// Draws how long a caller waits before it submits a fact. Usually that is a random time early in the run.
+///
+/// Some mails have a deadline (`last_moment`), at which their send window closes or the recipient's quiet hours begin.
+/// These are often submitted just before it, so that sending races the deadline.
 fn draw_delay_ms(sim: &Sim, fact: &Fact) -> i64 {
     let spread_ms = u32::try_from(sim.plan.fault_phase_ms.min(240_000)).expect("short");
     let usual_delay_ms = i64::from(sim.choices.below(RandomStream::Callers, spread_ms));
-    let (permille, lead_ms) = if fact.times.quiet.is_some() {
+    let (last_minute_permille, lead_ms) = if fact.times.quiet.is_some() {
         (800, BEFORE_QUIET_HOURS_MS)
     } else {
         (300, LAST_MOMENT_MS)
     };
     if let Some(deadline) = fact.last_moment
-        && sim.choices.chance(RandomStream::Callers, permille)
+        && sim.choices.chance(RandomStream::Callers, last_minute_permille)
     {
-        // Submit just before the window closes or quiet hours begin, so that sending races that deadline.
         return (deadline - sim.now() - i64::from(sim.choices.below(RandomStream::Callers, lead_ms))).max(0);
     }
     usual_delay_ms
@@ -166,6 +171,7 @@ async fn call(sim: &Rc<Sim>, request: &[Submission]) {
             }
             Some(CallerResponse::Replayed(items)) => {
                 for (submission, item) in request.iter().zip(&items) {
+                    // A replay reports a conflict for the single item, instead of refusing the request with 409.
                     if item.changed {
                         check_conflict(sim, std::slice::from_ref(submission));
                     } else {
@@ -215,8 +221,10 @@ fn check_conflict(sim: &Rc<Sim>, request: &[Submission]) {
 
 /// Hands a request to a random instance, which may crash. Returns the invocation's number and its response slot.
 fn spawn_handler(sim: &Rc<Sim>, request: &[Submission]) -> (u64, Rc<ResponseSlot>) {
-    // Avoid replays while a scenario measures latency: replayed mails wait for the cron job, which may not run then.
-    let as_replay = !sim.recovery.without_slow_round_trips.get() && deduplication::is_replayed(sim);
+    // Some requests are sent as replays, but not while a scenario measures latency: replayed mails wait for the cron
+    // job, which may not run then.
+    let is_measuring_latency = sim.recovery.without_slow_round_trips.get();
+    let as_replay = !is_measuring_latency && deduplication::is_replayed(sim);
     for Submission { fact, contradicts } in request {
         sim.oracle.record_submission(&fact.name, *contradicts);
     }
@@ -283,7 +291,7 @@ fn describe(response: &CallerResponse) -> String {
     }
 }
 
-/// Imitates the Worker's handler: records the intents, responds, and then publishes the mails.
+/// Imitates the Worker's handler: records the intents, responds, and then sends or queues the mails.
 async fn handle(worker: Worker, intents: Vec<Json>, as_replay: bool, slot: Rc<ResponseSlot>) {
     // This first await allows a crash before the handler has done anything.
     worker.sim.kernel.sleep(1).await;
@@ -292,7 +300,7 @@ async fn handle(worker: Worker, intents: Vec<Json>, as_replay: bool, slot: Rc<Re
         Ok((response, accepted)) => {
             slot.replace(Some(response));
             send_or_queue(&worker, &config, &accepted.to_publish).await;
-            // For queued mails, the queue's consumer starts the apps' webhook.
+            // Start the job that posts events to the apps. If all mails were queued, the queue's consumer does that.
             if !are_all_left_to_queue(&accepted.to_publish) {
                 apps::start_webhook(&worker.sim);
             }

@@ -1,12 +1,15 @@
--- Subquery: the apps that have mails waiting because their daily quota is used up. The view `outbox_over_limit` lists
--- those mails. Each result row has:
+-- Subquery: the apps that have mails waiting because their daily quota is used up.
 --
+-- The view `outbox_over_limit` lists those mails. A mail's `owner` there is its app's name followed by the API token
+-- ids stored with the mail, so an app whose tokens have changed can be several owners. Each owner gets one result row:
+--
+-- - `name`: the owner.
+-- - `seq`: the row number of the owner's first mail in line.
 -- - `app`: the app's name.
--- - `name`: the view's `owner`, which is that name plus the app's API token ids. Each set of tokens gets a row.
--- - `seq`: the row number of the first mail in line.
 (
   WITH RECURSIVE held (name) AS (
-    -- Step from one owner to the next without reading all their mails. `> ''` only makes SQLite use the index.
+    -- `held` lists the distinct owners. It jumps from each to the next, so as not to read all their mails, and ends
+    -- with a NULL, which the join drops. `> ''` only makes SQLite use the index.
     SELECT *
     FROM (SELECT owner FROM outbox_over_limit WHERE owner > '' ORDER BY owner LIMIT 1)
     UNION ALL
@@ -17,5 +20,6 @@
   SELECT name, first_mail.seq, first_mail.app
   FROM held
   CROSS JOIN outbox first_mail
+    -- A subquery that is used as a value gives its first row. Bulk mails are last in line.
     ON first_mail.seq = (SELECT seq FROM outbox_over_limit WHERE owner = name ORDER BY bulk, priority, seq)
 )

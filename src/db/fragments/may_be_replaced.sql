@@ -1,8 +1,10 @@
--- Condition: one of the app's next 100 mails to the same person may have replaced the mail `o`, which has failed or was
--- purged (canceled in bulk by an operator).
+-- Condition: the app may have replaced the mail `o` with a newer one. An operator must then not retry `o`, because the
+-- recipient could get an outdated mail after the current one.
 --
--- `send_id` is the hash of an optional label, such as "digest", with which an app marks mails as interchangeable. A
--- unary plus keeps SQLite from using an index on that column.
+-- `o` has either failed or been purged (canceled in bulk by an operator), and `settled_at` is when that happened. Only
+-- the next 100 mails to the same person are examined. `seq` numbers the mails in order of creation.
+--
+-- A unary plus keeps SQLite from using an index on that column.
 EXISTS (
   SELECT 1
   FROM outbox later
@@ -15,14 +17,16 @@ EXISTS (
       LIMIT 100
     )
     AND (
-      -- The later mail has the same label.
+      -- Both mails have the same label, such as "digest", with which an app marks mails as interchangeable. `send_id`
+      -- is the label's hash.
       +later.send_id = o.send_id
       -- Or it is a correction (a higher `revision`) of the same kind of mail. The stored hashes do not show which
       -- mail it corrects, so it may be this one.
       OR (
         +later.family = o.family
         AND later.revision > o.revision
-        -- A correction from before the purge left this mail waiting, so it did not replace it.
+        -- If `o` has failed, any correction counts. If it was purged, only those since the purge count: `o` was still
+        -- waiting after an earlier correction, so that one did not replace it.
         AND (o.status = 'failed' OR +later.created_at >= o.settled_at)
       )
     )

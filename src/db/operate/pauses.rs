@@ -9,7 +9,8 @@
 //! - Lifting that one too must *wake* the mails: make them due now instead of at 18:00. One trial call (the *probe*)
 //!   then goes first, to test whether sending works.
 //!
-//! Each transaction that can end a pause wakes mails, and so does the cron job, every minute.
+//! Lifting does not delete a pause. It makes the pause expire and resets its count of failures (`strikes`) to 0, and
+//! the row stays until a probe has succeeded.
 
 use core::time::Duration;
 
@@ -26,8 +27,8 @@ use crate::mail::time::Millis;
 use crate::mail::wait::{Ends, Wait};
 use crate::ports::database::{Database, DatabaseError, Statement};
 
-/// The most mails that one transaction wakes; each costs an update and an event. The cron job continues, and usual rate
-/// limits allow fewer mails a minute anyway.
+/// The most mails that one transaction wakes, since each costs an update and an event. The cron job wakes as many again
+/// every minute, which is more than usual rate limits let out.
 pub const WAKE_ROWS_MAX: i64 = 1_000;
 /// How many mails are woken to test whether the provider's quota is available again. One would do, but it may have been
 /// canceled or suppressed.
@@ -106,6 +107,8 @@ pub async fn set(
         selection = by.selection
     ));
     transaction.add(delete_partial_pause(scope));
+    // Of the existing pause and the new one, the longer becomes active. The shorter goes behind it if an operator set
+    // it, and is otherwise dropped.
     transaction.add(query!("operate/keep_shorter_pause", scope, reason, until, now = by.now));
     transaction.add(query!("operate/set_pause", scope, reason, until, now = by.now));
     transaction.add(delete_obsolete_behind(scope, by.now));
@@ -115,9 +118,10 @@ pub async fn set(
     Ok((results.one(&pause)?, results.first(&under_way)?.unwrap_or(0)))
 }
 
-/// Deletes a pause that stops only bulk mails and retries. If it stayed active, it would let other mails pass.
+/// Deletes the scope's pause if it is *partial*: the circuit breaker has stopped only bulk mails and retries. An
+/// operator's pause could otherwise be stored behind it, and the other mails would keep going out.
 fn delete_partial_pause(scope: &str) -> Statement {
-    // The statement also deletes a full pause whose probe has this token, and no probe has an empty one.
+    // This query deletes partial pauses, and those whose probe has the given token. No probe has an empty token.
     query!("consume/lift_pauses", scopes = json(&[scope]), token = "")
 }
 
@@ -158,7 +162,8 @@ pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -
     transaction.add(delete_obsolete_behind(scope, now));
     let for_provider = transaction.fetch(wake_for_provider(scope, now));
     let woken = transaction.fetch(wake(Some(scope), now));
-    // A lift that found no pause to end is logged only if it has woken mails.
+    // A repeated lift finds no pause to end, so nothing was logged above. Log it if it has woken further mails. This
+    // must directly follow `wake`, whose changed rows it counts.
     transaction.add(log_query!("operate/log_lift_if_only_woken", by, scope));
     let remaining = transaction.fetch(query!(
         "operate/count_still_paused",

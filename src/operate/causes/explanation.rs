@@ -1,9 +1,14 @@
-//! The texts that `GET /v1/causes` and the dashboard show operators for each reason why mails are held up: a title,
-//! advice, and the suggested actions (`Remedy`).
+//! The texts that `GET /v1/causes` and the dashboard show operators for each group of held-up mails: a title, advice,
+//! and the suggested actions (`Remedy`).
 //!
-//! The database groups those mails by a broad *category*, which is matched first, and a specific code. For example, a
-//! group in the category `paused` with the reason `payment_required` gets the advice to pay the provider's bill, and
-//! the action `LiftPause`. In the texts, a provider has *taken* a mail if it accepted it.
+//! A group has up to three codes:
+//!
+//! - Its `category` is the broad kind of holdup, such as `failing` or `paused`. It is matched first.
+//! - Its `cause` is what last happened to the mails, such as a provider's error.
+//! - Its `reason` belongs to a pause, and says why that was set, such as `payment_required`.
+//!
+//! A *family* is a kind of mail. A pause's *scope* is `*` for all mail, a family, or `provider:NAME`. In the texts, a
+//! provider has *taken* a mail if it accepted it.
 
 use super::Class;
 use crate::db::monitoring::causes::HeldGroup;
@@ -50,10 +55,14 @@ pub(super) fn explain_group(group: &HeldGroup, providers: &Providers) -> Explana
     let cause = group.cause.as_str();
     // With several providers, a recent response does not prove recovery, because it may be from another provider.
     let has_one_provider = !providers.are_several();
-    // A pause's scope is `*` for all mail, a family (kind of mail), or `provider:NAME`.
+    // Advice differs between providers, so find the one concerned: the provider that the scope names, or else the one
+    // that sends the family. `group.family` is set only if all the mails have the same.
     let family_or_scope = group.family.as_deref().or(group.scope.as_deref()).unwrap_or_default();
     let paused_provider = family_or_scope.strip_prefix(PAUSE_PREFIX);
-    let advice = provider_advice(group, paused_provider.unwrap_or(providers.of_family(family_or_scope)));
+    let provider_name = paused_provider.unwrap_or(providers.of_family(family_or_scope));
+    let advice = provider_advice(group, provider_name);
+    // Advice asks the operator to fix something at the provider, such as an invalid key.
+    let needs_operator = advice.is_some();
     match group.category.as_str() {
         "failing" if has_one_provider && group.responds_again == Some(true) => explained_as(
             Class::Recovering,
@@ -67,9 +76,9 @@ pub(super) fn explain_group(group: &HeldGroup, providers: &Providers) -> Explana
             "It gives errors, or no response. Each mail is tried again by itself for almost a day, with growing waits. Look at the provider's status page. When it works again, try them now.",
             &[Remedy::TryNow],
         ),
-        // `has_run_out` means that the pause's end time has passed. If there is `advice`, the fault needs an operator
-        // however much time passes, so the next arm shows that advice instead.
-        "paused" if paused_provider.is_some() && group.has_run_out && advice.is_none() => explained_as(
+        // There are three cases of a pause: one provider's that is past its end time and lacks only a successful test,
+        // any other of one provider, and that of a family or of all mail.
+        "paused" if paused_provider.is_some() && group.has_run_out && !needs_operator => explained_as(
             Class::Provider,
             "A paused provider has yet to show that it works",
             "Its pause has run out, and ends when a health check or a mail gets through. Until then the other provider takes over, which can last long if you send few mails. If you know that it works, lift the pause.",
@@ -117,7 +126,8 @@ pub(super) fn explain_group(group: &HeldGroup, providers: &Providers) -> Explana
             "It did so until their tries were used up, and nothing went out. Look at one: its page has the provider's response. Then retry or cancel them.",
             &[Remedy::RetryDead],
         ),
-        // The provider account is in test mode, and may send only to some addresses.
+        // Only the category `late` remains. With this cause, the provider account is in test mode, and may send only to
+        // some addresses.
         _ if cause == "testing_recipient" => explained_as(
             Class::Ours,
             "The provider does not let us write to these recipients",
@@ -307,7 +317,7 @@ fn explain_lateness(cause: &str) -> Explanation {
     }
 }
 
-/// Explains dead letters (mails that were given up) whose fault is on our side, which is the class `pipeline`.
+/// Explains dead letters (mails that were given up) whose fault is on our side, which is the category `pipeline`.
 fn explain_dead_letters(cause: &str) -> Explanation {
     let (text, may): (_, &[Remedy]) = match cause {
         // `outbox_id_unclaimed` means that this version does not define the mail's family.

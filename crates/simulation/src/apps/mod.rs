@@ -5,6 +5,14 @@
 //! that it sees only its own mails (`mails=own`). The oracle, the invariant checker, verifies that events arrive, and
 //! that they are posted in time. A *tick* is one run of the Worker's cron job.
 //!
+//! Each run begins with a *fault phase*, in which faults are injected. A run with apps is of one of three sorts:
+//!
+//! - Faulty: posts fail and the webhook crashes at random. Events must arrive, but have no deadline.
+//! - Calm (`is_calm`): there are no such random faults, so events must also be posted in time.
+//! - Calm with a `hanging` endpoint, which does not respond for a while. The other must still get its events in time.
+//!
+//! In all three, an endpoint may have a planned `outage`, and one event may be refused again and again.
+//!
 //! All random decisions here use a separate sequence, so enabling apps does not change what happens to a run's mails.
 
 mod feed;
@@ -33,7 +41,7 @@ use super::sim::{Instance, Sim};
 pub const STREAM: RandomStream = RandomStream::Apps;
 /// The second app's name and token.
 pub const SHOP: &str = "shop";
-/// Indexes into `ENDPOINTS`.
+/// Indexes into `ENDPOINTS`. The common endpoint is the one that is configured without an app's name.
 const COMMON_ENDPOINT: usize = 0;
 const SHOP_ENDPOINT: usize = 1;
 /// The URL and signing secrets of the common endpoint and of the shop's. The first is rotating its secret.
@@ -62,7 +70,7 @@ const HANG_DETECTION_MS: i64 = 1_000;
 /// A chain has at most 17 invocations, after which the remaining events wait for the next tick.
 const SOON_EVENTS: usize = 30;
 /// An injected crash happens within this many awaits of a webhook invocation.
-const AWAITS: u32 = 10;
+const CRASH_AWAITS_MAX: u32 = 10;
 /// After the fault phase, idle ticks are skipped. While an event is pending, the webhook is started at this interval
 /// instead.
 const SPARSE_TICK_MS: i64 = 10 * TICK_MS;
@@ -202,7 +210,7 @@ pub fn start(sim: &Rc<Sim>) {
     if !sim.apps.has_webhook() {
         return;
     }
-    // In the other half of the runs, the webhook first runs when events already exist.
+    // Half of the runs start the webhook before any event exists. In the others, its first invocation finds events.
     if sim.choices.chance(STREAM, 500) {
         start_webhook(sim);
     }
@@ -218,7 +226,7 @@ pub fn start(sim: &Rc<Sim>) {
     });
 }
 
-/// Starts a run of the webhook, as the platform's handlers do after their own work.
+/// Starts the webhook, as the platform's handlers do after their own work.
 pub fn start_webhook(sim: &Rc<Sim>) {
     if !sim.apps.has_webhook() {
         return;
@@ -264,7 +272,7 @@ fn spawn_webhook_invocation(sim: &Rc<Sim>, before: RunState) {
     let (group, crashes_in) = if sim.apps.is_calm {
         (NO_INSTANCE, None)
     } else {
-        (instance.task_group, sim.draw_crash(STREAM, AWAITS))
+        (instance.task_group, sim.draw_crash(STREAM, CRASH_AWAITS_MAX))
     };
     let world = Rc::clone(sim);
     let on_crash: Box<dyn FnOnce()> = Box::new(move || {

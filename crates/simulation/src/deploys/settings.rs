@@ -1,7 +1,9 @@
 //! The settings that change from one simulated deployment to the next: tokens, app rules, families (mail types), the
-//! allow list and the file store. A repeated request must be recognised despite all of them.
+//! allow list and the file store. An app may repeat a request after a deployment, and Sealpost must recognise the
+//! repetition whatever has changed, or the mail would go out twice.
 //!
-//! There are two apps. The shop's token and rules change, while the blog is always isolated (`mails=own`).
+//! There are two apps. The shop's token and rules change. The blog is always *isolated*: the rule `mails=own` lets it
+//! see only its own mails. All chances are out of 1,000.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -31,48 +33,6 @@ pub const CHANGED_FAMILIES: [&str; 8] = [
     "pledge_receipt",
     "renewal_notice",
     "report",
-];
-
-type HasChanged = fn(old: &Deployment, new: &Deployment) -> bool;
-
-/// The changes that the coverage report counts, by name.
-pub const CHANGES: [(&str, HasChanged); 14] = [
-    ("deployed: mails=own given", |old, new| new.gets_isolated(old)),
-    ("deployed: mails=own taken away", |old, new| {
-        old.rules.is_isolated() && !new.rules.is_isolated()
-    }),
-    ("deployed: another families=", |old, new| {
-        new.rules.families != old.rules.families
-    }),
-    ("deployed: another senders=", |old, new| {
-        new.rules.senders != old.rules.senders
-    }),
-    ("deployed: a token gets its name", |old, new| new.gets_name(old)),
-    ("deployed: a name together with mails=own", |old, new| {
-        new.gets_name(old) && new.gets_isolated(old)
-    }),
-    ("deployed: a token is rotated", |old, new| {
-        new.token != old.token && new.is_rotated()
-    }),
-    ("deployed: a token gets another name, or none", |old, new| {
-        new.token != old.token && !new.gets_name(old) && !new.is_rotated()
-    }),
-    ("deployed: another provider or sender", |old, new| {
-        new.version != old.version
-    }),
-    ("deployed: ALLOWED_RECIPIENTS", |old, new| {
-        new.is_restricted != old.is_restricted
-    }),
-    ("deployed: the file store", |old, new| new.has_store != old.has_store),
-    ("deployed: families removed", |old, new| {
-        new.families == Families::Removed && old.families != new.families
-    }),
-    ("deployed: other options of families", |old, new| {
-        new.families == Families::OtherOptions && old.families != new.families
-    }),
-    ("deployed: other templates", |old, new| {
-        new.families == Families::OtherTemplates && old.families != new.families
-    }),
 ];
 
 /// How the shop's token is listed in `PRODUCER_TOKENS`.
@@ -129,6 +89,48 @@ pub struct Deployment {
     parsed: Rc<Config>,
 }
 
+type HasChanged = fn(old: &Deployment, new: &Deployment) -> bool;
+
+/// The changes that the coverage report counts, by name.
+pub const CHANGES: [(&str, HasChanged); 14] = [
+    ("deployed: mails=own given", |old, new| new.gets_isolated(old)),
+    ("deployed: mails=own taken away", |old, new| {
+        old.rules.is_isolated() && !new.rules.is_isolated()
+    }),
+    ("deployed: another families=", |old, new| {
+        new.rules.families != old.rules.families
+    }),
+    ("deployed: another senders=", |old, new| {
+        new.rules.senders != old.rules.senders
+    }),
+    ("deployed: a token gets its name", |old, new| new.gets_name(old)),
+    ("deployed: a name together with mails=own", |old, new| {
+        new.gets_name(old) && new.gets_isolated(old)
+    }),
+    ("deployed: a token is rotated", |old, new| {
+        new.token != old.token && new.is_rotated()
+    }),
+    ("deployed: a token gets another name, or none", |old, new| {
+        new.token != old.token && !new.gets_name(old) && !new.is_rotated()
+    }),
+    ("deployed: another provider or sender", |old, new| {
+        new.version != old.version
+    }),
+    ("deployed: ALLOWED_RECIPIENTS", |old, new| {
+        new.is_restricted != old.is_restricted
+    }),
+    ("deployed: the file store", |old, new| new.has_store != old.has_store),
+    ("deployed: families removed", |old, new| {
+        new.families == Families::Removed && old.families != new.families
+    }),
+    ("deployed: other options of families", |old, new| {
+        new.families == Families::OtherOptions && old.families != new.families
+    }),
+    ("deployed: other templates", |old, new| {
+        new.families == Families::OtherTemplates && old.families != new.families
+    }),
+];
+
 impl Deployment {
     /// Draws three to five deployments. The last refuses nothing and has every family, so that all mails can finish.
     pub(super) fn draw_all(choices: &Choices) -> Vec<Self> {
@@ -141,21 +143,21 @@ impl Deployment {
             &[Token::Unnamed, Token::Named, Token::Renamed],
             &[Token::Named, Token::Renamed, Token::Unnamed],
         ];
-        let (token_history, mut age) = (choices.one(STREAM, &token_histories), 0);
+        let (token_history, mut step) = (choices.one(STREAM, &token_histories), 0);
         let last = 2 + choices.below(STREAM, 3);
         let mut deployments = Vec::new();
         for number in 0..=last {
-            let token = token_history[age.min(token_history.len() - 1)];
-            // Chances are out of 1,000.
-            age += usize::from(choices.chance(STREAM, 500));
+            let token = token_history[step.min(token_history.len() - 1)];
+            step += usize::from(choices.chance(STREAM, 500));
             deployments.push(Self::draw(choices, token, number == last));
         }
         deployments
     }
 
     fn draw(choices: &Choices, token: Token, is_last: bool) -> Self {
-        let now_and_then = || !is_last && choices.chance(STREAM, 300);
-        let rule = |all: &[&'static str]| if now_and_then() { choices.one(STREAM, all) } else { "" };
+        // Decides on a setting that can stop mails, which the last deployment must not have.
+        let draw_hurdle = || !is_last && choices.chance(STREAM, 300);
+        let rule = |all: &[&'static str]| if draw_hurdle() { choices.one(STREAM, all) } else { "" };
         let rules = Rules {
             mails: choices.one(STREAM, &["", "mails=own"]),
             families: rule(&["families=report_test", "families=emails,notice,invitation"]),
@@ -163,15 +165,15 @@ impl Deployment {
         };
         let other = [Families::Removed, Families::OtherOptions, Families::OtherTemplates];
         // Two draws raise the chance from 30% to about half.
-        let families = (now_and_then() || now_and_then()).then(|| choices.one(STREAM, &other));
-        let is_restricted = now_and_then() && choices.chance(STREAM, 500);
+        let families = (draw_hurdle() || draw_hurdle()).then(|| choices.one(STREAM, &other));
+        let is_restricted = draw_hurdle() && choices.chance(STREAM, 500);
         Self {
             version: choices.one(STREAM, &VERSIONS),
             token,
             rules,
             families: families.unwrap_or(Families::Usual),
             is_restricted,
-            has_store: !now_and_then(),
+            has_store: !draw_hurdle(),
             parsed: Rc::new(parsed(token, &rules.text(), is_restricted)),
         }
     }
@@ -234,8 +236,8 @@ impl Deployment {
     pub fn policy(&self, usual: &'static Policy) -> &'static Policy {
         static CACHE: Mutex<BTreeMap<(usize, Families), &Policy>> = Mutex::new(BTreeMap::new());
         let make = || {
-            let kinds = usual.versions().iter().filter_map(|kind| self.families.changed(*kind));
-            &*Box::leak(Box::new(Policy::of(kinds.collect())))
+            let versions = usual.versions().iter().filter_map(|one| self.families.changed(*one));
+            &*Box::leak(Box::new(Policy::of(versions.collect())))
         };
         let mut cache = CACHE.lock().expect("nothing panics with it");
         cache
@@ -255,8 +257,8 @@ impl std::fmt::Display for Deployment {
 
 impl Families {
     /// Returns the family as this deployment has it, or `None` if it is removed.
-    fn changed(self, mut kind: FamilyVersion) -> Option<FamilyVersion> {
-        let family = &mut kind.family;
+    fn changed(self, mut version: FamilyVersion) -> Option<FamilyVersion> {
+        let family = &mut version.family;
         match self {
             _ if !CHANGED_FAMILIES.contains(&family.name) => {}
             Self::Usual => {}
@@ -268,6 +270,7 @@ impl Families {
                 family.window_hours = family.window_hours.map(|_| (-96, -12));
             }
             Self::OtherTemplates => {
+                // Any template will do, except the one for which the requests were written.
                 let other = |own| {
                     if own == "invitation" {
                         "pledge_receipt"
@@ -276,10 +279,10 @@ impl Families {
                     }
                 };
                 family.template = family.template.map(other);
-                kind.version = family.template.and_then(version_of);
+                version.version = family.template.and_then(version_of);
             }
         }
-        Some(kind)
+        Some(version)
     }
 }
 

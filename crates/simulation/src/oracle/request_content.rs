@@ -1,7 +1,8 @@
 //! The part of the simulation's oracle (its checker of invariants) that checks the recipients and attachments in each
 //! request to a provider. A fact is a business event that should cause one mail, which its `ExpectedMail` describes.
 //!
-//! - The request has every attachment, and every recipient in the right field, unless there is a reason to omit them.
+//! - The request has every attachment, and every recipient in the right field. A recipient may be left out only if they
+//!   are suppressed (blocked), over their limit of mails, or not on the allow list.
 //! - With an allow list, the request names only allowed addresses.
 //! - No `bcc` address is visible to the other recipients.
 
@@ -77,33 +78,33 @@ impl State {
         // A batch call's body is an array of mails.
         let mails = request.as_array().cloned().unwrap_or_else(|| vec![request]);
         let belongs_to_fact = |mail: &Json| expected_mail.has_recipient_in(&mail["to"].to_string());
-        let mut mail = mails.into_iter().find(belongs_to_fact).unwrap_or_default();
+        let mail = mails.into_iter().find(belongs_to_fact).unwrap_or_default();
         self.report.checked(Invariant::NothingLost);
         // Files are in `attachments`, or in `parts` if the request describes a MIME message.
-        let files = mail["attachments"].take();
-        let files = files.as_array().into_iter().flatten().map(|file| &file["content"]);
+        let attachments = mail["attachments"].as_array().into_iter().flatten();
         let parts = mail["parts"].as_array().into_iter().flatten();
-        if !files
-            .chain(parts.filter_map(|part| part.get("file")))
-            .eq(&expected_mail.files)
-        {
+        let sent_files = attachments
+            .map(|attachment| &attachment["content"])
+            .chain(parts.filter_map(|part| part.get("file")));
+        if !sent_files.eq(&expected_mail.files) {
             self.add_violation(
                 Invariant::NothingLost,
                 format!("{fact} goes out without its own attachments"),
             );
         }
         for recipient in &expected_mail.recipients {
-            let is_named = mail[recipient.field].to_string().contains(&recipient.address);
-            // The address may occur once, in the `bcc` field itself, and nowhere else in the body.
-            if recipient.field == "bcc" && body.matches(&recipient.address).count() > usize::from(is_named) {
+            let is_in_own_field = mail[recipient.field].to_string().contains(&recipient.address);
+            // A `bcc` address may occur once, in the `bcc` field itself, and nowhere else in the body.
+            let occurrences_max = usize::from(is_in_own_field);
+            if recipient.field == "bcc" && body.matches(&recipient.address).count() > occurrences_max {
                 self.add_violation(
                     Invariant::NoPersonalDataLeak,
                     format!("{fact} shows a bcc recipient to the others"),
                 );
             }
-            if !is_named && self.may_be_left_out(recipient, expected_mail.family) {
+            if !is_in_own_field && self.may_be_left_out(recipient, expected_mail.family) {
                 self.report.count_situation("recipients: one was left out");
-            } else if !is_named {
+            } else if !is_in_own_field {
                 self.add_violation(
                     Invariant::NothingLost,
                     format!("{fact} goes out without somebody in {}", recipient.field),
@@ -112,7 +113,9 @@ impl State {
         }
     }
 
-    /// Computes the body that calls must send for a newly frozen request, by replacing its placeholders with the files.
+    /// Records in `assembled` the body that every call must send for a newly frozen request, by replacing its
+    /// placeholders with the files. A request without placeholders gets no entry, because calls send it unchanged and
+    /// can be checked against its hash.
     pub(super) fn record_frozen_request(&mut self, row: &OutboxRow, store: &Store) {
         const BODY: &str =
             "SELECT r.body FROM outbox o JOIN provider_requests r ON r.id = o.request_id WHERE o.id = ?1";

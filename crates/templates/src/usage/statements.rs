@@ -6,8 +6,9 @@
 //! `visit_branch`, which returns the values that the code needs. They stay optional unless the caller adds them.
 //!
 //! A value that is only tested, as in `{% if paid %}`, may be missing and may have any type (`Kind::Tested`).
-
-use std::mem::replace;
+//! `visit_condition` records such a use. It also serves for a block's filter, of which nothing is demanded either.
+//!
+//! A `Referent` is what a name or expression stands for, such as a path in the data, a macro or a computed value.
 
 use minijinja::machinery::ast::{BinOpKind, CallBlock, EmitExpr, EmitRaw, Expr, ForLoop, IfCond, Spanned, Stmt};
 
@@ -28,6 +29,7 @@ impl<'a> Analyser<'a, '_> {
             Stmt::Block(block) => self.block_statement(block.name),
             Stmt::IfCond(choice) => self.if_statement(choice),
             Stmt::ForLoop(for_loop) => self.for_loop(for_loop),
+            // The rest of the loop's body may not run, and no value becomes required while `may_be_skipped` is set.
             Stmt::Continue(_) | Stmt::Break(_) => self.may_be_skipped = true,
             Stmt::Set(set) => self.assign(&set.target, &set.expr),
             Stmt::WithBlock(with) => self.with_scope(Scope::new(), |walk| {
@@ -104,6 +106,11 @@ impl<'a> Analyser<'a, '_> {
         self.add_needs(then.either(otherwise));
     }
 
+    /// Analyses a loop. For `{% for item in items %}`:
+    ///
+    /// - `item.name` in the body is required of every item.
+    /// - It stays optional if the loop may skip items, as `items[:3]` or `for item in items if item.paid` do.
+    /// - Values outside the items stay optional, in the body and in `{% else %}`, because either may not run.
     fn for_loop(&mut self, for_loop: &'a ForLoop<'a>) {
         self.visit_expression(&for_loop.iter, Use::Looped, Kind::List);
         let (list, is_filtered) = list_of(&for_loop.iter);
@@ -112,8 +119,8 @@ impl<'a> Analyser<'a, '_> {
             Referent::Data(list) => Some([list, vec![ITEM.to_owned()]].concat()),
             _ => None,
         };
-        // A filtered loop may skip items, so its body makes none of their members required.
-        let was_skipped = replace(&mut self.may_be_skipped, is_filtered || for_loop.filter_expr.is_some());
+        let outer_may_be_skipped = self.may_be_skipped;
+        self.may_be_skipped = is_filtered || for_loop.filter_expr.is_some();
         let needs = self.visit_branch(|walk| {
             walk.with_scope(Scope::from([("loop", Referent::Loop)]), |walk| {
                 walk.bind(
@@ -124,8 +131,8 @@ impl<'a> Analyser<'a, '_> {
                 walk.statements(&for_loop.body);
             });
         });
-        self.may_be_skipped = was_skipped;
-        // The list may be empty, so the body makes only members of the items required, and no outside value.
+        self.may_be_skipped = outer_may_be_skipped;
+        // Of a needed path such as `items.[].name`, require only the steps after those that lead to the item.
         if let Some(item) = item {
             let within_item = needs.paths.iter().filter(|path| path.starts_with(&item));
             within_item.for_each(|path| self.shape.require(path, item.len()));
@@ -139,7 +146,8 @@ impl<'a> Analyser<'a, '_> {
     }
 }
 
-/// The list whose items a loop gets, and whether it may get only some of them.
+/// The list whose items a loop gets, and whether it may get only some of them. For example, `items | sort` and
+/// `items or []` give `(items, false)`, and `items[:3]` gives `(items, true)`.
 fn list_of<'a>(expression: &'a Expr<'a>) -> (&'a Expr<'a>, bool) {
     match expression {
         Expr::BinOp(either) if matches!(either.op, BinOpKind::ScOr) => list_of(&either.left),

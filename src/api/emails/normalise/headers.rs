@@ -1,5 +1,7 @@
 //! Normalises the `headers` field of a mail sent to `/emails`. Frameworks often copy all of a message's headers into
 //! it, including reserved ones such as `To` and `Content-Type`, which validation would refuse.
+//!
+//! Nothing here reports an error. What cannot be repaired is left in place for validation, which runs afterwards.
 
 use std::collections::BTreeSet;
 
@@ -34,7 +36,8 @@ pub(in crate::api::emails) fn headers(value: Value) -> Value {
             .find(|existing| existing.eq_ignore_ascii_case(&name))
             .unwrap_or(&name)
             .clone();
-        let values = headers.remove(&name).into_iter().chain(list(value));
+        let earlier_value = headers.remove(&name);
+        let values = earlier_value.into_iter().chain(list(value));
         let is_blank = |line: &Value| line.as_str().is_some_and(|text| text.trim().is_empty());
         let mut lines: Vec<_> = values
             .filter(|item| !is_empty_value(item))
@@ -58,11 +61,14 @@ pub(in crate::api::emails) fn headers(value: Value) -> Value {
     headers.into()
 }
 
-/// Removes the reserved headers, which the mail's fields or the mail system set, and moves the addresses of `Reply-To`
-/// into `reply_to`.
+/// Removes the reserved headers, which the mail's fields or the mail system set. `address_fields` are the mail's
+/// `from`, `to`, `cc` and `bcc`. The cases are:
 ///
-/// `address_fields` are the mail's `from`, `to`, `cc` and `bcc`. If a header such as `Bcc` names somebody who is in
-/// none of them, it is unclear who should get the mail. That header is kept, so that validation refuses it.
+/// - `From`, `To`, `Cc` or `Bcc` names only people who are in those fields. It adds nothing, and is removed.
+/// - Such a header names somebody else, so it is unclear who should get the mail. It is kept for validation to refuse.
+/// - `Reply-To` is removed, and its addresses are added to `reply_to`.
+/// - Any other reserved header is removed, unless `/emails` allows it (`exempt`), as it does `Message-ID`.
+/// - A header that is not reserved is kept.
 pub(in crate::api::emails) fn remove_reserved_headers(
     headers: &mut Map<String, Value>,
     address_fields: [Option<&Value>; 4],
@@ -85,7 +91,6 @@ pub(in crate::api::emails) fn remove_reserved_headers(
         if name == "reply-to" {
             add_reply_addresses(value.clone(), reply_to);
         }
-        // `exempt` lists the reserved headers that `/emails` allows anyway, such as `Message-ID`.
         !is_reserved(&name, FOR_RESEND_API.exempt)
     });
 }

@@ -1,14 +1,22 @@
 -- Runs every minute, and raises or updates every alarm whose condition holds.
 --
--- An alarm is reported when it is new, and again after a day or once its figure has doubled. For example, 3 dead
--- letters are reported, a rise to 5 is not, and a rise to 6 is. These columns of `alarms` keep track:
+-- Each alarm has a `figure`, which is a count or a delay in ms. Whether this run reports it to the operators depends on
+-- the case:
 --
+-- - A new alarm is reported at once, unless it `starts_silent`.
+-- - An alarm for a queue error `starts_silent`, and `is_still_silent` until it has lasted from :late_since to :now.
+-- - After a report, the `last_report_stands` for a day, or until the count has doubled. Then it is reported again. For
+--   example, a count of 3 is reported, a rise to 5 is not, and a rise to 6 is.
+--
+-- These columns of `alarms` keep track:
+--
+-- - `since` is when the alarm was raised, and `seen_at` is when its condition last held.
 -- - `told_at` is when the alarm was last reported. Setting it to :now has this run report it.
 -- - `told_figure` is the lowest figure since that report.
 -- - `unheard` tracks the post to ALARM_URL: 2 is not posted yet, 1 is failed, and 0 is nothing left to post.
 WITH measured (code, figure) AS MATERIALIZED (
-  -- Each check gives a row such as ('dead_letters', 3). The figure is a delay in ms, or a count, usually capped at 1000
-  -- to bound its cost. The checks come in groups, because a Durable Object allows five terms in a compound SELECT.
+  -- Each check gives a row such as ('dead_letters', 3). The checks come in groups, because a Durable Object allows only
+  -- five terms in a compound SELECT.
   SELECT * FROM ({waiting_alarms})
   UNION ALL SELECT * FROM ({service_alarms})
   UNION ALL SELECT * FROM ({operator_alarms})
@@ -17,12 +25,13 @@ WITH measured (code, figure) AS MATERIALIZED (
 raised AS (
   SELECT
     *,
-    -- A queue error is reported only once it has lasted, unless the queue is not configured (:no_queue).
+    -- A queue that is not configured (:no_queue) cannot recover by itself, so that error is reported at once.
     code = 'queue_refuses' AND (SELECT broker_error FROM relay_health) IS NOT :no_queue AS starts_silent
   FROM measured
   WHERE figure <> 0
-    -- A delay raises its alarm only once it is long enough to count as late.
+    -- These two figures are delays. A delay raises its alarm only if it began by :late_since.
     AND (code NOT IN ('rows_late', 'letters_late') OR figure >= :now - :late_since)
+    -- This figure counts the unreadable inputs in quarantine, and :quarantined_alarm_at is its threshold.
     AND (code <> 'input_parked' OR figure >= :quarantined_alarm_at)
 )
 INSERT INTO alarms (code, figure, since, seen_at, told_at, told_figure, unheard)
@@ -33,9 +42,8 @@ WHERE true
 ON CONFLICT (code) DO UPDATE
 SET
   figure = excluded.figure, seen_at = :now,
-  -- The alarm exists already. It is reported again, except in two cases:
-  -- - `last_report_stands`: the last report is less than a day old, and the figure has not doubled.
-  -- - `is_still_silent`: the alarm `starts_silent`, and has not lasted long enough yet.
+  -- The alarm exists already. Plain column names refer to its stored row, and `excluded` to the row proposed above.
+  -- It is reported now, unless the `last_report_stands` or it `is_still_silent`.
   (told_figure, told_at, unheard) = (
     SELECT
       iif(last_report_stands, min(told_figure, excluded.figure), excluded.figure),
@@ -52,7 +60,7 @@ SET
       END
     FROM (
       SELECT
-        -- Only the proposed row (`excluded`) is visible here. It has no `told_at` if the alarm `starts_silent`.
+        -- `starts_silent` is out of scope here, but it is true exactly if the proposed row has no `told_at`.
         excluded.told_at IS NULL AND since > :late_since AS is_still_silent,
         -- Delays grow by themselves, so their doubling does not count.
         told_at > :day_ago

@@ -1,7 +1,14 @@
 //! Decodes the JSON value of one attachment's `content`, which arrives in chunks while the request streams in.
 //!
-//! The value is a base64 string or a list of bytes. In lenient mode, a string may also be plain text. That shows only
-//! when base64 decoding fails, so a raw copy of the string is kept until the question is decided.
+//! The value is a base64 string or a list of bytes. Lenient mode accepts what Resend's SDKs send, so there a string may
+//! also be plain text. That shows only when base64 decoding fails, and the earlier chunks are gone by then. So a raw
+//! copy of the string (`possible_text`) is kept, with these outcomes:
+//!
+//! - The whole string is valid base64. The file is the decoded bytes.
+//! - Decoding fails within `UNDECIDED_BYTES_MAX`. The copy grows until the string ends, and the file is that text. If
+//!   the copy outgrows `TEXT_BYTES_MAX`, the value is invalid.
+//! - Decoding fails later. The value is invalid, because the copy is dropped at `UNDECIDED_BYTES_MAX`, so that a large
+//!   base64 file is not held in memory twice.
 
 use super::byte_list::ByteList;
 use super::unescaper::Unescaper;
@@ -35,7 +42,8 @@ enum Encoding {
 }
 
 impl ContentDecoder {
-    /// Creates the decoder for a value whose first byte is `byte`: a quotation mark, `[` or `{`.
+    /// Creates the decoder for a value whose first byte is `byte`: a quotation mark, `[` or `{`. An object wraps a
+    /// list of bytes, as in the JSON form of a Node.js `Buffer`.
     pub(super) fn beginning_with(byte: u8, forms: FileForms) -> Self {
         let is_string = byte == b'"';
         let is_lenient = forms == FileForms::Lenient;
@@ -125,9 +133,10 @@ impl ContentDecoder {
             }
         }
         pending.clear();
-        if self.upload != Upload::Invalid {
-            self.possible_text
-                .take_if(|possible_text| possible_text.len() >= UNDECIDED_BYTES_MAX);
+        let is_base64_so_far = self.upload != Upload::Invalid;
+        let copied_bytes = self.possible_text.as_ref().map_or(0, Vec::len);
+        if is_base64_so_far && copied_bytes >= UNDECIDED_BYTES_MAX {
+            self.possible_text = None;
         }
     }
 

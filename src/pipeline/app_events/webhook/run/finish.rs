@@ -1,9 +1,12 @@
-//! Ends a webhook run, the invocation that posts events to the app's endpoints. It *settles* its deliveries by storing
-//! their results, and starts a successor in a new invocation if events may be left.
+//! Ends a webhook run, the invocation that posts events to the app's endpoints, and starts a successor in a new
+//! invocation if events may be left.
 //!
-//! The run may still await slow endpoints while its successor works, and both share one limit on connections. For
-//! example, a run ends while a post to the slow endpoint A is open. If events for B are left, the successor starts at
-//! once and skips A. If no events are known to be left, it starts when A's post must have ended, to look for more.
+//! A *delivery* is one event for one endpoint. A run *leases* deliveries from the database, so that no other run posts
+//! them, and *settles* them by storing their results, which ends the lease.
+//!
+//! A post is *open* until its response arrives. A run may still have open posts to slow endpoints while its successor
+//! works, and both share one limit on connections. So the successor gets a `RunState` that tells it to leave
+//! `busy_connections` unused and to avoid the `skipped_endpoints` until `busy_until`, when those posts must have ended.
 
 use std::rc::Rc;
 
@@ -23,12 +26,17 @@ const KEPT_CONNECTIONS_MAX: usize = CONNECTIONS_MAX / 2;
 const ALREADY_OVER: i64 = 0;
 
 impl<W: World> Run<'_, W> {
-    /// Settles all deliveries, and starts a successor if events may be left.
+    /// Settles all deliveries, and decides on a successor. The first case that applies wins:
+    ///
+    /// - The database has failed, or the chain has reached `RUNS_MAX`. No successor starts.
+    /// - Events are known to be unposted. The successor starts at once.
+    /// - Endpoints are being skipped, and more of their events may be in the database. The successor starts at
+    ///   `busy_until`, because it would have nothing to do before.
+    /// - Nothing is left, and no successor starts.
     pub(super) async fn finish(mut self, start_next: impl AsyncFnOnce(RunState)) {
         let (world, token) = (self.world, Rc::clone(&self.lease_token));
         let has_unposted_events = self.endpoint_states.iter().any(EndpointState::has_unposted_events);
         let mut next = self.make_room_for_successor();
-        // More events may be waiting in the database for a slow endpoint.
         let may_have_more = has_unposted_events || !next.skipped_endpoints.is_empty();
         let needs_successor = may_have_more && !self.has_database_failed && next.runs_before <= RUNS_MAX;
 
@@ -62,17 +70,18 @@ impl<W: World> Run<'_, W> {
         settle(world, &token, self.results).await;
     }
 
-    /// Returns the state for the next run, and aborts enough open posts to leave it half of the connections.
+    /// Aborts enough open posts to leave the successor half of the connections, and returns its state. The delivery of
+    /// an aborted post counts as unposted again.
     ///
-    /// Until the remaining posts have ended, the next run skips their endpoints and all hanging ones.
+    /// The successor skips the endpoints that have open posts or are known to hang.
     fn make_room_for_successor(&mut self) -> RunState {
         let now = self.world.now();
         let mut next = self.earlier_runs.clone();
         next.runs_before = next.runs_before.saturating_add(1);
-        if let Some(newest) = self.posts.last() {
+        if let Some(newest_post) = self.posts.last() {
             // Forget the posts of earlier runs if they have ended by now.
             next = next.at(now);
-            next.busy_until = next.busy_until.max(newest.began.plus(POST_TIME_MAX).get());
+            next.busy_until = next.busy_until.max(newest_post.began.plus(POST_TIME_MAX).get());
             let slow = self.endpoints_where(|state| state.open_posts > 0 || state.speed(now) == Speed::Hanging);
             next.skipped_endpoints.extend(slow);
             let posts_to_keep = KEPT_CONNECTIONS_MAX.saturating_sub(next.busy_connections);
