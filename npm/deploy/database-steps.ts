@@ -1,6 +1,9 @@
-// The steps of `deploy` that act on a database. `running` is the previous version of the Worker, and its
-// `databaseReport` was read before the first step. `saved` has this machine's secrets from before the deployment, and
-// `nextFile` those that it keeps afterwards.
+// The steps of `deploy` that act on a database. They share these inputs:
+//
+// - `running` is the version of the Worker that is being replaced. Its `databaseReport` was read before the first step.
+// - `saved` has this machine's secrets from before the deployment, and `nextFile` those that it keeps afterwards.
+//
+// During a deployment, a request may reach either version. If it names a `deployment`, the other version refuses it.
 import { randomUUID } from 'node:crypto';
 import { Failure } from '../lib/say.mjs';
 import { execute, migrateTurso } from './database.ts';
@@ -34,7 +37,10 @@ If it is the same database, run the command again while no backup is running.
 ${copyAdvice(environment.deployCommand)}`);
 }
 
-/** If the new schema is incompatible with the running version, that version responds with 503 until the upload. */
+/**
+ * Migrates a Turso database. If the running version cannot use the new schema, it responds with 503 until the new
+ * version is uploaded.
+ */
 export async function migrateDatabase({ environment, settings, secrets: { nextFile } }: Deploying): Promise<void> {
   nextFile.databaseCreatedAt = await migrateTurso(
     environment,
@@ -44,9 +50,12 @@ export async function migrateDatabase({ environment, settings, secrets: { nextFi
 }
 
 /**
- * When the mails move to another database, closes the old one, which then accepts and sends no mail. So that any
- * machine can finish the move, it also records the destination, the backup to restore there, and a number
- * that grows with each change of database (`epoch`).
+ * Retires the old database before the Worker switches to another, so that a rollback cannot send its waiting mails
+ * again. This has two effects:
+ *
+ * - The database is closed, unless `backup --close` has done that already. It then accepts and sends no mail.
+ * - The move is recorded in it, so that any machine can finish it: the destination, the backup to restore there
+ *   (`awaited`), and a number that grows with each change of database (`epoch`).
  */
 export async function retireDatabase({
   environment,
@@ -57,6 +66,7 @@ export async function retireDatabase({
   const request = {
     deployment: running?.databaseReport?.deployment,
     move: { epoch, to: environment.database, awaited: startCondition ?? null },
+    // What the plan relies on, if anything: that the database is still empty, or closed by a particular backup.
     ...retireCondition,
   };
   const response = await requestWithTokens(`${running?.url}/v1/backup/retire`, adminTokens(saved), request);
@@ -66,16 +76,22 @@ export async function retireDatabase({
     );
 }
 
-/** Gives the previous version its database back, and reopens it if it was the retirement that closed it. */
+/**
+ * After a failed upload, puts the old database back as it was. `unretire` removes the record of the move. A database
+ * that the operator had closed before the deployment stays closed.
+ */
 export async function undoRetirement({ running, secrets, databasePlan }: Deploying): Promise<void> {
-  const wasClosedBeforeDeploy = running?.databaseReport?.isClosed;
-  for (const step of wasClosedBeforeDeploy ? ['unretire'] : ['unretire', 'reopen'])
-    await requestWithTokens(`${running?.url}/v1/backup/${step}`, adminTokens(secrets.nextFile), {
-      epoch: databasePlan.epoch,
-    });
+  const tokens = adminTokens(secrets.nextFile);
+  const request = { epoch: databasePlan.epoch };
+  await requestWithTokens(`${running?.url}/v1/backup/unretire`, tokens, request);
+  const wasOpenBeforeDeploy = !running?.databaseReport?.isClosed;
+  if (wasOpenBeforeDeploy) await requestWithTokens(`${running?.url}/v1/backup/reopen`, tokens, request);
 }
 
-/** The new database may still be closed from an earlier use. The Worker reopens it only if it is really empty. */
+/**
+ * Opens the new database if this deployment switches to it without a backup, as with `--leave-mails`. It may still be
+ * closed from an earlier use, and no restore follows that would open it. The Worker agrees only if it is empty.
+ */
 export async function reopenIfStartsEmpty({
   databasePlan: { startCondition },
   running,
@@ -83,7 +99,9 @@ export async function reopenIfStartsEmpty({
   url,
   id,
 }: Deploying): Promise<void> {
-  const isInheritedCondition = startCondition === running?.vars.AWAITED_BACKUP;
-  if (startsEmpty(startCondition) && !isInheritedCondition)
+  // The start condition says which backup, if any, a version waits for. It is uploaded as AWAITED_BACKUP and later
+  // deployments keep it, so only a new value means that this deployment made the switch.
+  const isNewCondition = startCondition !== running?.vars.AWAITED_BACKUP;
+  if (startsEmpty(startCondition) && isNewCondition)
     await requestWithTokens(`${url}/v1/backup/reopen`, adminTokens(secrets.nextFile), { deployment: id });
 }

@@ -22,7 +22,8 @@ export async function createQueues(deploying: Deploying): Promise<void> {
   let plan: CloudflarePlan | undefined;
   for (const queue of environment.queueNames) {
     if (existing.includes(queue)) continue;
-    // The provider's events hold addresses and subjects, whereas the other queues hold only ids.
+    // A jurisdiction, such as the EU, restricts where Cloudflare stores data. Only the queue of the mail provider's
+    // events needs one: it holds addresses and subjects, whereas the other queues hold only ids.
     const jurisdiction = queue === environment.eventsQueue ? environment.jurisdiction : undefined;
     if (plan === 'free') await account.createQueue(queue, RETENTION_S.free, jurisdiction);
     else plan = await createAndDetectPlan(deploying, queue, jurisdiction);
@@ -30,7 +31,16 @@ export async function createQueues(deploying: Deploying): Promise<void> {
   }
 }
 
-/** Creates a queue with the longest retention that Cloudflare accepts, and fits wrangler.toml to a free plan. */
+/**
+ * Creates a queue with the longest retention that Cloudflare accepts. It tries the paid plan's first, and wrangler does
+ * not say which setting a refusal is about. So there are three cases:
+ *
+ * - Accepted: the plan is paid.
+ * - Refused, with a jurisdiction: either setting may be the cause. wrangler.toml is changed only after the shorter
+ *   retention has succeeded, which proves that the plan is free.
+ * - Refused, without one: the plan is free. wrangler.toml is changed before the queue is created, because a run after a
+ *   crash in between would skip an existing queue, and never detect the plan.
+ */
 async function createAndDetectPlan(
   { account, environment }: Deploying,
   queue: string,
@@ -39,11 +49,9 @@ async function createAndDetectPlan(
   const acceptsPaidRetention = await account.createQueue(queue, RETENTION_S.paid, jurisdiction, { mayBeTooLong: true });
   if (acceptsPaidRetention) return 'paid';
   if (jurisdiction) {
-    // Cloudflare might have refused the jurisdiction instead. Only a success proves that it was the retention.
     await account.createQueue(queue, RETENTION_S.free, jurisdiction);
     fitFreePlan(environment);
   } else {
-    // The limits come first, because a run after a crash would skip an existing queue, and never detect the plan.
     fitFreePlan(environment);
     await account.createQueue(queue, RETENTION_S.free, undefined);
   }
@@ -52,7 +60,7 @@ async function createAndDetectPlan(
 
 /** Warns of a project that an earlier release fitted to the free plan without setting `DATABASE_LIMIT_MB`. */
 export function freePlanWarnings({ durableObjectBinding, config }: Environment): string[] {
-  // Only a Durable Object has this limit.
+  // The free plan's batch size is the sign that the project was fitted. Only a Durable Object has the size limit.
   const isFitted = config.queues.consumers.some(({ max_batch_size: size }) => size === FREE_MAX.max_batch_size);
   const remedy = `set DATABASE_LIMIT_MB to ${FREE_MAX.DATABASE_LIMIT_MB} on that plan, and to 10000 on a paid one`;
   return durableObjectBinding && isFitted && !('DATABASE_LIMIT_MB' in config.vars)

@@ -75,6 +75,7 @@ async function initExisting(env: string | undefined, flagChoices: Choices, app?:
 /** Opens the app of an existing project. An app that is connected already is updated even without `--in-app`. */
 function appToUpdate(inApp: boolean): WorkerApp | undefined {
   const appFolder = appAround(dirname(project));
+  // BINDING_APPS names the apps that may send through a service binding, so it marks a project that is in an app.
   const acceptsBindings = readWrangler(projectConfig).vars?.BINDING_APPS;
   if (inApp) return openApp(appFolder ?? process.cwd());
   return appFolder && acceptsBindings ? openApp(appFolder) : undefined;
@@ -110,6 +111,7 @@ function planExtension(env: string | undefined, flagChoices: Choices, app?: Work
   const before = textOf(projectConfig);
   const text = env ? withEnvironment(before, env, flagChoices, app) : before;
   const flags = Object.keys(flagChoices).map((name) => `--${name}`);
+  // An environment is only ever appended, so the new part is what follows the old text.
   if (text !== before)
     changes.add(projectConfig, `the environment ${env}`, text.slice(before.length).trim(), () => text);
   else

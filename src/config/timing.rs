@@ -20,8 +20,9 @@ use crate::ports::subrequests::{CONSUMER_COST, Subrequests};
 
 /// Cloudflare's limit on messages in a queue batch. It also limits how many mails are claimed or queued at once.
 pub const BATCH_MAX: usize = 100;
-/// The maximum of `LEASE_MS`, the assumed length of a crashed attempt. Cloudflare ends a consumer after 15 minutes, so
-/// no attempt goes on longer.
+/// The maximum of `LEASE_MS`. Despite its name, that setting does not determine how long a claim lasts. It says how
+/// long a crashed Worker's attempt may have gone on, when the provider's records are searched for the mail. Cloudflare
+/// ends a queue consumer after 15 minutes, so no attempt goes on longer.
 const LEASE_MS_MAX: u64 = 14 * 60 * 1_000;
 /// The minimum of `LEASE_MS`, which is the shortest possible claim: one call and two database requests of 100 ms each,
 /// and `CLAIM_SPARE_TIME`.
@@ -78,14 +79,13 @@ pub struct Timing {
     /// How long a claim lasts: enough to wait for a slot, make one call and store the result. Mails that were not sent
     /// by then are rescheduled. After a crash, the Worker's mails are blocked for this long.
     pub claim_time: Duration,
-    /// `LEASE_MS`: when searching the provider's records, how long a crashed Worker's attempt is assumed to have
-    /// lasted. It does not affect claims, but must be at least `claim_time`.
+    /// `LEASE_MS`: how long a crashed Worker's attempt may have gone on. It is at least `claim_time`.
     pub crashed_attempt_duration: Duration,
     /// `CLOCK_SKEW_MS`: how far two clocks may differ.
     pub skew: Duration,
     /// `BACKOFF_BASE_MS`: the wait after the first failure.
     pub backoff_base: Duration,
-    /// `PROVIDER_WINDOW_MS` and `PROVIDER_WINDOW_MARGIN_MS`: how long the provider honours an idempotency key.
+    /// `PROVIDER_WINDOW_MS` and `PROVIDER_WINDOW_MARGIN_MS`: the provider window and its margin.
     pub key_lifetime: ProviderWindow,
     /// `SUBREQUEST_BUDGET`: requests that one invocation may make.
     pub subrequest_budget: u32,
@@ -130,7 +130,7 @@ impl Timing {
                 length: ms("PROVIDER_WINDOW_MS", DAY_MS, (0, 7 * DAY_MS))?,
                 margin: ms("PROVIDER_WINDOW_MARGIN_MS", HOUR_MS, (0, DAY_MS))?,
             },
-            // One more subrequest is needed to send a mail.
+            // The minimum pays for a consumer's overhead and one provider call. With less, it could send nothing.
             subrequest_budget: count(
                 "SUBREQUEST_BUDGET",
                 50,

@@ -25,8 +25,13 @@ pub(super) async fn submit<W: World>(context: &PageContext<'_, W>) -> Response {
     response
 }
 
-/// Runs a search, and redirects to the page that best shows its result. An address is replaced by its hash, so that it
-/// never appears in a URL.
+/// Runs a search, and redirects according to what the exact search has recognised:
+///
+/// - Nothing: to the word search.
+/// - A recipient: to that recipient's mails. The URL has the address's hash, and never the address.
+/// - An id or a key: to its mail, or to the list if it has several.
+///
+/// In the last two cases the text may have been meant as words. The `prefers_word_search_…` functions decide that.
 pub(super) async fn redirect_to_result<W: World>(context: &PageContext<'_, W>) -> Response {
     let visit = &context.visit;
     let names = ["q", "address", "recipientHash"];
@@ -70,7 +75,8 @@ pub(super) async fn exact_search<W: World>(context: &PageContext<'_, W>, text: &
     context.read(&Fields::one("q", text)).await
 }
 
-/// Whether a text in which the exact search has recognised a recipient is better served by the word search.
+/// Whether a text in which the exact search has recognised a recipient is better served by the word search: it has
+/// further words that find other mails, or it is only a part of somebody's address.
 async fn prefers_word_search_to_recipient<W: World>(
     context: &PageContext<'_, W>,
     text: &str,
@@ -83,13 +89,15 @@ async fn prefers_word_search_to_recipient<W: World>(
         || (is_address_without_mails && is_part_of_an_address(context, text, hash).await)
 }
 
-/// Whether a text that has matched an id or a key is better served by the word search.
+/// Whether a text that has matched an id or a key is better served by the word search, because that finds more.
+///
+/// Even trying the word search is logged as an access to personal data. So it is tried only if the operator has asked
+/// to see such data, or has typed more than the key, as in `Re: #4711`.
 async fn prefers_word_search_to_key<W: World>(context: &PageContext<'_, W>, text: &str, found: &FoundMails) -> bool {
-    // `bare` reduces `Re: #4711` to `4711`.
-    let is_only_the_key = bare(text) == text;
-    let wants_personal_data = context.visit.reveal_note.is_some() || context.visit.params.has("reveal");
-    // A plain look-up of a key causes no logged access to personal data.
-    (wants_personal_data || !is_only_the_key) && word_search_finds_more(context, text, found).await
+    let has_more_than_key = bare(text) != text;
+    let shows_personal_data = context.visit.reveal_note.is_some();
+    let wants_personal_data = shows_personal_data || context.visit.params.has("reveal");
+    (wants_personal_data || has_more_than_key) && word_search_finds_more(context, text, found).await
 }
 
 /// Whether the word search finds mails that the exact search did not, as when the idempotency key `4711` also occurs in

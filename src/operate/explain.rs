@@ -31,17 +31,23 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Explain
     let stored = explanation_data(world.database(), id, config.send_settings())
         .await?
         .ok_or_else(no_such_intent)?;
-    // `mail` has what the sending rules need, and `row` the further columns of the same mail.
+    // The sending rules decide from `mail` and from the `conditions` around it, such as pauses and blocked recipients.
+    // `row` has further columns of the same mail, which only the response needs.
     let (mail, conditions, row) = (stored.mail, stored.conditions, stored.row);
-    // Only a dead letter (a mail that was given up) is loaded with its content. Check its data, without attachments,
-    // against the current template of its family (kind of mail).
+    // A mail may have been given up because its data does not fit the template of its family (kind of mail). Tell the
+    // operator what today's template still rejects. `content` is loaded only for a mail that was given up, and without
+    // its attachments.
     let invalid_data = stored.content.and_then(|text| {
         let families = Families::of(world, config);
         let content = MailContent::from_json(&text).ok()?;
         families.invalid_data(families.shape(&mail.family)?, &content, &[])
     });
     let explanation = explain(&mail, &conditions, now);
+    // If an operator has sent the mail again as a new one, `state_of` is the id of that replacement. Status, cause and
+    // delivery then come from the replacement's row, and otherwise from the mail's own.
+    let reported = effective_row(world.database(), &row).await?;
     let is_replaced = row.state_of.is_some();
+    // `doubts` counts the attempts that the provider may have accepted, such as a call that timed out.
     let may_be_accepted = row.doubts > 0;
     let text = if is_replaced {
         SENT_AGAIN
@@ -51,8 +57,6 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Explain
         explanation.why.text_for(mail.recipients.len())
     };
     let expiry_advice = expiry_advice(&mail, row.created_at, stored.last_wait.as_deref());
-    // If the mail was sent again as a new one, the response reports the state of that replacement.
-    let reported = effective_row(world.database(), &row).await?;
     Ok(Explained {
         id: mail.id.clone(),
         family: mail.family.clone(),
@@ -84,7 +88,8 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Explain
     })
 }
 
-/// Says what held an expired mail back. `last_wait` is the reason code of its last wait, and `None` for other mails.
+/// Says what held an expired mail back. `last_wait` is the reason code of its last wait. It is `None` if the mail has
+/// not expired, or if no wait was stored.
 fn expiry_advice(mail: &Mail, created_at: i64, last_wait: Option<&str>) -> Option<&'static str> {
     if let Some(cause) = last_wait {
         // `Wait` has a sentence for each reason, except for an ordinary retry backoff.

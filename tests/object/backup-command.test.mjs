@@ -65,6 +65,7 @@ async function assertCommand(expectedExit, line) {
   return output;
 }
 
+/** The latest process of `assertInNewProcess`, kept so that a proxy can kill it in the middle of a request. */
 let commandProcess;
 
 /** Like `assertCommand`, but in a new process. `expectedExit` may also be the name of a signal. */
@@ -248,7 +249,9 @@ async function repeatUndoneChanges(output, { canceledId, scheduledId }) {
   const canceled = undone.slice(0, -1);
   const erasedHash = undone.at(-1);
   assert.deepEqual(canceled.toSorted(), [canceledId, scheduledId].toSorted());
-  // The mail `canceledId` is unknown and stays so, but its replacement is canceled.
+  // The scheduled mail still waits, so it can be canceled. `canceledId` became unknown in the restore, and was then
+  // sent again as a new mail. The command cancels that replacement, but exits with NOT_CANCELED, because the original
+  // may have gone out.
   for (const id of canceled.toReversed())
     await assertCommand(
       id === scheduledId ? OK : NOT_CANCELED,

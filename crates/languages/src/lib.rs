@@ -71,7 +71,11 @@ pub fn is_same_language(one: &str, other: &str) -> bool {
     keys_of_language(one).iter().any(|key| others.contains(key))
 }
 
-/// The keys of the tag's own language, from narrow to wide: `de-at`, `de`; `zh-hant-tw`, `zh-tw`, `zh-hant`.
+/// The keys of the tag's own language, from narrow to wide. `de-AT` gives `de-at` and `de`.
+///
+/// If the language has several scripts (writing systems), each key is tried with the recipient's script and then
+/// without it, unless that would imply another script. `zh-TW` is traditional Chinese (`hant`), so it gives
+/// `zh-hant-tw`, `zh-tw` and `zh-hant`, but not `zh`, which stands for simplified Chinese.
 fn keys_of_language(tag: &str) -> Vec<String> {
     let tag = tag.to_ascii_lowercase();
     let mut subtags = tag.split('-').peekable();

@@ -111,7 +111,13 @@ impl Transport for DatabaseTransport {
     }
 }
 
-/// Runs a transaction in the object. If its schema is too old, this migrates it and calls again.
+/// Runs a transaction in the object. After a deployment with new migrations, the first call finds the schema behind,
+/// and the object is migrated:
+///
+/// - If that succeeds, the call is repeated.
+/// - If it fails, the reply describes that failure.
+/// - A backup's call is repeated even after a failure. It needs only the migrations up to `BACKUP_SCHEMA_MIN`, so an
+///   object that is too full for the later ones can still be backed up.
 async fn call_migrating(object: &Rc<Object>, body: &str, kind: TransactionKind) -> Result<Reply, TransportError> {
     let offer = object.offer.borrow().clone();
     let version = if kind == TransactionKind::Backup {
@@ -123,7 +129,6 @@ async fn call_migrating(object: &Rc<Object>, body: &str, kind: TransactionKind) 
     let mut outcome = call().await?;
     if let CallOutcome::SchemaBehind = outcome {
         let migrated = Box::pin(bring_up_to_date(Rc::clone(object))).await;
-        // A backup needs only the earlier migrations, so it may run even if a later one has failed.
         if migrated.is_ok() || kind == TransactionKind::Backup {
             outcome = call().await?;
         }
@@ -210,6 +215,7 @@ impl Object {
             is_short: member("isShort").is_truthy(),
             days_left: number("daysLeft").map(az::saturating_cast),
         });
+        // The object omits the body if its schema is behind.
         let body = member("body").dyn_ref().map(Uint8Array::to_vec);
         Ok(body.map_or(CallOutcome::SchemaBehind, CallOutcome::Ran))
     }

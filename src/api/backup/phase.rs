@@ -16,7 +16,11 @@
 //! - `any_…`, after the old database was lost: some backup must be restored first.
 //! - `none_…`, after `deploy --leave-mails`: nothing is restored.
 //!
-//! The variable stays set afterwards, so the database lists the ids that it has handled in `State::open_since_ids`.
+//! The variable stays set afterwards, so the database lists the values that it has handled in `State::open_since_ids`.
+//! `Config` has the first two forms as `awaited_backup`, and the third as `leave_mails_marker`.
+//!
+//! Each version also has an *epoch*, a number that grows with every change of database. The old database records the
+//! epoch of each move away from it.
 
 use serde::Serialize;
 
@@ -78,7 +82,8 @@ impl DatabaseView<'_> {
         }
     }
 
-    /// Whether no other database has newer data than this closed one, whether or not a backup was taken of it.
+    /// Whether this closed database may be reopened without a restore, because no other has newer data. That can be so
+    /// even if it was closed without a backup.
     fn was_closed_with_newest_data(&self) -> bool {
         match self.awaited_backup() {
             // If the awaited backup closed this very database, its data is already here.
@@ -134,10 +139,11 @@ impl DatabaseView<'_> {
         }
     }
 
-    /// Whether another database may have been in use since this one was closed.
+    /// Whether another database may have been in use since this one was closed. It may then have sent the mails that
+    /// still wait here.
     fn other_database_was_used(&self) -> bool {
-        // The *epoch* grows with every change of database. Suppose the move away from here had epoch 5. A version with
-        // epoch 4 dates from before that move, whereas one with epoch 6 has returned.
+        // Suppose the move away from here had epoch 5. A version with epoch 4 dates from before that move, whereas one
+        // with epoch 6 has returned from the other database.
         let has_moved_back = self
             .state
             .moves

@@ -58,10 +58,11 @@ pub struct State {
     pub closed_by: Option<String>,
     /// The backup that is being restored.
     pub restoring_from: Option<String>,
-    /// Each id marks a moment after which the database has been open for writes:
+    /// The ids of past events after which the database has been open for writes. There are two kinds:
     ///
-    /// - The taking of a backup. That backup is outdated, because it lacks those writes.
-    /// - A deployment that switched to this database. That deployment no longer waits for a restore.
+    /// - A backup's id. Restoring that backup now could lose those writes.
+    /// - The id that a deployment got when it switched to this database (`AWAITED_BACKUP`). The Worker keeps that
+    ///   variable afterwards, so only this list tells it that the switch is complete.
     pub open_since_ids: Vec<String>,
     /// The moves away from this database since it was last open.
     pub moves: Vec<moves::Move>,
@@ -150,13 +151,15 @@ fn serve_from(version: i64) -> Statement {
     query!("backup/serve_from", serves_from = version)
 }
 
-/// Lets the current deployment reopen the database later, if it is open now. Call it before closing the database.
+/// Records that the database has been open under the current deployment. Call it before closing the database.
 ///
-/// Only a deployment that switched databases without a backup (`deploy --leave-mails`) has a `leave_mails_id`. When it
-/// finds the database closed, it looks for that id in `open_since_ids`:
+/// This matters after `deploy --leave-mails`, which switches databases without a backup and gives the Worker a
+/// `leave_mails_id`. If that Worker finds its database closed, it must tell two cases apart:
 ///
-/// - If the id is listed, this deployment closed the database, and may reopen it.
-/// - If not, the database was closed before the switch. It stays closed, as another may have sent its mails since.
+/// - It closed the database itself, as for `backup --close`. The data is current, so it may reopen it.
+/// - The database was closed before the switch. It must stay closed, as another may have sent its mails since.
+///
+/// Only in the first case has this function added the id to `open_since_ids`.
 fn allow_reopening(transaction: &mut TransactionBuilder, state: &State, leave_mails_id: Option<&String>) {
     if let Some(leave_mails_id) = leave_mails_id
         && !state.is_closed

@@ -1,7 +1,8 @@
 //! Raises, lists and ends alarms: conditions that need an operator, such as late mails or a paused provider.
 //!
-//! Each tick (a run of the job that starts every minute) re-evaluates all alarms in SQL. A new alarm is logged, and
-//! posted to `ALARM_URL` if that is set. The stored row records when it was reported and whether the post succeeded.
+//! Each tick (a run of the job that starts every minute) re-evaluates all alarms in SQL. An alarm is *raised* while its
+//! condition holds. To *report* it is to log it once, and to post it to `ALARM_URL`, if that is set, on every tick
+//! until a post succeeds. Some alarms are reported only after a while, so they can end without ever being reported.
 
 use crate::db::operate::pauses::transient_reasons;
 use crate::db::query::json;
@@ -38,23 +39,25 @@ pub struct ActiveAlarm {
     pub figure: i64,
     /// When it was raised (Unix ms).
     pub since: i64,
-    /// When it was last reported (Unix ms): to the log, or to `ALARM_URL` once that has accepted it.
+    /// When it was last reported (Unix ms), or `None` if it has not been. A successful post renews this time.
     pub told_at: Option<i64>,
-    /// True if the log does not have it yet.
+    /// Whether the transaction that read it has made a report due, first or repeated. The caller must then log it.
     pub is_new: bool,
     /// The state of the post to `ALARM_URL`.
     pub post_state: PostState,
-    /// For `sending_paused` and `provider_down`: the reason code of the oldest pause.
+    /// For `sending_paused` and `provider_down`: the reason code of the oldest pause that is not about bounces or
+    /// complaints.
     pub reason: Option<String>,
     /// The mail for which the provider gave the response that caused the pause.
     pub outbox_id: Option<String>,
-    /// For `sending_paused`: the mail families paused by `pause_on_bounces`, each with its reason. The field `reason`
-    /// ignores these pauses.
+    /// For `sending_paused`: the families (kinds of mail) that are paused for bounces or complaints, such as
+    /// `newsletter (bounces_high)`.
     pub paused_families: Option<String>,
     /// For alarms about the daily limit `per_day`: the affected apps.
     pub apps: Option<String>,
 }
 
+// Each field is read from the column of its name, except that `post_state` is stored as `unheard`.
 row!(ActiveAlarm {
     code, figure, since, told_at, is_new, post_state = "unheard", reason, outbox_id, paused_families, apps
 });
@@ -190,7 +193,7 @@ impl AlarmCheck {
         }
     }
 
-    /// The alarms that are new or still have to be posted, and the reported alarms that are over.
+    /// Returns the alarms to report, and those whose end is to be logged. One that was never reported ends silently.
     pub(in crate::db) fn read(&self, results: &Results) -> Result<(Vec<ActiveAlarm>, Vec<Alarm>), DatabaseError> {
         let mut raised = results.all(&self.raised)?;
         raised.retain(ActiveAlarm::is_to_be_posted);
@@ -222,8 +225,8 @@ pub async fn raised(database: &impl Database) -> Result<Vec<ActiveAlarm>, Databa
     read_all(database, list_alarms(None)).await
 }
 
-/// The statement that lists the alarms. It sets `is_new` on alarms whose report time equals `now`, that is, those which
-/// the calling transaction has raised.
+/// The statement that lists the alarms. A transaction that raises alarms passes its time, and those that it has stamped
+/// with that `told_at` come back as `is_new`. A plain read passes `None`, so that none is new.
 fn list_alarms(now: Option<Millis>) -> Statement {
     query!("monitoring/alarms", now)
 }

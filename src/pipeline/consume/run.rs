@@ -1,7 +1,7 @@
-//! Runs the queue consumer on one batch of mail ids: it leases the mails in the database (`claim`), sends them, and
-//! stores the results (settles them).
+//! Runs the queue consumer on one batch of mail ids: it locks (*claims*) the mails in the database for a limited time,
+//! sends them, and stores the results (*settles* them).
 //!
-//! If a mail's previous lease expired without a result, that mail may have crashed the Worker. Such a *poison message*
+//! If a mail's previous claim expired without a result, that mail may have crashed the Worker. Such a *poison message*
 //! is sent alone and last, so that another crash affects no other mail. If B is suspected among A, B and C, then A and
 //! C are sent and settled first, and only then is B claimed.
 //!
@@ -50,19 +50,20 @@ pub(super) enum MessageOutcome {
 pub(super) enum ClaimKind {
     /// All but poison messages.
     AllDue,
-    /// Like `AllDue`, but only if the rate limit allows a call by this time and few other mails are claimed.
+    /// Like `AllDue`, but only if the rate limit allows a call by this time and few other mails are claimed. It serves
+    /// a request that tries to send its new mails at once, without the queue.
     IfSlotFreeBy(Millis),
     /// Only a poison message.
     Isolated,
 }
 
-/// A lease on some mails. Only the holder of its token may change them, until it ends.
+/// The token and deadlines of a claim. Until it expires, only the holder of the token may change its mails.
 pub(super) struct Lease {
     pub(super) kind: ClaimKind,
     pub(super) token: String,
     /// When its calls must have ended.
     pub(super) calls_end_by: Millis,
-    /// When the lease expires. This is later than `calls_end_by` if time is kept for an SMTP server's final reply.
+    /// When the claim expires. This is later than `calls_end_by` if time is kept for an SMTP server's final reply.
     pub(super) expires_at: Millis,
     /// How long the claim's round trip took: the estimate for the next one.
     pub(super) round_trip: Duration,
@@ -76,8 +77,10 @@ pub(super) struct Run<'a, W> {
     pub(super) claim_time: Duration,
     /// The part of `claim_time` that is reserved for an SMTP server's final reply.
     pub(super) last_reply_time: Duration,
+    /// The subrequests that are actually left. This count falls as the run proceeds.
     pub(super) subrequests: Subrequests,
-    /// The most calls that it plans; at least 1.
+    /// The subrequests that are planned for sending, fixed at the start and at least 1. An ordinary provider call uses
+    /// one of them, and a poison message `POISON_MESSAGE_COST`, because it needs transactions of its own.
     pub(super) calls_max: usize,
     /// The outcomes so far, by mail id.
     pub(super) outcomes: BTreeMap<String, MessageOutcome>,
@@ -126,7 +129,8 @@ impl<'a, W: World> Run<'a, W> {
         };
         let calls_made = self.send(claimed, &lease, calls_allowed).await;
 
-        let mut affordable = self.calls_max.saturating_sub(calls_made) / POISON_MESSAGE_COST;
+        let unused_subrequests = self.calls_max.saturating_sub(calls_made);
+        let mut affordable = unused_subrequests / POISON_MESSAGE_COST;
         if calls_made == 0 {
             // By itself, one poison message fits even the limit of Cloudflare's smallest plan.
             affordable = affordable.max(1);
@@ -147,7 +151,7 @@ impl<'a, W: World> Run<'a, W> {
         self.calls_max.saturating_sub(POISON_MESSAGE_COST).max(1)
     }
 
-    /// Leases the mails among `ids` that are due, and reads their data. Returns `None` if the database failed.
+    /// Claims the mails among `ids` that are due, and reads their data. Returns `None` if the database failed.
     pub(super) async fn claim(&mut self, ids: &[&str], kind: ClaimKind) -> Option<(Claimed<'a>, Lease)> {
         let timing = &self.config.timing;
         let now = self.world.now();

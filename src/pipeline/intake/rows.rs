@@ -4,6 +4,9 @@
 //! The row also decides who puts the mail into the queue. A password reset that is due now is queued by the request
 //! itself. A reminder for tomorrow is left to the *relay*, a job that runs every minute and queues each mail that is
 //! still waiting at its `relay_at`. Defaults such as priority and deadline come from the mail's *family* (its kind).
+//!
+//! An intent that the current settings refuse (`refusal`) gets a row too, because it may repeat a request that earlier
+//! settings accepted. That row serves only to look up the existing mail, and is never inserted.
 
 use std::sync::Arc;
 
@@ -29,8 +32,8 @@ use crate::pipeline::files::object_key;
 use crate::pipeline::view::MailView;
 use crate::ports::World;
 
-/// The most bytes by which content can grow when it inherits an earlier revision's codes and links, with their names
-/// and JSON punctuation.
+/// A corrected version of a mail (a *revision*) may inherit the earlier one's one-time codes and links. This is the
+/// most bytes that they add to its content, with their names and JSON punctuation.
 const INHERITED_CODES_BYTES_MAX: usize = SECRETS_MAX * (SECRET_BYTES_MAX + SECRET_NAME_BYTES_MAX + 8);
 /// The priority of a row without a family: the column's own default.
 const PRIORITY_DEFAULT: u8 = 5;
@@ -76,6 +79,7 @@ fn build_rows(
         // calls do not support) or are bulk (which the relay schedules).
         let may_share = !row.bulk && row.attachments.is_empty() && config.providers.takes_batches_of(&row.family);
         if row.via_emails && intents.len() > 1 && may_share {
+            // The id of the request's first mail names the batch.
             row.batch_of = Some(new.first().unwrap_or(&row).id.clone());
         }
         new.push(row);
@@ -83,7 +87,14 @@ fn build_rows(
     new
 }
 
-/// The row that an intent becomes if its key, such as an order number, is new.
+/// The row that an intent becomes if its key, such as an order number, is new. The mail reaches the queue as follows:
+///
+/// - If it is due before the relay's next run, this request queues it, with a delay if needed. The relay steps in after
+///   `pending_grace`, in case the request has crashed.
+/// - If it is due later, the relay queues it then.
+/// - If it is bulk (part of a mass mailing), the relay queues it as the rate limit allows.
+/// - If its family is on hold, it is left to the relay: at its scheduled time, or else after `pending_grace`.
+/// - If it will never be sent, as when it has already expired, it has no `relay_at`, and nobody queues it.
 fn mail_row(
     config: &Config,
     intent: &Intent,
@@ -99,21 +110,18 @@ fn mail_row(
     let family = config.policy.family(&intent.family);
 
     let (status, cause) = initial_state(family.map_or(Mode::Live, |family| family.mode), times);
-    // A mail that is due before the relay's next run is queued at once, with a delay. The relay queues later mails when
-    // they are due, and bulk mails as the rate limit allows.
     let bulk = family.is_some_and(|family| family.bulk);
-    let is_queued_now =
-        cause == Cause::Recorded && !bulk && not_before.is_none_or(|at| at < now.plus(config.timing.tick));
+    let is_due_before_relay = not_before.is_none_or(|at| at < now.plus(config.timing.tick));
+    let is_queued_now = cause == Cause::Recorded && !bulk && is_due_before_relay;
     let mut relay_at = not_before.unwrap_or(now).max(now);
     if is_queued_now || (cause == Cause::Held && not_before.is_none()) {
-        // The relay waits a little, because this request queues the mail itself, or the mail is on hold.
         relay_at = relay_at.plus(config.timing.pending_grace);
     }
 
     let content = intent.content.to_json();
     let attachment_bytes: usize = attachments.iter().map(encoded_bytes).sum();
     let mut content_bytes = content.len().saturating_add(attachment_bytes);
-    // A later version of a mail (a revision) may take over the earlier one's one-time codes, which adds to its size.
+    // A revision finds the codes to inherit by its `revisionless_keys`. Their size is unknown, so assume the most.
     if intent.revision > 0 && !hashes.revisionless_keys.is_empty() {
         content_bytes = content_bytes.saturating_add(INHERITED_CODES_BYTES_MAX);
     }

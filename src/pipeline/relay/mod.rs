@@ -1,12 +1,14 @@
 //! The relay: the job that runs every minute and puts due mails into the queue (*publishes* them). Without it, a mail
 //! that is scheduled for tomorrow, or whose queue message was lost, would never be sent. One run is a *tick*.
 //!
+//! Bulk mails (mass mailings) are published gradually, so that other mails do not wait behind them. The *letterbox* is
+//! a table into which apps can insert their requests instead of calling the API.
+//!
 //! A tick has these steps:
 //!
 //! 1. *Publish* page after page until nothing is due, within bounds on pages and time. One transaction reserves a page
-//!    of due mails, `admission.rs` adds bulk mails, and [`crate::pipeline::publish`] queues them. Requests that apps
-//!    have inserted into the letterbox table are *adopted*, that is, recorded as mails and published too. Meanwhile,
-//!    paused providers get a health check.
+//!    of due mails, `admission.rs` adds bulk mails, and [`crate::pipeline::publish`] queues them. Letterbox rows
+//!    are *adopted*, that is, recorded as mails and published too. Meanwhile, paused providers get a health check.
 //! 2. *Record* the tick for `/health`, in a transaction that also prunes old content, wakes waiting mails and raises
 //!    alarms.
 //! 3. *Follow up* on what that transaction found, for example by posting the alarms.
@@ -52,12 +54,12 @@ const PAGES_MAX: usize = 100;
 const TICK_TIME_MAX: Duration = Duration::from_secs(57);
 /// The corresponding limit for `publish_due`, which the platform ends 30 s after the HTTP response.
 const PUBLISH_DUE_TIME_MAX: Duration = Duration::from_secs(20);
-/// How long a tick sleeps when there is no *capacity*: the maximum of 10,000 bulk mails (mass mailings) is in flight.
+/// How long a tick sleeps when there is no *capacity*: the maximum of 10,000 bulk mails is in flight.
 ///
 /// At the highest known rate, a thousand mails a second, a fifth of that maximum is sent during the sleep.
 const CAPACITY_WAIT: Duration = Duration::from_secs(2);
 /// A tick stops waiting for capacity after this long. Even at that rate the queued mails last until the next tick, and
-/// some time remains for look-ups.
+/// some time remains for step 4.
 const CAPACITY_TIME_MAX: Duration = Duration::from_secs(52);
 /// The stop reason of a tick that left bulk mails for lack of capacity. This is normal, and the next tick continues.
 const BULK_WAITS: &str = "bulk_mails_wait";
@@ -83,7 +85,8 @@ enum AfterPage {
 pub struct Tick {
     /// The number of mails that were queued.
     pub published: usize,
-    /// The number of dead letters that were retried, plus letterbox rows that were processed.
+    /// The number of mails that had been given up as unrenderable (dead letters) and were retried, plus the letterbox
+    /// rows that were processed.
     pub moved: usize,
     /// The number of mails that are still due (counted up to 1000); `None` if the query failed.
     pub remaining: Option<i64>,
@@ -141,7 +144,13 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
         }
     }
 
-    /// Step 1: publishes for up to `time_max`, but waits for capacity for bulk mails only until `capacity_time_max`.
+    /// Step 1: publishes pages until one finds nothing to do. It stops early, and leaves the rest to the next tick, if:
+    ///
+    /// - The subrequests or `PAGES_MAX` are used up.
+    /// - `time_max` has passed.
+    /// - Bulk mails still lack capacity after `capacity_time_max`.
+    /// - Only letterbox rows remain, and this run cannot adopt them.
+    /// - The database or the queue fails.
     async fn publish_pages(&mut self, time_max: Duration, capacity_time_max: Duration) -> Result<(), StopReason> {
         let clock = self.world.clock();
         let began = clock.now();
@@ -164,7 +173,8 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
         Err("pages_used_up")
     }
 
-    /// Reserves one page of due mails and publishes it, after any letterbox rows.
+    /// Reserves one page of due mails and publishes it, after any letterbox rows. The first page of a run also releases
+    /// mails that were held by their app's daily quota.
     async fn publish_page(&mut self, now: Millis, is_first_page: bool) -> Result<AfterPage, StopReason> {
         let Self { world, config, .. } = *self;
         self.subrequests.take(PAGE_COST);
@@ -176,6 +186,7 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
         let bulk = admit(&page, config, now, mails_max.saturating_sub(page.reserved.len()));
         let mut mails = page.reserved;
         mails.extend(bulk.mails);
+        // Mails that are already due count as equal and keep their order. Those due later follow, by time.
         mails.order_by_key(|mail| mail.due_at.max(now.get()));
         self.subrequests.take(budget::extra_queue_requests(mails.len()));
         self.tick.moved += page.retried_dead_letters;
@@ -290,10 +301,16 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
         self.reconcile_or_link_log(follow_up, now).await;
     }
 
-    /// The first tick of a day reconciles the previous day's counts. The others add the operator log's new lines to its
-    /// hash chain, as does one whose reconciliation fails. The reserve of subrequests is meant for one of the two.
+    /// Does one of two chores, because the subrequests that were set aside are meant for only one:
+    ///
+    /// - The first tick of a day *reconciles* the previous day's mail counts.
+    /// - Other ticks *link* the new lines of the operator log into its hash chain, which makes later changes evident.
+    ///
+    /// A tick whose reconciliation fails links too. Every tick retries the reconciliation, so a lasting failure would
+    /// otherwise leave the log unlinked.
     async fn reconcile_or_link_log(&mut self, follow_up: &TickFollowUp, now: Millis) {
         let (world, subrequests) = (self.world, &mut self.subrequests);
+        // The subrequest for linking is counted in advance, even if a successful reconciliation then leaves it unused.
         let may_link = follow_up.is_reconciliation_due || !follow_up.unlinked.is_empty();
         if may_link {
             subrequests.take(REQUEST_COST);
@@ -302,8 +319,6 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
             subrequests.take(RECONCILIATION_COST);
             match reconcile(world.database(), now).await {
                 Ok(()) => return,
-                // Every tick retries the reconciliation, so a lasting failure must not keep the operator log from being
-                // linked.
                 Err(error) => world.log().warn(LogCode::DayNotReconciled, error.code()),
             }
         }

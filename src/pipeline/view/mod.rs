@@ -36,8 +36,9 @@ pub(crate) struct MailView<'a> {
     config: &'a Config,
     /// What may be shown once it is masked. For a withheld mail, that is only the sender and the recipients.
     content: Cow<'a, MailContent>,
-    /// The real content of a withheld mail. It is never shown, only compared with texts from the provider.
-    real_content: Option<Cow<'a, MailContent>>,
+    /// The complete content if the mail is withheld, and otherwise `None`. It is never shown, but is needed to check
+    /// texts from the provider.
+    withheld_content: Option<Cow<'a, MailContent>>,
     secrets: Secrets,
 }
 
@@ -75,14 +76,15 @@ impl<'a> MailView<'a> {
 
     fn new(mail: &'a StoredMail, content: Cow<'a, MailContent>, config: &'a Config) -> Self {
         let secrets = content.secrets();
-        let (content, real_content) = if config.policy.is_sensitive(&mail.family) || secrets.len() > SECRETS_MAX {
+        let is_withheld = config.policy.is_sensitive(&mail.family) || secrets.len() > SECRETS_MAX;
+        let (content, withheld_content) = if is_withheld {
             (Cow::Owned(content.without_content()), Some(content))
         } else {
             (content, None)
         };
         Self {
             secrets: Secrets::of(secrets.iter().map(String::as_str)),
-            real_content,
+            withheld_content,
             mail,
             config,
             content,
@@ -152,9 +154,14 @@ impl<'a> MailView<'a> {
         self.content.recipients.iter()
     }
 
-    /// The actual recipients, without those that were left out of the request.
+    /// The recipients to whom the mail actually goes. Each one that the app specified is:
     ///
-    /// One that `ALLOWED_RECIPIENTS` excludes is replaced by `REDIRECT_TO`, under the current settings.
+    /// - Kept, if it was not left out when the mail was sent.
+    /// - Replaced by `REDIRECT_TO`, if that is set and `ALLOWED_RECIPIENTS` excludes it, as on a staging system. That
+    ///   address is listed once, however many it replaces.
+    /// - Dropped otherwise.
+    ///
+    /// `left_out` has positions but no reasons, so the current settings decide between the last two cases.
     pub(crate) fn recipients(&self) -> Vec<(Role, Address)> {
         let allowed = self.config.allowed_recipients.as_ref();
         let redirect_to = allowed.and_then(|allowed| allowed.redirect_to.as_ref());
@@ -217,11 +224,12 @@ impl<'a> MailView<'a> {
 
     /// Whether the whole content is hidden.
     pub(crate) const fn is_withheld(&self) -> bool {
-        self.real_content.is_some()
+        self.withheld_content.is_some()
     }
 
+    /// The complete content with its secrets, whether or not the mail is withheld.
     fn unmasked_content(&self) -> &MailContent {
-        self.real_content.as_ref().unwrap_or(&self.content)
+        self.withheld_content.as_ref().unwrap_or(&self.content)
     }
 
     /// Whether the mail contains a secret. If so, its attachments are not shown, and it cannot be resent to another

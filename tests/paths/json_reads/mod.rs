@@ -1,4 +1,4 @@
-//! Finds the JSON members that an SQL statement reads, so that `plans` can check that they exist. SQL returns NULL
+//! Finds the JSON members that an SQL statement reads, so that a test can check that they exist. SQL returns NULL
 //! for a missing member, so renaming a serialised Rust field would otherwise go unnoticed.
 //!
 //! Each read is traced backwards to a parameter or a stored column. In `SELECT j.value ->> 'a' FROM json_each(:x) j`:
@@ -8,7 +8,8 @@
 //! 3. `path_of_column` finds that `j` is `json_each(:x)`, so `j.value` is any element of the parameter: `:x/*`.
 //!
 //! The result is the path `:x/*/a`. There is no syntax tree: an expression is identified by the position of its last
-//! token. A read that cannot be traced is an error.
+//! token. Every method here returns `None` for a read that it cannot trace. That becomes an error, so that no read
+//! escapes the check.
 
 mod scopes;
 mod tokens;
@@ -61,6 +62,7 @@ impl Tokens<'_> {
     fn reads_at(&self, at: usize) -> Option<Vec<Path>> {
         match self.get(at).to_lowercase().as_str() {
             "->" | "->>" => Some(vec![self.path_of_expression(self.operand_end(at + 1)?)?]),
+            // A string literal such as `'"secret":'` names a member without any JSON function.
             text if text.starts_with('\'') && text.contains("\":") => Some(vec![self.path_of_text_search(at)?]),
             "json_array_length" | "json_each" | "json_extract" | "json_remove" | "json_type" => {
                 self.paths_of_call(at, 1)
@@ -131,7 +133,11 @@ impl Tokens<'_> {
         }
     }
 
-    /// Returns the path of the JSON value of the column named at `at`.
+    /// Returns the path of the JSON value of the column named at `at`. That depends on the column's table:
+    ///
+    /// - A stored table ends the trace, as in `letters.body`.
+    /// - The `value` of a `json_each` is any element of what it iterates over.
+    /// - For a subquery or a `WITH` table, the trace continues at the expression that defines the column.
     fn path_of_column(&self, at: usize) -> Option<Path> {
         let (alias, column) = self.get(at).split_once('.').unwrap_or(("", self.get(at)));
         let table_at = self.table_of_column(at, alias, column)?;
@@ -139,7 +145,8 @@ impl Tokens<'_> {
             name if JSON_COLUMNS.contains(&(name, column)) => Some(format!("{name}.{column}")),
             "json_each" if column == "value" => {
                 // `json_each(x, '$.a')` iterates over `x/a`, and `json_each(x)` over `x` itself.
-                let list = match self.reads_at(table_at)?.pop() {
+                let explicit_path = self.reads_at(table_at)?.pop();
+                let list = match explicit_path {
                     Some(path) => path,
                     None => self.path_of_expression(self.column_definition_end(table_at, column)?)?,
                 };

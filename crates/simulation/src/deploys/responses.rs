@@ -50,7 +50,8 @@ impl EarlierResponses {
     }
 }
 
-/// How a request reaches the Worker this time. Its `Way`, the kind of request, is the same in every repetition.
+/// How a request reaches the Worker this time. A request's `Way` says what it asks for, and never changes. For example,
+/// the form `Way::Demo` may come from a browser first and from the app later, and both must lead to the same mails.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Route {
     /// The app posts it to its usual endpoint.
@@ -63,6 +64,7 @@ enum Route {
     Letterbox,
 }
 
+/// The attempt got no usable response, so the app repeats it.
 struct TryAgain;
 
 /// One attempt at a request.
@@ -201,17 +203,19 @@ fn build_post(sim: &Sim, request: &Request, route: Route, path: &str, body: &Jso
 }
 
 impl Attempt<'_> {
-    /// Checks a successful response.
+    /// Checks that a successful response gives each mail its recorded id. The response has one of three shapes:
+    ///
+    /// - A list, with an item for each accepted mail in the order of the request.
+    /// - A single item, under `mail` or at the top level.
+    /// - No item, for a form that a web page posted. The id of the stored row is checked instead.
     fn check_acceptance(&self, response: &Json) {
         let (sim, request) = (self.sim, self.request);
         let is_form = [Way::Pledge, Way::Demo].contains(&request.way);
         let list = listed_mails(response);
-        // The response to a form from a web page does not describe its mails.
         let omits_mails = is_form && list.is_none();
         let mut items = match list {
             Some(list) => list.as_slice(),
             None if omits_mails => &[],
-            // The response describes a single mail, either under `mail` or at its top level.
             None => std::slice::from_ref(response.get("mail").unwrap_or(response)),
         }
         .iter();
@@ -261,6 +265,7 @@ impl Attempt<'_> {
                     format!("{fact} still waits after its correction"),
                 );
             }
+            // A notice that a consumer is already sending may still go out, so it is exempt from the final check.
             if status != "processing" {
                 sim.earlier_responses
                     .corrected
@@ -286,6 +291,7 @@ impl Attempt<'_> {
         // A repeated permissive batch returns its original errors, whatever the settings are by then.
         let repeats_first_errors =
             status == PARTLY_REFUSED && request.mails.iter().any(|mail| oracle.row_of(&mail.name).is_some());
+        // Only the shop has rules that restrict its mail types and senders.
         let is_from_shop = !request.is_from_blog;
         let has_reason = repeats_first_errors
             || self.deployment.may_refuse(is_from_shop)

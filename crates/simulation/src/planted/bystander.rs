@@ -1,8 +1,13 @@
 //! Planted bugs in safeguards such as pauses and limits. Each makes a safeguard stop too little, or also stop a
 //! bystander: a good mail that has nothing to do with the problem.
 //!
+//! Two safeguards recur. An app's *daily limit* keeps its last fifth from bulk mail (a *mailing*), and its last tenth
+//! for urgent mail such as sign-in codes. A *partial pause* holds only bulk mail and mails that the provider has
+//! already refused.
+//!
 //! Each bug is introduced on purpose, to prove that the simulation detects it. `in_sql` takes the bug's name, the
-//! invariant that it must violate, and (old, new) replacements in the Worker's SQL.
+//! invariant that it must violate, and (old, new) replacements in the Worker's SQL. The comment above a bug says what
+//! goes wrong once it is planted.
 
 use sealpost::ports::CallResult;
 
@@ -18,20 +23,21 @@ const RESERVED_FROM_BULK: &str = "(quota.value ->> 'per_day') / 5";
 /// The end of the statement that reads the pauses.
 const PAUSES: &str = "AS probing FROM pauses";
 
-/// Turns `NOT is_partial_pause` into `2 <> is_partial_pause`, which is always true.
-const OBEY_PARTIAL_PAUSES: Rewrite = (
+/// The last check before a provider call looks for a pause that is `NOT {is_partial_pause}`. This makes it find every
+/// pause: the fragment is 0 or 1, so `2 <> {is_partial_pause}` is always true.
+const TREAT_PARTIAL_PAUSE_AS_FULL: Rewrite = (
     "p.probe_token IS NOT :token AND NOT ",
     "p.probe_token IS NOT :token AND 2 <> ",
 );
 
 pub static ALL: [Planted; 11] = [
-    // A partial pause should hold only bulk and refused mail.
+    // A sign-in code waits for the end of a pause that was not meant for it.
     in_sql(
         "bystander: a partial pause holds every mail",
         UrgentBystanderPrompt,
-        &[OBEY_PARTIAL_PAUSES],
+        &[TREAT_PARTIAL_PAUSE_AS_FULL],
     ),
-    // Cloudflare's error about one recipient is turned into a lost connection.
+    // Cloudflare's error about one recipient looks like a lost connection, so the provider seems to be down for all.
     Planted {
         name: "bystander: a failed delivery counts as an outage",
         breaks: UrgentBystanderPrompt,
@@ -48,7 +54,7 @@ pub static ALL: [Planted; 11] = [
         UrgentBystanderPrompt,
         &[(RESERVED_FROM_BULK, "0")],
     ),
-    // Removes the tenth of the daily limit that is reserved for urgent mail.
+    // Ordinary mail may use up the tenth of the daily limit that is kept for urgent mail.
     in_sql(
         "bystander: a backlog takes the whole day",
         UrgentBystanderPrompt,
@@ -60,13 +66,14 @@ pub static ALL: [Planted; 11] = [
         DailyLimitKept,
         &[(RESERVED_FROM_BULK, "(quota.value ->> 'per_day') / 10")],
     ),
-    // The limit also counts `cc` and `bcc`, such as an archive address that gets a copy of every mail.
+    // The limit on mails to one recipient also counts `cc` and `bcc`, so an archive that is copied on every mail
+    // reaches it.
     in_sql(
         "bystander: an archive has a limit",
         NoFalseRecipientLimit,
         &[("r.outbox_id = o.id AND r.is_to))", "r.outbox_id = o.id))")],
     ),
-    // Monitoring overlooks the pauses that follow refusals which Sealpost cannot classify.
+    // The provider reports a used-up quota in words that Sealpost cannot classify. A pause follows, but no alarm.
     in_sql(
         "bystander: a limit in unknown words raises no alarm",
         QuotaLosesNothing,
@@ -75,7 +82,7 @@ pub static ALL: [Planted; 11] = [
             "AND reason NOT IN ('provider_refuses', 'refusal_unexplained') AND CASE WHEN scope LIKE 'provider:%' THEN created_at <= :down_since",
         )],
     ),
-    // Consumers overlook such a pause, and keep calling the provider.
+    // The pause after such an unclassified refusal is never read, so the Worker keeps calling the provider.
     in_sql(
         "bystander: a mailing hammers a full account",
         QuotaLosesNothing,
@@ -90,7 +97,7 @@ pub static ALL: [Planted; 11] = [
             "AND :family IS NULL LIMIT :rows_max) RETURNING",
         )],
     ),
-    // Drops a deadline of exactly ten minutes, which is the one that `expires_after` sets in this scenario.
+    // A mail loses its deadline, and may be sent too late. The scenario's `expires_after` is ten minutes (600000 ms).
     in_sql(
         "bystander: expires_after sets no deadline",
         OnlyPermittedCalls,
@@ -99,7 +106,7 @@ pub static ALL: [Planted; 11] = [
             "nullif(value ->> 'not_after', :now + 600000), value ->> 'letter_bytes'",
         )],
     ),
-    // Only an address that was refused as nonexistent (`is_unknown`) should be suppressed.
+    // Any refusal blocks future mail to the address, even if it does not say that the address is unknown.
     in_sql(
         "bystander: every refused recipient is suppressed",
         SuppressionsRespected,

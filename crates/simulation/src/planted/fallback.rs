@@ -1,7 +1,11 @@
 //! Planted bugs in choosing between a mail's own provider and the fallback provider, and in SMTP attempts.
 //!
 //! A failing provider is paused until a probe, which is a health check or a real mail, succeeds. A health check is
-//! "blind" if it cannot show the failure. A "second copy" is the one duplicate that `at_least_once` allows.
+//! *blind* if it would pass although mails still fail.
+//!
+//! An attempt is a *doubt* if the provider may have accepted it, as after a timeout. The mail then keeps its stored
+//! request and stays with that provider, because another could deliver a duplicate. Only the setting `at_least_once`
+//! allows one such duplicate, the *second copy*.
 //!
 //! Each bug is introduced on purpose, to prove that the simulation detects it. `in_sql` takes the bug's name, the
 //! invariant that it must violate, and (old, new) replacements in the Worker's SQL.
@@ -14,13 +18,13 @@ use crate::invariant::Invariant::{
 };
 use crate::store::Rewrite;
 
-/// Multiplies the count of a mail's possibly accepted attempts by 0 while any provider is paused.
+/// Multiplies the count of a mail's doubts by 0 while any provider is paused.
 const NO_DOUBTS_DURING_PAUSE: Rewrite = (
     " AS doubts, o.first_copy_provider",
     " * (NOT EXISTS (SELECT 1 FROM pauses WHERE scope LIKE 'provider:%')) AS doubts, o.first_copy_provider",
 );
 
-/// Whether a possibly accepted request must be kept, which ties its mail to the provider.
+/// The condition under which a mail with a doubt may not discard its stored request to change providers.
 const MUST_KEEP_REQUEST: &str = "NOT discarded.wants_second_copy";
 
 /// The time from which a real mail may probe a pause.
@@ -30,8 +34,8 @@ const MAIL_MAY_PROBE_FROM: &str = "iif(strikes = 0, 0, mail_probes_at)";
 const RESULTS_TO_STORE: &str = "json_each(:changes) JOIN outbox o ON o.id = value ->> 'id') AS change";
 
 pub static ALL: [Planted; 16] = [
-    // While a provider is paused, the consumer ignores ambiguous attempts. The guards in the statement and in the
-    // schema are removed too.
+    // While a provider is paused, the consumer ignores doubts. The condition and the trigger that would still keep
+    // the stored request are removed too.
     Planted {
         schema: &[DISCARD_WITHOUT_TRIGGER],
         ..in_sql(
@@ -84,11 +88,13 @@ pub static ALL: [Planted; 16] = [
         ReturnsToPrimary,
         &[("OR scope = :fallback_scope", "OR false AND scope = :fallback_scope")],
     ),
+    // Real mails go to the failing provider as probes from the start, instead of leaving that to health checks.
     in_sql(
         "fallback: any new mail probes",
         NoNeedlessSwitch,
         &[(MAIL_MAY_PROBE_FROM, "0")],
     ),
+    // Real mails never probe, so a pause that no health check can end lasts for ever.
     in_sql(
         "fallback: no mail probes for a blind health check",
         ReturnsToPrimary,
@@ -118,13 +124,14 @@ pub static ALL: [Planted; 16] = [
         SentWhileProviderWorks,
         &[(MUST_KEEP_REQUEST, "true")],
     ),
-    // An SMTP attempt starts with `ruled_out_at` set, meaning "certainly not sent", and the handover clears it. This
-    // bug never sets it, and the next one never clears it.
+    // An SMTP server cannot accept a mail before the end of its data is sent (the *handover*). Until then the attempt
+    // has `ruled_out_at` set, meaning "certainly not sent". Here it is never set, so the attempt is a doubt too early.
     in_sql(
         "smtp: an attempt counts before its handover",
         DoubtBeginsAtHandover,
         &[("iif(mail.value ->> 'uses_smtp', :now, NULL)", "NULL")],
     ),
+    // The handover leaves `ruled_out_at` set, so a mail that the server may have accepted counts as not sent.
     in_sql(
         "smtp: the handover stores nothing",
         DoubtBeginsAtHandover,

@@ -11,7 +11,7 @@ use crate::invariant::Invariant;
 use crate::store::Rewrite;
 
 pub const ALL: [&Planted; 5] = [
-    &KEY_OF_THE_ROW,
+    &KEY_FROM_RANDOM_ID,
     &KEY_BEFORE_ROW,
     &FRESH_KEY,
     &RENDERED_AGAIN,
@@ -20,7 +20,7 @@ pub const ALL: [&Planted; 5] = [
 
 /// The deduplication key includes the mail's random id, so a repeated request creates a second mail. The idempotency
 /// key is changed likewise, because its uniqueness would reject that mail.
-static KEY_OF_THE_ROW: Planted = Planted {
+static KEY_FROM_RANDOM_ID: Planted = Planted {
     name: "the key is made of a random id",
     breaks: Invariant::OneMailPerFact,
     sql: &[
@@ -36,6 +36,22 @@ static KEY_OF_THE_ROW: Planted = Planted {
             "value ->> 'idempotency_key'",
             "'sealpost-' || (requested.value ->> 'id')",
         ),
+    ],
+    ..BASE
+};
+
+/// The deduplication key is written first, in its own transaction, and a key alone counts as a recorded mail. After a
+/// crash in between, the app's retry is confirmed although no mail exists.
+static KEY_BEFORE_ROW: Planted = Planted {
+    name: "the key is written before its row",
+    breaks: Invariant::NothingLost,
+    parts: key_before_row,
+    sql: &[
+        IGNORE_OWN_KEY,
+        INSERT_KEY_WITHOUT_MAIL,
+        RESPOND_FROM_KEY,
+        RESPOND_WITHOUT_STATE,
+        RESPOND_WITHOUT_MAIL,
     ],
     ..BASE
 };
@@ -64,31 +80,17 @@ const RESPOND_FROM_KEY: Rewrite = (
                coalesce(o.seq, 0) AS seq, coalesce(reported.status, 'pending') AS status, coalesce(reported.cause, '')",
 );
 
+/// The query for the response returns a row even if it finds no state to report.
 const RESPOND_WITHOUT_STATE: Rewrite = (
     "LIMIT 1)) CROSS JOIN outbox reported",
     "LIMIT 1)) LEFT JOIN outbox reported",
 );
 
+/// The query for the response returns a row even if the key's mail does not exist.
 const RESPOND_WITHOUT_MAIL: Rewrite = (
     "FROM json_each(:intents) requested JOIN outbox o ON o.id = coalesce(",
     "FROM json_each(:intents) requested LEFT JOIN outbox o ON o.id = coalesce(",
 );
-
-/// The deduplication key is written first, in its own transaction, and a key alone counts as a recorded mail. After a
-/// crash in between, the app's retry is confirmed although no mail exists.
-static KEY_BEFORE_ROW: Planted = Planted {
-    name: "the key is written before its row",
-    breaks: Invariant::NothingLost,
-    parts: key_before_row,
-    sql: &[
-        IGNORE_OWN_KEY,
-        INSERT_KEY_WITHOUT_MAIL,
-        RESPOND_FROM_KEY,
-        RESPOND_WITHOUT_STATE,
-        RESPOND_WITHOUT_MAIL,
-    ],
-    ..BASE
-};
 
 /// Splits the transaction in two, each given as the indexes of its statements. The first writes the deduplication keys.
 fn key_before_row(transaction: &Transaction) -> Option<Parts> {
@@ -109,29 +111,31 @@ static FRESH_KEY: Planted = Planted {
     ..BASE
 };
 
-/// The request that was stored for the first attempt is not read, so each retry renders the mail again, perhaps with
-/// another version.
-///
-/// Three guards are removed: the first request is never overwritten, no attempt is opened for other bytes, and a
-/// trigger protects the request's hash.
+/// A retry must send the bytes that were stored for the first attempt. Here it renders the mail again, so a deployment
+/// in between can change them.
 static RENDERED_AGAIN: Planted = Planted {
     name: "rendered again on each retry",
     breaks: Invariant::SameBytesOnRetry,
     sql: &[
+        // The mail seems to have no stored request.
         (
             "o.request_id, o.request_position, o.request_sha256, o.provider",
             "NULL AS request_id, NULL AS request_position, NULL AS request_sha256, o.provider",
         ),
+        // Its content is loaded for rendering, as for a first attempt.
         ("iif(o.request_sha256 IS NULL, ", "iif(true, "),
+        // A mail that has a request may be given another.
         (
             "WHERE o.claim_token IS NOT :token OR o.request_sha256 IS NOT NULL)",
             "WHERE o.claim_token IS NOT :token)",
         ),
+        // The new request overwrites the stored one.
         (
             "AND o.claim_token = :token) ON CONFLICT (id) DO NOTHING",
             "AND o.claim_token = :token) ON CONFLICT (id) DO UPDATE SET body = excluded.body",
         ),
     ],
+    // The trigger that protects the stored request's hash never fires.
     schema: &[(
         "WHEN OLD.request_sha256 IS NOT NULL\n",
         "WHEN false AND OLD.request_sha256 IS NOT NULL\n",

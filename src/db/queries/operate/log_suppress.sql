@@ -10,6 +10,7 @@ SELECT
     -- {suppression_in_force} is true if the suppression has neither expired nor been lifted.
     WHERE recipient_hash = :recipient_hash AND family = :family AND {suppression_in_force}
   ),
+  -- `result`: the log has the same columns for every action, and this action stores the blocked family there.
   :family, :note
 WHERE NOT EXISTS (
   SELECT 1
@@ -17,7 +18,9 @@ WHERE NOT EXISTS (
   WHERE recipient_hash = :recipient_hash
     AND family = :family
     AND {suppression_in_force}
-    -- The existing block stops everything until it begins to allow mail such as password resets (`spares_from`), or
-    -- else until its end. The largest integer stands for "no end".
+    -- The new block adds nothing if the existing one stops all of the family's mail for at least as long. That lasts
+    -- until `spares_from`, if set: from then on the block rests only on spam complaints, and may let through mail that
+    -- the recipient asks for, such as a password reset. Otherwise it lasts until `until`. A block without an end has
+    -- NULL there, which is compared as the largest integer.
     AND coalesce(spares_from, until, 9223372036854775807) >= coalesce(:until, 9223372036854775807)
 )

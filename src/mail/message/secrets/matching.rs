@@ -93,13 +93,17 @@ fn decode(text: &str) -> (Vec<u8>, Vec<usize>) {
     (bytes, starts)
 }
 
-/// If `bytes` end in an HTML, percent or JSON escape, returns its length and its decoded bytes. Non-ASCII punctuation
-/// and symbols, and all named references except `&amp;`, decode to a space.
+/// If `bytes` end in one of the following, returns how many bytes to remove, and the bytes that replace them:
+///
+/// - A non-ASCII symbol, such as a dash, becomes a space. `letters` would otherwise take its bytes for letters.
+/// - `&#x2F;`, `&#47;`, `%2F` and `\u002F` become what they encode.
+/// - `&amp;` becomes `&`, which may begin another reference.
+/// - Any other named reference, such as `&nbsp;`, becomes a space.
 fn escape_or_symbol_at_end(bytes: &[u8]) -> Option<(usize, Vec<u8>)> {
     let number = |digits: &[u8], radix| u32::from_str_radix(core::str::from_utf8(digits).ok()?, radix).ok();
     let character = |code| char::from_u32(code).unwrap_or(' ').to_string().into_bytes();
     match bytes {
-        // A UTF-8 continuation byte, which may complete a character of 2 to 4 bytes.
+        // A UTF-8 continuation byte, which may complete a character: the shortest valid ending of 2 to 4 bytes.
         [.., 0x80..=0xbf] => {
             let last = (2..=4).find_map(|length| core::str::from_utf8(bytes.rchunks(length).next()?).ok())?;
             (!last.contains(char::is_alphanumeric)).then(|| (last.len(), vec![b' ']))
