@@ -36,6 +36,7 @@ Give ${environment.title} a build of its own, on a Worker named ${name}. docs/ci
 
 /** Whether the project's name belongs to a Worker that is no Sealpost, and must not be replaced. */
 function isUnrelatedWorker({ bindings, shell, secretNames }: Facts): boolean {
+  // Without `bindings` there is no such Worker. A reservation is the empty Worker with which a first deployment begins.
   if (!bindings || isSealpost(bindings) || isReservation(bindings)) return false;
   // Workers Builds (Cloudflare's CI) and `wrangler secret put` create a Worker that has only secrets before the first
   // upload. It may be replaced.
@@ -46,11 +47,13 @@ function isUnrelatedWorker({ bindings, shell, secretNames }: Facts): boolean {
 /** Whether the Worker seems to belong to another Sealpost project, which has chosen the same name or queue. */
 function isOtherSealpost(running: WorkerVersion, { environment, saved, shell, isAddressNew }: Facts): boolean {
   const acceptsOurAdminToken = Boolean(running.databaseReport);
+  // `saved` is what earlier deployments have recorded on this machine.
   const wasDeployedFromHere = saved.operatorToken && saved.workerUrl;
   if (acceptsOurAdminToken || wasDeployedFromHere) return false;
   const hasOtherQueue = running.vars.QUEUE_NAME !== environment.trimmedVariable('QUEUE_NAME');
-  // A project that was deployed before has its PUBLIC_URL in wrangler.toml, except in Workers Builds, which keeps
-  // no edits.
+  // A project that was never deployed cannot own a running Worker. The first `deploy` writes PUBLIC_URL into
+  // wrangler.toml, so a missing one (`isAddressNew`) reveals such a project. Not so in Workers Builds, which discards
+  // that edit after each build.
   const isProjectNew = isAddressNew && !shell.WRANGLER_CI_OVERRIDE_NAME;
   return hasOtherQueue || isProjectNew;
 }
@@ -68,9 +71,12 @@ ${remedy}`);
 /** Refuses a wrangler.toml that deletes or renames the Durable Object's class, unless the mails are safely at Turso. */
 export function checkObjectStays({ environment, running, turso }: Facts, { startCondition }: DatabasePlan): void {
   if (!running) return;
-  // If Turso is empty and a backup is awaited, the mails have yet to arrive there.
+  // The Durable Object may go once the running Worker uses Turso and the mails have arrived there. They have not while
+  // Turso is closed for a restore, or is empty and still awaits a backup.
   const isTursoReady = turso?.isOpen && (turso.hasMails || !awaitsBackup(startCondition));
-  if (running.database === environment.database && isTursoReady) return;
+  const areMailsAtTurso = running.database === environment.database && isTursoReady;
+  if (areMailsAtTurso) return;
+  // wrangler.toml can remove a class in two ways: by a migration after the last applied one, or in `exports`.
   const { migrations = [], exports = {} } = environment.config;
   const pendingMigrations = migrations.slice(migrations.findIndex(({ tag }) => tag === running.migrationTag) + 1);
   const removedClasses = pendingMigrations.flatMap(
@@ -91,14 +97,18 @@ Remove that entry. It may come back once the mails have been restored into Turso
 export function mayHaveFiles({ environment, running, abandonFlag, turso }: Facts): boolean {
   if (turso?.hasFiles) return true;
   const keepsDatabase = running?.database === environment.database;
-  // A database at Turso was read directly, so the Worker can add nothing about it.
+  // The mails stay at Turso, where no files were found.
   if (keepsDatabase && turso) return false;
-  // The old database's mails are not taken over.
+  // The database changes, and the user has chosen not to take over the old one's mails.
   if (!keepsDatabase && abandonFlag) return false;
+  // Only the running Worker knows. If it could not be asked, assume that there are files if it has a bucket.
   return running?.databaseReport?.holdsFiles ?? Boolean(running?.filesAt);
 }
 
-/** Fails if stored mails, which may have attachments in R2, would lose access to them. */
+/**
+ * Called if `mayHaveFiles`. Fails if the upload removes the bucket. Also fails if it changes the files' bucket or
+ * prefix (`filesAt`), unless the user has copied them, or a backup that is yet to be restored will bring them.
+ */
 export function checkFilesStay({ environment, running, saved }: Facts, { startCondition }: DatabasePlan): void {
   const currentLocation = running?.filesAt ?? saved.filesAt;
   const table = `[[${environment.table('r2_buckets')}]] with binding = "FILES"`;

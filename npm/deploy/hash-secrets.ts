@@ -1,5 +1,8 @@
-// Stored idempotency keys are hashed with `KEY_SECRETS`, and addresses with `RECIPIENT_SECRET`. When a deleted Worker
-// is deployed again, its mails at Turso are still there, so `deploy` tests the two secrets against the newest mail.
+// Stored idempotency keys are hashed with `KEY_SECRETS`, and addresses with `RECIPIENT_SECRET`. With other secrets, the
+// Worker would recognise neither a repeated request nor a suppressed (blocked) address.
+//
+// That can happen when a deleted Worker is deployed again, because its mails are still in the database at Turso. So
+// whenever that database has mails, `deploy` tests the two secrets against the newest one.
 import { createHmac } from 'node:crypto';
 import { Failure } from '../lib/say.mjs';
 import type { Turso } from './database.ts';
@@ -8,7 +11,10 @@ import type { Facts } from './facts.ts';
 const HARM =
   'With other secrets than the last Worker had, repeated requests are second mails, or suppressions do not hold';
 
-/** Fails if the secrets in `upload` do not fit. With `--leave-mails`, or if untestable, it returns a warning. */
+/**
+ * Fails if the secrets in `upload` do not fit the newest mail, unless the user accepts that with `--leave-mails`.
+ * Returns a warning for such an accepted mismatch, or for secrets whose values cannot be tested.
+ */
 export function checkHashSecrets(facts: Facts, upload: Record<string, string>, turso: Turso): string[] {
   const { environment, abandonFlag } = facts;
   const mismatches = describeMismatches(upload, turso);

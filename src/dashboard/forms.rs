@@ -72,10 +72,12 @@ pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Operati
         return form.page(refusal_status, &form.input_step(problem));
     }
 
+    // `step` runs the operation if it gets a valid token, and otherwise only a dry run. A confirmation with an invalid
+    // note has its token withheld, so the operator sees the preview again, with `note_error` above it.
     let is_confirmed = visit.is_posted && params.has(CONFIRM);
     let note_error = if is_confirmed { form.note_error() } else { None };
-    // Without the token, `step` only does a dry run. So an invalid note leads to the preview again.
     let token = (is_confirmed && note_error.is_none()).then_some(params.get(CONFIRM));
+    // The token signs the preview's arguments, and the note was typed only afterwards. So it is passed beside them.
     let note = form.note_need().is_some().then_some(params.get(NOTE));
     let (operator, arguments) = (&visit.session.operator, form.operation_fields().arguments(operation));
     let outcome = step(
@@ -91,7 +93,7 @@ pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Operati
         .await
         .unwrap_or_else(|_| Step::Refused(query_invalid()));
 
-    // The target is read after the operation, so that the page shows its new state.
+    // The mail or person is read after the operation, so that the page shows the new state.
     form.target = form.read_target(context).await;
     if let Step::DryRun(dry_run, _) | Step::Changed(dry_run, _) = &outcome
         && let OperationResponse::SendAgain(copy) = &dry_run.response
@@ -140,7 +142,8 @@ impl Form<'_> {
             .any(|field| field.need == Need::Required && !self.visit.params.has(field.name))
     }
 
-    /// Returns the fields that become the operation's arguments. The operator's note is passed separately.
+    /// Returns the fields that become the operation's arguments. They must be the same for the preview and its
+    /// confirmation, so they never have the operator's note: a required one is replaced by `DRY_RUN_NOTE`.
     fn operation_fields(&self) -> Fields {
         let needs_note = self.note_need() == Some(Need::Required);
         let fields = self.visit.params.with(NOTE, if needs_note { DRY_RUN_NOTE } else { "" });
@@ -162,6 +165,7 @@ impl Form<'_> {
             let revealed = Revealed::of(context, &[id]).await;
             target = mail_table(visit, &[MailRow::from(mail)], &revealed, "Recorded", "");
         }
+        // `reveal_note` is set only while the operator has chosen to see personal data.
         if let Some(hash) = self.recipient_to_erase()
             && visit.reveal_note.is_some()
         {
@@ -208,7 +212,7 @@ impl Form<'_> {
         ids.find(|id| is_outbox_id(id))
     }
 
-    /// The page that the person came from.
+    /// The page that the operator came from.
     fn back_url(&self) -> String {
         match (self.mail_id(), self.recipient_to_erase()) {
             (Some(id), _) => mail_url(id),

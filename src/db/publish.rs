@@ -51,7 +51,8 @@ pub struct MailToPublish {
     pub claim_count: i64,
     /// The queue must not deliver the message before this time (Unix ms); 0 if the mail is due.
     pub due_at: i64,
-    /// Whether it is a bulk mail that is being admitted. Its publication is counted afterwards; any other's beforehand.
+    /// Whether it is a bulk mail that is being admitted. If so, [`mark_published`] has yet to count this publication.
+    /// For any other mail, `publish_count` already includes it.
     pub is_bulk_admission: bool,
     /// Whether it is sent without waiting for its queue message.
     #[serde(skip)]
@@ -131,11 +132,13 @@ pub struct Page {
     pub pauses: Vec<Pause>,
 }
 
-/// Reserves the next page of mails for publication. It also retries dead letters that this version can read, and reads
-/// what the admission of bulk mails depends on. The consumer decides whether a mail may still be sent.
+/// Does all the database work that precedes the publication of a page, in one transaction:
 ///
-/// `bulk_rows_max` is the most bulk mails to read for each family. The first page of a run also releases mails that are
-/// held by their app's daily quota.
+/// 1. On the first page of a run, releases mails that were held by their app's daily quota.
+/// 2. Retries the dead letters (mails that were given up) that this version of the Worker may be able to render.
+/// 3. Reserves the due mails.
+/// 4. Finds out whether mail requests wait in the letterbox.
+/// 5. Reads what the admission of bulk mails depends on, with at most `bulk_rows_max` waiting mails for each family.
 ///
 /// Not retried if the database's response is lost. The relay finds the reserved mails again once their reservation has
 /// expired.
@@ -161,6 +164,7 @@ pub async fn reserve_page(
         REPUBLISH_BASE.min(config.timing.pending_grace),
         REPUBLISH_CAP.min(config.timing.enqueued_patience),
     );
+    // Only what was given up at or before this time has waited long enough for a retry.
     let given_up_until = now.get().saturating_sub(RETRY_UNRENDERABLE_AFTER_MS);
 
     let mut transaction = TransactionBuilder::write();
@@ -260,7 +264,8 @@ pub async fn mark_published(
             .execute(world.database(), query!("publish/clear_queue_error"))
             .await
     };
-    // Callers with the same lane name are grouped. Without a lane, `mark` runs for this caller alone.
+    // `run_batched` calls `mark` once with the mails of all concurrent callers that give the same name (`lane`).
+    // Without a name, it calls `mark` for this caller alone.
     let lane = may_group.then(|| "publications".to_owned());
     run_batched(world, lane, mails, world.now(), mark).await.map(drop)
 }

@@ -27,8 +27,10 @@ pub(crate) trait Rule {
     /// Whether a blank string, which browsers send for an empty field, counts as absent if the member is optional.
     const BLANK_IS_ABSENT: bool = true;
 
-    /// Returns `None` with an error in `problems`. Only the rule of an optional member may omit the error, and so
-    /// ignore the value.
+    /// Returns the validated value. For an invalid one, it adds an error to `problems` and returns `None`.
+    ///
+    /// A rule that is only used as `Option<Rule>` may also return `None` without an error. The member then counts as
+    /// absent.
     fn check(member: &Member<'_>, problems: &mut Problems) -> Option<Self::Checked>;
 
     /// Checks a whole request, and returns it or all its errors.
@@ -66,6 +68,9 @@ pub(super) fn required<T>(check: fn(&Value) -> Result<T, Fault>) -> impl Fn(&Mem
 }
 
 /// Declares validation rules, each as `Name(JSON type) -> validated type = validator;`.
+///
+/// The validator is a function with the signature of [`Rule::check`]. It may be followed by
+/// `, BLANK_IS_ABSENT = false`. The JSON type and any attributes only describe the member in the OpenAPI document.
 macro_rules! rules {
     ($(
         $(#[$meta:meta])*
@@ -92,8 +97,15 @@ pub(super) use rules;
 
 /// Declares request structs whose members are validated in order, each by its [`Rule`].
 ///
-/// Comments and `schemars` attributes go into the OpenAPI document. `..name: Type` flattens another such struct into
-/// this one. A member's JSON name is its Rust name in camel case, unless a string literal follows the name.
+/// A struct can have three kinds of line:
+///
+/// ```text
+/// ..controls: FormControls,   includes all members of another such struct (`$group`); these lines come first
+/// manage_url: Link,           reads the JSON member `manageUrl`
+/// token "cf-token": Line,     reads the JSON member `cf-token` (`$sent_as`)
+/// ```
+///
+/// Comments and `schemars` attributes go into the OpenAPI document.
 macro_rules! flow_request {
     ($(
         $(#[$meta:meta])*
@@ -112,7 +124,7 @@ macro_rules! flow_request {
             pub(crate) fn take(object: &mut fields::Object<'_>, problems: &mut Problems) -> Option<Self> {
                 $(let $group = $group_type::take(object, problems);)*
                 $(
-                    // The list is `[explicit name, default name]` or just `[default name]`.
+                    // Take the list's first item: `$sent_as` if it is given, and otherwise the name in camel case.
                     let [json_name, ..] = [$($sent_as.to_owned(),)? fields::camel_case(stringify!($member))];
                     let $member = <$rule>::check(&object.take(&json_name), problems);
                 )*

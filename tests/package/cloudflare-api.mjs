@@ -52,7 +52,9 @@ class ApiError extends Error {
  * - `mayUseR2` and `accounts` (how many it reaches) describe the token.
  * - `sendingDomains`, `hasMailPreviews` and `verifiedAddresses` are settings of Email Service.
  * - Each upload waits for `beforeUpload`, and fails if `failsUploads` is set.
- * - `withoutVersion` is a Worker's path that responds with code 10222 before the first upload.
+ * - `withoutVersion` is a Worker's name plus a subpath. Until the first upload, that path responds with "has no
+ *   versions" instead of "does not exist".
+ * - `hidesSettings` makes the Workers' bindings unreadable.
  * - Setting a Worker's `rolledBackTo` to an earlier value of that Worker simulates a rollback.
  */
 export async function startAccount(overrides = {}) {
@@ -208,7 +210,14 @@ async function handleBucket(account, method, bucketName, body) {
   return { name };
 }
 
-/** Handles `/workers/{kind}/{name}{subpath}`, except for uploads. */
+/**
+ * Handles `/workers/{kind}/{name}{subpath}`, except for uploads. The API shows the same Worker under three kinds:
+ * - `services` has its last Durable Object migration.
+ * - `workers` has its workers.dev address.
+ * - `scripts` has everything else, by `subpath`. An unknown subpath gets `{}`.
+ *
+ * A write to `/subdomain` or `/schedules` is applied first, and then gets the same response as a read.
+ */
 async function handleWorker(account, method, { kind, name, subpath }, body) {
   const worker = account.workers[name];
   if (!worker && name + subpath === account.withoutVersion)
@@ -249,7 +258,6 @@ async function handleWorker(account, method, { kind, name, subpath }, body) {
   const bindingsOf = (version) => ({
     bindings: [...version.metadata.bindings.filter(({ type }) => type !== 'secret_text'), ...secretsOf(version)],
   });
-  // A test sets `hidesSettings` to make the Worker's bindings unreadable.
   if (subpath === '/settings' && account.hidesSettings) throw new ApiError(500, 10013, 'An unknown error has occurred');
   // After a rollback, the newest version is not the deployed one.
   if (subpath === '/versions') return { items: [{ id: worker.rolledBackTo ? 'newer' : DEPLOYED_VERSION_ID }] };
@@ -269,7 +277,10 @@ async function handleWorker(account, method, { kind, name, subpath }, body) {
   return results[subpath] ?? {};
 }
 
-/** Stores an uploaded Worker's modules, bindings and secrets. */
+/**
+ * Stores an uploaded Worker in `account.workers`, unless it binds a bucket or another Worker that does not exist.
+ * Its field `secrets` has all its secrets, and `uploaded` only those that came with this upload.
+ */
 async function upload(account, name, form) {
   const part = form.get('metadata');
   const metadata = JSON.parse(typeof part === 'string' ? part : await part.text());

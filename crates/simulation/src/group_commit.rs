@@ -1,5 +1,6 @@
-//! Simulates group commit, where concurrent invocations of one Worker instance share a database transaction. Only some
-//! runs enable it. `rush.rs` sends the simultaneous requests that test it.
+//! Simulates group commit, where concurrent invocations of one Worker instance (an *isolate*) share a database
+//! transaction. Each one's write is a *call*, and the calls that share a transaction are the *members* of a group.
+//! Only some runs enable it. `rush.rs` sends the simultaneous requests that test it.
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
@@ -39,13 +40,18 @@ impl Sharing {
 
 /// Adds a call to a group of its isolate, and counts the case for the report. `None` means that it runs alone.
 pub fn join(sim: &Sim, isolate: u64, mut call: Call, now: Millis) -> Option<Member> {
-    let (mut all, kernel) = (sim.sharing.0.as_ref()?.borrow_mut(), Rc::clone(&sim.kernel));
+    let Sharing(Some(isolates)) = &sim.sharing else {
+        return None;
+    };
+    let mut groups_by_isolate = isolates.borrow_mut();
+    let kernel = Rc::clone(&sim.kernel);
     // A hook for bugs that are planted to test the simulation. Normally it does nothing.
     (sim.planted.call)(&mut call);
-    let groups = all
+    let groups = groups_by_isolate
         .entry(isolate)
         .or_insert_with(|| Groups::new(move || signal(&kernel)));
-    let (lane, member) = (call.lane.clone(), groups.join(call, now));
+    let lane = call.lane.clone();
+    let member = groups.join(call, now);
     match &member {
         None => sim.oracle.report().count_situation("group: a call ran alone"),
         // Any place after the first means that the call shares a transaction. The lane is its kind of work.
@@ -60,9 +66,12 @@ pub fn join(sim: &Sim, isolate: u64, mut call: Call, now: Millis) -> Option<Memb
     member
 }
 
-/// Creates a signal with which another member of the group can wake the current task.
+/// Creates a signal with which another member of the group can wake the current task. The kernel, which is the
+/// simulation's scheduler, wakes a task by its id, so the future needs no `Waker`.
 fn signal(kernel: &Rc<Kernel>) -> Signal {
-    let (kernel, task, is_raised) = (Rc::clone(kernel), kernel.current(), Rc::new(Cell::new(false)));
+    let kernel = Rc::clone(kernel);
+    let task = kernel.current();
+    let is_raised = Rc::new(Cell::new(false));
     let seen = Rc::clone(&is_raised);
     Signal {
         raise: Box::new(move || {

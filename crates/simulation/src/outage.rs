@@ -51,10 +51,12 @@ const GREYLISTED_TICKS: i64 = 62;
 const NO_PROBE_TICKS: i64 = 30;
 /// That wait grows with the age of the pause, up to this many ticks.
 const NO_PROBE_TICKS_MAX: i64 = 240;
-/// With SMTP or SES, this fault kind simulates a sandbox account, which refuses every recipient.
+// Fault kinds are named after what an HTTP API does. The models of SMTP and SES give some of them another meaning.
+/// With SMTP or SES: the account is in a sandbox, and refuses every recipient.
 const SANDBOX: Kind = Kind::Conflict;
-// What two other kinds simulate with SMTP.
+/// With SMTP: the server refuses the recipient for now, and expects a later retry.
 const GREYLISTING: Kind = Kind::NoContent;
+/// With SMTP: the server is slow to reply after the whole message has been sent.
 const LATE_LAST_REPLY: Kind = Kind::Slow;
 /// The faults used for Resend and Cloudflare. SMTP and SES get every fault except the refusal of a single mail.
 const API_FAULTS: [Kind; 8] = [
@@ -105,7 +107,7 @@ pub fn play(sim: &Rc<Sim>) -> bool {
     } else {
         scene.play_without_deadlines(fallback);
     }
-    sim.plan.fallback.scenario_faults.take();
+    sim.plan.fallback.scenario_faults.borrow_mut().clear();
     run::run_until_finished(sim);
     scene.check_return_to_primary();
     sim.recovery.without_slow_round_trips.set(false);
@@ -147,7 +149,8 @@ impl Scene<'_> {
 
     fn play_with_deadlines(&mut self, sandboxed_fallback: Option<&'static str>) {
         let (sim, primary) = (self.sim, self.primary);
-        // First let any pause from the fault phase end, so that the outage starts from a healthy state.
+        // The run's earlier, random faults may have left a pause. This check waits until that has ended, so that the
+        // outage starts from a healthy state.
         self.check_return_to_primary();
         self.check_refused_mail();
         sim.note(|| format!("an outage of {primary} begins"));
@@ -260,7 +263,8 @@ impl Scene<'_> {
         }
     }
 
-    /// Waits as long as a newly submitted mail may need to reach the fallback.
+    /// Waits as long as a newly submitted mail may need to reach the fallback: `FAILOVER_MS`, plus `RATE_LIMITS_MS` if
+    /// the primary provider throttles, plus the call's timeout if it hangs.
     fn wait_for_failover(&self, fact: &str) {
         let sim = self.sim;
         let throttled_ms = if self.fault == Kind::RateLimit {
@@ -270,7 +274,7 @@ impl Scene<'_> {
         };
         let deadline = sim.now() + FAILOVER_MS + throttled_ms;
         let first_call_hangs = || sim.oracle.calls_for(fact).first().is_some_and(|call| !call.has_ended);
-        // Look halfway too, because the shortest provider timeout ends before `FAILOVER_MS`.
+        // With the shortest provider timeout, a call that hung has already ended by the deadline. So look halfway too.
         wait(sim, FAILOVER_MS / 2);
         let hung_halfway = first_call_hangs();
         run::run_until(sim, deadline);

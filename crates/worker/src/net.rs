@@ -52,7 +52,8 @@ pub(super) struct ProviderMailer {
 impl Transport for DatabaseServer {
     async fn post(&self, base_url: Option<&str>, path: &str, body: String) -> Result<Reply, TransportError> {
         if self.url.is_empty() {
-            // Only `warm_up.rs` uses an empty URL. It must do no IO, so its request never completes.
+            // Only `warm_up.rs`, which exercises the code while the Worker starts, uses an empty URL. It must do no IO,
+            // so its request never completes.
             return core::future::pending().await;
         }
         let url = format!("{}{path}", base_url.unwrap_or(&self.url).trim_end_matches('/'));
@@ -121,9 +122,16 @@ impl ProviderMailer {
 
     /// Makes a call once, without retries. A call that could not be built (`None`) is reported as `Disconnected`.
     ///
-    /// `body` is the mail's stored request together with its files. `Call::Http` and `Call::Binding` send it unchanged.
-    /// `Call::Post` and `Call::Smtp` already contain the mail in the provider's own format, and send that instead.
-    /// `bytes_max` limits the size of an HTTP response.
+    /// `body` is the mail's stored request together with its files, or `None` if the call sends no mail.
+    ///
+    /// | Call      | Sends                                                         | Through                  |
+    /// |-----------|---------------------------------------------------------------|--------------------------|
+    /// | `Http`    | `body`, unchanged                                             | HTTP                     |
+    /// | `Post`    | its own copy of the mail, converted to the provider's format  | HTTP                     |
+    /// | `Smtp`    | its own copy of the mail                                      | a socket                 |
+    /// | `Binding` | `body`, unchanged                                             | a binding of this Worker |
+    ///
+    /// Over HTTP, a mail with files is streamed, any other is sent as one string, and `bytes_max` limits the response.
     async fn execute(&self, call: Option<Call<'_>>, body: Option<Assembled<'_>>, bytes_max: usize) -> CallResult {
         let (method, url, extra_headers, provider_body) = match call {
             Some(Call::Http { method, url, headers }) => (method, url, headers, None),

@@ -1,4 +1,6 @@
-// Checks for `deploy` how an upload changes the rights of tokens.
+// Apps and operators authenticate with tokens, and the Worker's settings restrict each token by its name. Removing or
+// mistyping a name can therefore give a token more rights. So before an upload, `deploy` compares the deployed settings
+// with the new ones. A finding is either a refusal, which stops the upload, or a warning.
 import { type Parsed, parseSettings } from '../../lib/parser.mjs';
 import type { Environment } from '../environment.ts';
 import { checkAppRules, checkNewBoundApps } from './app-rights.ts';
@@ -7,7 +9,7 @@ import { checkOperatorRoles } from './operator-rights.ts';
 import type { Listing } from './token.ts';
 
 interface TokenFacts {
-  /** Undefined on a first deployment. */
+  /** The running Worker's variables; undefined on a first deployment. */
   runningVars: Record<string, string> | undefined;
   /** The names of the Worker's secrets after the upload. */
   secretNames: string[];

@@ -16,6 +16,7 @@ export interface TokenStore {
   url: string | undefined;
   /** Whether a Worker that refuses connections is only restarting. */
   willListen?(): Promise<boolean>;
+  /** The tokens to try for a request that only an admin may make. */
   possibleAdminTokens: string[];
   /** The variables of wrangler.toml. */
   vars: Record<string, unknown>;
@@ -26,7 +27,7 @@ export interface TokenStore {
   /** Its tokens, or why they are not known. */
   list(): Promise<Listing | ErrorMessage>;
   put(secretName: string, value: string): Promise<void>;
-  /** Takes a token out of its secret, and keeps the `others` that are in it. */
+  /** A Worker secret can hold several tokens. This removes one of them, by keeping only the `others`. */
   remove(secretName: string, others: Token[]): Promise<void>;
   /** Drops this machine's copy of a token that was removed. */
   forget?(hash: string): void;
@@ -50,7 +51,11 @@ export async function listingOf(store: TokenStore): Promise<Listing> {
   return listing;
 }
 
-/** Polls `path` with `tokens` until the Worker has applied a change. */
+/**
+ * A stored change takes a moment to reach the Worker. This polls `path`, authenticating with `tokens`, until a response
+ * satisfies `isApplied`. It gives up after `wait` seconds, or at once if no Worker is running or restarting. That is
+ * reported but is no failure, because the change is stored.
+ */
 export async function untilApplied(
   store: TokenStore,
   wait: string,
@@ -62,7 +67,7 @@ export async function untilApplied(
   const deadline = Date.now() + Number(wait) * 1_000;
   while (true) {
     const response = await requestWithTokens<Listing>(store.url + path, tokens);
-    // The response of a proxy, or a server error, proves nothing.
+    // The Worker's own refusals have a `code`. One without it is a proxy's, and proves as little as a server error.
     const isConclusive = response.status === 200 || (response.status < 500 && response.body.code !== undefined);
     if (isConclusive && isApplied(response)) return;
     const mayStillApply = Date.now() < deadline && (response.error !== 'ECONNREFUSED' || (await store.willListen?.()));

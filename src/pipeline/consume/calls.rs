@@ -42,7 +42,8 @@ struct CallRound<'a, 'lease, W> {
     /// The consumer's lease on the mails. A call must end before the lease does.
     lease: &'a Lease,
     breaker: RefCell<&'a mut Breaker<'lease>>,
-    /// Lets concurrent SMTP calls share the transaction that each needs before it submits its mail.
+    /// Just before an SMTP call completes its message, it records that the mail may now go out (a *handover*).
+    /// This lets concurrent calls share that transaction.
     handovers: Handovers,
     /// The earliest time of the next call, by provider and `Lane` (the urgent or the ordinary share of its rate limit).
     /// It keeps calls apart even if earlier ones were late.
@@ -50,7 +51,7 @@ struct CallRound<'a, 'lease, W> {
 }
 
 /// Makes the calls of a round, which must be sorted by slot. They start one after the other, and as many run
-/// concurrently as the configuration allows. Every mail gets a change, and a slow or failing call affects no other.
+/// concurrently as the configuration allows. Every mail gets a change, whether or not its call is made.
 pub(super) async fn call_all(
     world: &impl World,
     config: &Config,
@@ -97,7 +98,7 @@ pub(super) async fn call_all(
 
 impl<W: World> CallRound<'_, '_, W> {
     /// How long the next call has to wait: for its slot, for the minimum distance to the previous call, and for the end
-    /// of a short rate limit. `None` means that it may start.
+    /// of a short cooldown. `None` means that it may start.
     fn time_until_turn(&self, request: &ProviderRequest, lane: Lane, planned_at: Millis) -> Option<Duration> {
         let now = self.world.now();
         let turn = match self.blocked_by(request, now) {
@@ -119,16 +120,18 @@ impl<W: World> CallRound<'_, '_, W> {
             .or(cooldown.copied().map(NotCalled::CoolingDown))
     }
 
-    /// Makes one call unless a last check prevents it, and reports the response to the circuit breaker.
+    /// Makes one call, and reports the response to the circuit breaker, which decides on pauses and cooldowns.
+    ///
+    /// The call is skipped if a pause or cooldown has begun, if it could outlast the lease, or if one of its mails may
+    /// no longer be sent.
     async fn call(&self, request: &ProviderRequest) -> Vec<Change> {
         let Self {
             world, config, lease, ..
         } = *self;
         let timing = &config.timing_of(request.provider);
-        // `history` has the current time and the request's earlier attempts. The provider remembers an idempotency key
-        // only for a limited time, which for a first call starts now.
+        // `history` has the request's earlier attempts, and the current time as `history.now`.
         let history = request.history(world);
-        // The call must time out before the claim ends, allowing for the difference between clocks (`skew`).
+        // The call must time out before the lease ends, allowing for the difference between clocks (`skew`).
         let is_late = history.now.plus(timing.provider_timeout).plus(timing.skew) > lease.calls_end_by;
         let blocked_by = self.blocked_by(request, history.now);
         if let Some(reason) = blocked_by.or(is_late.then_some(NotCalled::LeaseTooShort)) {
@@ -148,8 +151,8 @@ impl<W: World> CallRound<'_, '_, W> {
             idempotency_key: &request.id,
             batch: request.batch_size.is_some(),
         };
-        // A `Dialogue` is used only for SMTP. Just before the message's last bytes are written, it records that the
-        // mail may now go out. It aborts the call if that write fails, or if the lease is about to end.
+        // Only SMTP uses the `Dialogue`, which records the handover. It aborts the call if that write fails, or if the
+        // lease is about to end. The message is then incomplete, so the mail is released as if it had had no call.
         let dialogue = Dialogue {
             world,
             timing,

@@ -8,6 +8,8 @@
 //!
 //! Steps 2 and 3 are repeated for one group of requests (a round) after another. If the first round reveals a wrong API
 //! key, for example, the later rounds' mails are *released*: rescheduled without counting an attempt.
+//!
+//! After such a fault, the circuit breaker pauses sending. A *probe* is a call that tests whether a pause can end.
 
 use core::time::Duration;
 
@@ -49,9 +51,9 @@ impl<W: World> Run<'_, W> {
         let now = world.now();
         let requests = group_by_request(&mut claimed, world, config);
         let conditions = &claimed.conditions;
-        // The circuit breaker pauses sending after provider faults. `streaks` counts unexplained refusals in a row.
         let mut breaker = Breaker::new(config, conditions, claimed.streaks);
         let mut daily_quota = DailyQuota::new(claimed.allowances);
+        // Each request becomes `ready` for a call, or is withheld, and then its mails' new states go into `changes`.
         let (mut ready, mut changes) = (Vec::new(), Vec::new());
         for mut request in requests {
             let prepared = check_may_send(&request, conditions, world, config)
@@ -75,8 +77,7 @@ impl<W: World> Run<'_, W> {
             return 0;
         }
         let calls = ready.len().min(calls_max);
-        // A probe is a call that tests whether paused sending works again. Probes of a paused provider go last, because
-        // they may hang until their timeout and would delay other mails.
+        // Probes of a paused provider go last, because they may hang until their timeout and would delay other mails.
         let (probes, others): (Vec<_>, Vec<_>) = ready
             .into_iter()
             .partition(|request| request.probed_scopes(&breaker).contains(&pause_scope(request.provider)));
@@ -128,7 +129,8 @@ impl<W: World> RoundRunner<'_, '_, W> {
         let (paused, round): (Vec<_>, Vec<_>) = round
             .into_iter()
             .partition(|request| request.blocked_by_new_pause(&self.breaker).is_some());
-        // A round that was planned without requests still runs, because its transaction stores the pending changes.
+        // A round is skipped if a pause has taken all its requests. One that was empty from the start still runs: it is
+        // planned when every mail was withheld, so that its transaction stores their changes.
         let is_emptied_by_pause = round.is_empty() && !paused.is_empty();
         self.release_uncalled(paused);
         if is_emptied_by_pause {
@@ -155,7 +157,8 @@ impl<W: World> RoundRunner<'_, '_, W> {
         self.run
             .log_and_decide_messages(&opened.settled, &self.changes, &self.breaker.pause_changes, now);
         self.run.report_lost_claims(&opened.states);
-        // All pending changes are stored now. The next transaction must report which pauses this round has probed.
+        // All pending changes are stored now, so start afresh. The next transaction needs `probed`: if our probe
+        // neither ends nor renews a pause, it must allow another probe.
         self.changes.clear();
         self.breaker.pause_changes = PauseChanges {
             probed,
@@ -254,7 +257,7 @@ impl<W: World> RoundRunner<'_, '_, W> {
         self.changes.extend(changes);
     }
 
-    /// Releases requests that a new pause blocks, or for which the invocation has no subrequests left.
+    /// Releases requests that get no round. The reason is a new pause if one blocks them, or else `InvocationFull`.
     fn release_uncalled(&mut self, requests: impl IntoIterator<Item = ProviderRequest>) {
         for request in requests {
             self.release(

@@ -130,8 +130,12 @@ impl Templates {
     pub fn fill(&self, name: &str, data: &Json, context: &Context<'_>) -> Result<Rendered, InvalidData> {
         let template = self.find(name).ok_or(RenderError::TemplateMissing)?;
         let family_locale = context.family.and_then(|family| family.locale);
+        // `key` selects the template's files, and `lang` is the language tag that the mail declares.
         let Translation { key, lang } = template.choose_translation(context.locale, family_locale);
-        let table = table_name(&key, template.default_language_keys.contains(&key));
+        // The table translates the files that those include, such as a layout. A template whose untranslated files are
+        // already in this language has a separate table, which prefers them to a related language's translation.
+        let is_default_language = template.default_language_keys.contains(&key);
+        let table = table_name(&key, is_default_language);
         let [subject_file, html_file, text_file] = template.languages.get(&key).ok_or(RenderError::TemplateFailed)?;
         let [subject_engine, html_engine, text_engine] = self.engines.get(&table).ok_or(RenderError::TemplateFailed)?;
         let defaults = self.default_variables(template, context, &lang);
@@ -181,10 +185,12 @@ impl Templates {
             ("company", context.company),
             ("unsubscribe_url", context.unsubscribe_url),
         ];
-        // Define the language variables if any language is known. Otherwise `lang` is only the default, which is hidden
-        // from a template that checks `lang is defined`, so that the template's own fallback applies.
+        // If neither the mail, its family (kind of mail) nor a translation names a language, `lang` is only a default.
+        // It is then hidden from a template that checks `lang is defined`, so that the template's own fallback applies.
         let has_locale = context.locale.or_else(|| family?.locale).is_some();
-        if has_locale || template.is_translated() || !template.tests_language {
+        let is_language_known = has_locale || template.is_translated();
+        let uses_own_fallback = !is_language_known && template.tests_language;
+        if !uses_own_fallback {
             texts.extend([
                 ("lang", Some(lang)),
                 ("dir", Some(locale::direction(lang))),

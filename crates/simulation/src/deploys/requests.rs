@@ -2,8 +2,10 @@
 //!
 //! There are two apps, the shop and the blog. The blog's mails are kept apart from the shop's, so it may use the same
 //! idempotency keys and recipients without causing duplicates. Each expected mail is a *fact*, and its *intent* is the
-//! JSON that requests it. Each app and revision (corrected version of a mail) capitalises the address differently, so
-//! that the oracle (the invariant checker) can match a sent mail to its fact.
+//! JSON that requests it. A *family* is a kind of mail, and a *revision* is a corrected version of a mail.
+//!
+//! The oracle (the invariant checker) matches a sent mail to its fact by the address. So each app and revision
+//! capitalises the same address differently.
 
 use sealpost::mail::message::attachment::{Bytes, SMALL_FILE_BYTES_MAX};
 use sealpost::mail::time::Millis;
@@ -15,7 +17,7 @@ use crate::choices::Choices;
 use crate::deduplication::{LINK, SECRET_FAMILY};
 use crate::plan::{Fact, MARKER, PLAIN_FAMILY};
 
-/// The probability in 1,000 that a run uses a given way, and that the blog then uses it too.
+/// The probability in 1,000 that a run uses a given way of submitting mail, and that the blog then uses it too.
 const WAY_PERMILLE: u32 = 300;
 const BLOG_PERMILLE: u32 = 300;
 /// The number of the first fact.
@@ -291,7 +293,7 @@ impl RequestBuilder {
 
     /// Builds a fact whose request has Resend's format.
     fn resend_fact(self, at: usize) -> Fact {
-        // Only the notice's name and recipient matter here. Its family (mail type) and intent are replaced.
+        // "notice" is only a stand-in, to get a fact with a name and a recipient. Its family and intent are replaced.
         let mut fact = self.base_fact(at, "notice");
         let MailOptions { from, has_extra, .. } = self.mails[at];
         fact.family = "emails";
@@ -305,6 +307,7 @@ impl RequestBuilder {
     /// Builds the fact for one revision of a renewal notice.
     fn revision_fact(self, revision: usize) -> Fact {
         let to = self.address(0, revision);
+        // "notice" is only a stand-in: the family is replaced below, and the callers build their own request bodies.
         let mut fact = self.base_fact(0, "notice");
         fact.intent["to"] = json!([to]);
         Fact {

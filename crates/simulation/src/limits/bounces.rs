@@ -25,7 +25,7 @@ const RUNS_PERMILLE: u32 = 400;
 const MAILS_MIN: u32 = 50;
 const EVENTS_MIN: [(&str, usize); 2] = [("bounced", 5), ("complained", 3)];
 
-// The numbers that identify the scenario's mails.
+// The numbers that identify the scenario's mails. `MAILS_BELOW_THRESHOLD` are 49, and `THRESHOLD_MAIL` makes them 50.
 const THRESHOLD_MAIL: Range<u32> = 5_000..5_001;
 const MAILS_BELOW_THRESHOLD: Range<u32> = THRESHOLD_MAIL.end..THRESHOLD_MAIL.start + MAILS_MIN;
 const MAILS_OF_OTHER_FAMILY: Range<u32> = 5_100..5_102;
@@ -34,7 +34,9 @@ const MAILS_DURING_PAUSE: Range<u32> = 5_200..5_202;
 /// What the family lacks for a pause at first.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Shortfall {
+    /// For example, 49 mails with 5 bounces.
     OneMail,
+    /// For example, 50 mails with 4 bounces.
     OneEvent,
 }
 
@@ -70,11 +72,12 @@ pub fn play(sim: &Rc<Sim>) {
         Shortfall::OneMail => events_min,
         Shortfall::OneEvent => events_min - 1,
     };
-    let mut without_event = family_mails.into_iter();
-    let mut next_mails = |count| Vec::from_iter(without_event.by_ref().take(count));
-    stay_below_threshold(sim, &next_mails(events_below_threshold), &unrelated_mails, event_type);
-    reach_threshold(sim, &next_mails(1), event_type);
-    lift_pause(sim, &next_mails(events_min), event_type);
+    // Each step sends its events about mails that have had none yet.
+    let (first_mails, rest) = family_mails.split_at(events_below_threshold);
+    let (one_more_mail, rest) = rest.split_at(1);
+    stay_below_threshold(sim, first_mails, &unrelated_mails, event_type);
+    reach_threshold(sim, one_more_mail, event_type);
+    lift_pause(sim, &rest[..events_min], event_type);
 }
 
 /// Sends an event about each of `mails`. A duplicate event, and those about another family's mails, must not count.

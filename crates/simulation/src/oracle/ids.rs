@@ -59,15 +59,15 @@ impl RowGroup {
     }
 
     fn combined_state(&self, latest_change: &EventRow) -> String {
-        // The first group that has a row wins, and within it the newest row. `external` means sent by another system.
+        // The first rank that has a row wins, and within it the newest row. `external` means sent by another system.
         const PRECEDENCE: [&[&str]; 4] = [
             &["sent", "external"],
             &["unknown"],
             &["dead_letter"],
             &["pending", "enqueued", "processing", "retry"],
         ];
-        for group in PRECEDENCE {
-            if let Some((_, state)) = self.rows.iter().rfind(|(_, state)| group.contains(&state.as_str())) {
+        for rank in PRECEDENCE {
+            if let Some((_, state)) = self.rows.iter().rfind(|(_, state)| rank.contains(&state.as_str())) {
                 return state.clone();
             }
         }
@@ -80,8 +80,10 @@ impl RowGroup {
 }
 
 impl State {
-    /// Applies and checks a transaction's state changes. Returns those that alter an id's combined state, each with the
-    /// new state.
+    /// Applies all of a transaction's state changes to the expected states, and only then compares those with the
+    /// database, which shows no state in between.
+    ///
+    /// Returns the changes that alter an id's combined state, each with the new state.
     pub(super) fn check_id_states<'a>(
         &mut self,
         changes: &'a [EventRow],
@@ -118,10 +120,15 @@ impl State {
         id
     }
 
-    /// Returns the id that a row inherits from its original, if any.
+    /// Returns the id that a row shares with the mail that it sends again (its original), or `None` if it has its own.
     ///
-    /// A resend of an `unknown` mail always inherits it, and so does a copy that replaces its original. Any other copy
-    /// inherits it unless the original counts as gone out, which makes the copy a separate mail.
+    /// | The row is                                                | Its id                         |
+    /// |-----------------------------------------------------------|--------------------------------|
+    /// | a mail that an app submitted                              | its own                        |
+    /// | an operator's resend of an `unknown` mail (`resend_of`)   | the original's                 |
+    /// | an operator's copy (`copy_of`) that replaces its original | the original's                 |
+    /// | any other copy, if the original has not gone out          | the original's                 |
+    /// | any other copy, if the original counts as gone out        | its own, as it is another mail |
     fn inherited_id(&self, row_id: &str) -> Option<&String> {
         let row = self.rows.get(row_id)?;
         let original = self.rows.get(row.resend_of.as_ref().or(row.copy_of.as_ref())?)?;
@@ -142,7 +149,8 @@ impl State {
         };
         self.report.checked(OneStatePerId);
         let mut rows = group.rows.iter().filter_map(|(id, _)| self.rows.get(id));
-        // For an id with a single row, `rows.rs` makes this check.
+        // The app must not be told "not sent" if a provider may have accepted any of the rows. `external` does not say
+        // that, since another system has sent the mail. For an id with a single row, `rows.rs` makes this check.
         let falsely_unsent = group.rows.len() > 1
             && polled != "external"
             && NOTHING_WENT_OUT.contains(&polled.as_str())

@@ -1,5 +1,8 @@
 //! Tests the shrinker, which simplifies a failing simulated run, on bugs that are planted on purpose. A run's *tapes*
-//! are its recorded random decisions.
+//! are its recorded random decisions, and its *trace* is its log. The shrinker replays the run with decisions removed
+//! or set to zero, and keeps the edits with which it still fails.
+//!
+//! A run's result is a `Ran`. Its list `broken` has the failures: panics, and violations of an invariant (a "promise").
 
 use sealpost::pipeline::consume::AckOrRetry;
 use sealpost::ports::CallResult;
@@ -60,13 +63,15 @@ pub fn check_shrinks() {
     assert_eq!(shrunk.ran, again.ran, "shrinking is no game of chance");
     assert!(shrunk.runs <= CHECK_RUNS_MAX);
     assert!(shrunk.ran.first_failure(kind).is_some());
-    // At most half of the trace lines and a quarter of the non-zero decisions may remain.
+    // `line` is the trace line at which a run fails. At most half of the lines up to it may remain, and a quarter of
+    // the non-zero decisions.
     assert!(
         shrunk.line() * 2 <= long.first_failure(kind).expect("broken").line,
         "{}",
         shrunk.line()
     );
     assert!(nonzero_decisions(&shrunk.ran.tapes) * 4 <= nonzero_decisions(&long.tapes));
+    // The trace ends with the violation. I11 is the number of `AckAfterWrite`.
     assert!(shrunk.trace().last().is_some_and(|line| line.contains("BROKEN I11")));
     // Without the bug, the same decisions give a clean run.
     assert!(

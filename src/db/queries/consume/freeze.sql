@@ -11,16 +11,16 @@ SET
   -- The provider, our account there, and the positions of the recipients who are excluded from the mail.
   provider = mail.value ->> 'provider', provider_scope = :provider_scope, left_out = mail.value ->> 'left_out',
   updated_at = :now,
-  -- Unsubscribe links of older releases contain only the mail's id, so they need a database row even after the mail is
-  -- deleted. `link_needs_row` is true if the request may have such a link. Otherwise `standalone_request` gets the
-  -- start of the request's hash, which shows the deletion job that this exact request needs no row.
+  -- Tells the job that deletes old mails whether this one's unsubscribe link works without a database row:
+  -- * The start of the request's hash means that it does. The mark thus holds for this exact request only.
+  -- * NULL means that it may not: a link that an older release has rendered contains nothing but the mail's id.
   standalone_request = iif(mail.value ->> 'link_needs_row', NULL, substr(mail.value ->> 'sha256', 1, 8))
 FROM json_each(:mails) mail
 WHERE outbox.id = mail.value ->> 'id'
   -- Skip a mail whose request was stored earlier.
   AND mail.value ->> 'is_new'
-  -- Link all mails of a request or none. Each must still be locked by this Worker (:token), and have no request yet
-  -- (`request_sha256` is NULL).
+  -- Link all mails of a request or none, because its bytes send them all. The subquery lists the requests to skip:
+  -- those with a mail that this Worker (:token) no longer has locked, or that already has a request.
   AND mail.value ->> 'request' NOT IN (
     SELECT member.value ->> 'request'
     FROM json_each(:mails) member

@@ -6,9 +6,10 @@
 -- `deployed` templates, has version 4, so the mail becomes due at once.
 UPDATE outbox
 SET
-  -- Setting `claims_before` keeps the earlier failures to render from lengthening the retry delay.
+  -- The retry delay grows with `claim_count - claims_before`, the times that a Worker has picked the mail up. Reduce
+  -- that to the real attempts to send, so that the failures to render do not lengthen the delay.
   status = 'retry', cause = 'readable_again', dead_class = NULL, claims_before = claim_count - attempt_count,
-  -- A mail that fails again then stores the new version, and is not retried once more.
+  -- If the mail fails again, it stores the new version, and so waits for yet another one.
   template_version = NULL,
   next_attempt_at = :now, relay_at = :now, updated_at = :now
 WHERE seq IN (
@@ -24,9 +25,11 @@ WHERE seq IN (
     -- Skip mails that kept crashing Workers, or that an operator has resent to some of their recipients.
     AND o.cause NOT IN ('claims_exhausted', 'partly_sent_again')
     AND (o.template_version IS NULL OR o.template_version <> deployed.value ->> 'version')
-    -- A mail without a template is retried only if its `family` (kind of mail) was unknown, which is this cause.
+    -- A mail without a template is retried only for 'outbox_id_unclaimed', which means that the Worker did not know
+    -- its `family` (kind of mail). The join shows that this deployment does.
     AND (o.template IS NOT NULL OR o.cause = 'outbox_id_unclaimed')
-    -- The mail must have waited a while, or two deployments running side by side would retry it every minute.
+    -- :given_up_until is ten minutes ago. Without that wait, two deployments that run side by side would pass the mail
+    -- back and forth every minute.
     AND o.updated_at <= :given_up_until
   LIMIT :rows_max
 )

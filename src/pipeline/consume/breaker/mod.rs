@@ -4,7 +4,8 @@
 //!
 //! A clear fault, such as a wrong API key, starts a full pause at once. Its `scope` is all mail (`*`), one family (kind
 //! of mail), or one provider. When its time is up, a single mail is sent as a *probe*. Success ends the pause, and
-//! failure renews it.
+//! failure renews it. A *health check*, which is a request without a recipient, can test a provider too, but does not
+//! reveal every fault.
 //!
 //! Other refusals leave open who is at fault, so they are counted in a *streak*. Refused mails to Ada and Bob pause
 //! nothing, since both addresses may be mistyped. A third, to Eve, starts a *partial* pause, which holds back only bulk
@@ -31,7 +32,7 @@ const STREAK_RECIPIENTS: usize = 3;
 const STREAK_MAILS: u32 = 20;
 /// For how many ticks (minutes) health checks may try to detect an account fault, before a real mail has to probe.
 const HEALTH_CHECK_TICKS: u32 = 2;
-/// The wait of a mail that a partial pause blocks.
+/// The cause with which a mail waits under a partial pause. It also identifies such a pause in `newly_paused`.
 const PARTIAL_PAUSE: Wait = Wait::ProviderRefuses;
 
 /// The evidence that one response gives about the provider's health.
@@ -58,7 +59,7 @@ pub(super) enum Signal {
 pub(super) struct UnexplainedRefusal {
     /// The partial pause that a long enough streak starts.
     pub(super) partial_pause: PausePlan,
-    /// Whether this is the provider's first refusal of the mail.
+    /// Whether this is the provider's first refusal of the mail. It is always false for a batch.
     pub(super) is_first_refusal: bool,
     /// Set if the mail may have been delivered despite the error. Then even first attempts are risky, so a long streak
     /// starts this full pause.
@@ -72,14 +73,13 @@ pub(super) struct PausePlan {
     /// The length doubles with each failed probe, up to `max_length`.
     pub(super) initial_length: Duration,
     pub(super) max_length: Duration,
-    /// Set if a health check (a request without a recipient) might miss the fault. After this time a real mail has to
-    /// probe.
+    /// Set if health checks might miss the fault. After this time a real mail has to probe.
     pub(super) mail_probes_after: Option<Duration>,
 }
 
 impl PausePlan {
-    /// A fault of the account, for which the provider clearly refuses all mail. Real mails may probe it early, since a
-    /// refusal delays them by only a second.
+    /// Plans the pause for a fault of the account, such as a wrong API key. Real mails may probe it early: a refused
+    /// probe has certainly not gone out, so it can safely be sent again.
     pub(super) fn of_account(
         reason: &'static str,
         initial_length: Duration,
@@ -179,7 +179,8 @@ impl<'a> Breaker<'a> {
     }
 
     /// Whether the provider has refused this mail and accepted another since, which suggests that the mail itself is at
-    /// fault.
+    /// fault. Only an acceptance ends a streak, so that is the case if there is no streak now, or if the present one
+    /// began after the refusal.
     pub(super) fn has_accepted_others_since(&self, mail: &Mail, provider: &str) -> bool {
         let refused_at = mail.refusals_by(provider).and_then(|refusals| refusals.last_at);
         refused_at.is_some_and(|at| self.streak(provider).is_none_or(|streak| at < streak.since))
@@ -205,12 +206,15 @@ impl<'a> Breaker<'a> {
         }
     }
 
-    /// Adds the refusal to the provider's streak, and starts a pause if the streak is long enough:
+    /// Counts the refusal in the provider's streak, and acts on the first case that applies:
     ///
-    /// | The streak has | under 20 mails | 20 mails or more                                     |
-    /// |----------------|----------------|------------------------------------------------------|
-    /// | 0-2 recipients | no pause       | partial pause without an alarm                       |
-    /// | 3 recipients   | partial pause  | the refusal's full pause if it has one, else partial |
+    /// 1. It is no first refusal, and a partial pause would let the mail pass: nothing is counted or paused. Otherwise
+    ///    the retries of an urgent mail to an invalid address would keep renewing the pause before others could probe.
+    /// 2. The streak has 3 recipients and 20 mails, and the refusal has a `full_pause`: that pause starts.
+    /// 3. The streak has 3 recipients: a partial pause starts.
+    /// 4. The streak has 20 mails: a partial pause starts, but raises no alarm.
+    /// 5. Others were accepted since this mail's last refusal: the partial pauses that it has probed end.
+    /// 6. Otherwise no pause changes.
     fn observe_unexplained(&mut self, refusal: UnexplainedRefusal, mail: &Mail, provider: &'static str, now: Millis) {
         let has_accepted_others_since = self.has_accepted_others_since(mail, provider);
         let mut streak = self.streak(provider).cloned().unwrap_or_else(|| Streak {
@@ -224,8 +228,6 @@ impl<'a> Breaker<'a> {
         }
         streak.recipients.truncate(STREAK_RECIPIENTS);
 
-        // Retries that bypass a partial pause must not renew it. Otherwise an urgent mail to an invalid address would
-        // keep renewing the pause before any other mail could probe.
         let is_exempt_retry =
             !refusal.is_first_refusal && self.conditions.settings.passes_partial_pause(mail, provider);
         if is_exempt_retry {
@@ -261,8 +263,8 @@ impl<'a> Breaker<'a> {
         }
     }
 
-    /// Starts a pause. A probe during an outage with ambiguous responses puts its mail at risk, so probes get rarer as
-    /// such an outage lasts.
+    /// Starts a full pause. If the provider is already paused for an ambiguous failure, such as a timeout, each failed
+    /// probe leaves one more mail that may or may not have gone out. So probes get rarer as that pause gets older.
     fn observe_failure(&mut self, mut plan: PausePlan, mail: &Mail, provider: &str, now: Millis) {
         if let Some(pause) = self.conditions.pause(&pause_scope(provider))
             && self.config.providers.is_for_ambiguous_failure(pause)

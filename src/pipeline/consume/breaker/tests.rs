@@ -77,13 +77,16 @@ fn mail_refused_at(at: Millis) -> Mail {
 #[derive(Clone, Copy, Debug)]
 enum Response {
     Accepted,
+    /// A clear failure of the provider, which starts a full pause at once.
     Outage,
     /// A new mail to this recipient is refused.
     Refused(&'static str),
     /// A mail that was refused during this streak is refused again.
     RefusedAgainInStreak,
-    /// A mail that was refused before this streak is refused again.
+    /// A mail that was refused before this streak is refused again. Only an acceptance ends a streak, so this implies
+    /// that another mail was accepted in between.
     RefusedAgainFromEarlier,
+    /// A batch of new mails is refused, which adds neither a recipient nor a mail to the streak.
     BatchRefused,
 }
 
@@ -170,7 +173,8 @@ fn consecutive_refusals_of_several_mails_start_a_pause() {
 #[test]
 fn a_partial_pause_stops_no_first_attempt_and_yields_to_a_full_one() {
     let down = Some(Wait::ProviderDown);
-    // `expected` is why a new mail and a previously refused mail wait, in that order.
+    // The columns are the responses, why a new mail and a previously refused mail then wait (`None` if they need not),
+    // and whether a pause has ended.
     for (responses, expected, has_ended) in [
         (
             vec![Refused("a"), Refused("b"), Refused("c")],
@@ -222,8 +226,8 @@ fn a_mail_that_passes_a_partial_pause_is_not_its_probe() {
 
 #[test]
 fn a_probe_that_is_itself_at_fault_ends_only_a_partial_pause() {
-    // `provider_refuses` is a partial pause, and `timed_out` a full one. If other mail was accepted since the
-    // probe's last refusal, the probe itself is at fault.
+    // `provider_refuses` is a partial pause, and `timed_out` a full one. The last response is the probe's. With
+    // `RefusedAgainFromEarlier`, other mail was accepted between its two refusals, so the probe itself is at fault.
     for (reason, responses, ends) in [
         ("provider_refuses", vec![RefusedAgainFromEarlier], true),
         ("provider_refuses", vec![Refused("a"), RefusedAgainInStreak], false),
@@ -330,7 +334,8 @@ fn a_probe_ends_or_renews_only_the_pauses_that_apply_to_it() {
         config("smtp"),
         ["notice", "report", "provider:resend", "provider:smtp"].map(|scope| pause(scope, 0)),
     );
-    // The probe is a `notice` mail at Resend, so the pauses of `report` and SMTP never change.
+    // The probe is a `notice` mail at Resend, so the pauses of `report` and SMTP never change. The columns are the
+    // probe's result, the pauses that end, those that are renewed, and whether further calls to Resend must wait.
     for (signal, ended, renewed, cools_down) in [
         (Signal::Accepted, "notice provider:resend", "", false),
         (Signal::MailRefused, "notice provider:resend", "", false),
@@ -367,10 +372,9 @@ fn a_failed_probe_renews_the_global_pause_but_not_the_family_pause() {
 
 #[test]
 fn probes_get_rarer_while_an_ambiguous_fault_lasts() {
-    // After an ambiguous fault, nobody can tell whether the probing mail was delivered, so probes should be rare. The
-    // wait before a probe grows from `initial_wait` to the age of the pause (100 s), but at most eightfold, which gives
-    // `expected`. Both are in seconds. The faults of the last three rows certainly deliver nothing, so their wait does
-    // not grow.
+    // The first three faults are ambiguous: nobody can tell whether a probe was delivered, so probes should be rare.
+    // The wait before one grows from `initial_wait` to the age of the pause (100 s), but at most eightfold.
+    // The last three faults certainly deliver nothing, so their wait does not grow. All waits are in seconds.
     for (provider, reason, initial_wait, expected) in [
         ("resend", "service_unavailable", 200, 200),
         ("resend", "service_unavailable", 30, 100),
