@@ -1,8 +1,8 @@
 // `sealpost restore`: replaces a deployment's database with a backup file.
 //
 // 1. The file is checked: it must be intact, and fit the Worker's schema and secrets.
-// 2. If the database is in use, or with `--dry-run`, the command only prints what would be lost. The user must first
-//    close such a database with `backup --close`. A closed database accepts no mail.
+// 2. If the database is in use (open, and not empty), or with `--dry-run`, the command only prints what would be lost.
+//    The user must first close a database in use with `backup --close`. A closed database accepts no mail.
 // 3. The tables are emptied and filled. The database stays closed, so an interrupted restore can be run again.
 // 4. The Worker opens the database. Unless the backup is up to date, it pauses sending, because mails that are waiting
 //    in the backup may have gone out since.
@@ -41,17 +41,25 @@ export async function restore(options: Record<string, string>): Promise<void> {
   await printLosses(worker, state, file, path);
   const howToClose = `The database is in use and holds mails. Only if you mean to replace them at that cost, save them and stop all mail with ${worker.commands.command('backup --close --file present.db')}, and then restore. `;
   const conclusion = (mustClose ? howToClose : '') + unchangedNotice(worker, state);
+  // A dry run has done its job. A real run has restored nothing, so it ends with the same text as an error.
   if (!isDryRun) throw new Refusal(conclusion);
   say(conclusion);
 }
 
-/** Both a restore and `--reopen` end by opening the database. This refuses the cases in which that would do harm. */
+/**
+ * Both a restore and `--reopen` end by opening the database. For a Worker that reports `isClosed`, this is refused in
+ * three cases:
+ *
+ * - The mails have moved to another database. If this one were opened too, both would send them.
+ * - The mails may have moved, and the Worker's release is too old to say whether they have.
+ * - The Worker refuses mail only because it was deployed to await a backup. The database itself was never closed, and
+ *   has live data that a restore would overwrite.
+ */
 function refuseIfUnsafeToOpen(worker: Worker, state: State): void {
   const { holdsData, awaits: awaitedBackup, move: movedAway, isInUse: hasLiveData } = state;
-  // If the mails have moved to another database, both would send them. An old Worker cannot tell whether they have.
+  // A database that awaits a backup is the destination of a move, not its source.
   const mayBeSourceOfMove = holdsData && !awaitedBackup;
   if (mayBeSourceOfMove && !reportsMoves(state)) throw new Refusal(upgradeFirst(worker.commands));
-  // A Worker that waits for a backup reports `isClosed` even if its database is live. A restore would overwrite that.
   if (movedAway || hasLiveData) throw new Refusal(unchangedNotice(worker, state));
 }
 
@@ -74,8 +82,8 @@ async function printLosses(worker: Worker, state: State, file: BackupFile, path:
 async function replaceDatabase(worker: Worker, state: State, file: BackupFile): Promise<void> {
   const { url, commands } = worker;
   const summary = summaryOf(file);
-  // Print the cancellations and erasures that the restore undoes. A dry run shows them too, but there may be more by
-  // now, and the restore deletes the record of them.
+  // Mails that were canceled or erased since the backup come back with it. Print those operations now, because the
+  // restore deletes the record of them.
   for (const line of await undoneOperations(worker, state, file)) say(line);
   // Every later request carries this id. A file that `sealpost backup` did not write has none, so it gets a new one.
   worker.backup = file.info()?.id ?? newId();

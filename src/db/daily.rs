@@ -40,8 +40,8 @@ pub struct Allowance {
     pub counted: i64,
     /// `counted`, plus the mails that other Workers have claimed and may be about to send.
     pub used: i64,
-    /// What `used` was when an earlier attempt counted the mail today. A retry compares this with `ceiling`, so that
-    /// later mails cannot displace it.
+    /// The position that the mail got when an earlier attempt counted it today, if one did. A retry keeps that
+    /// position. Otherwise later mails could fill the quota, and hold back a mail that is already counted in it.
     pub used_before_charge: Option<i64>,
 }
 
@@ -105,23 +105,26 @@ pub(super) fn count<'a>(
 }
 
 /// Makes held mails due again, as far as their apps' quotas allow.
+///
+/// A released mail is not counted until it is sent, so it gets a *reservation* of quota meanwhile. Otherwise the next
+/// run of the cron job would give the same quota to other mails.
 pub(super) fn release(transaction: &mut TransactionBuilder, config: &Config, now: Millis) {
     let has_limits = !config.daily_limits.is_empty();
     let (limits, day) = (json(&config.daily_limits), day_of(now));
     if has_limits {
-        // First delete old counters, and free the quota reserved for released mails that cannot use it. Such a mail may
-        // be waiting on purpose (`deliberate_wait_causes` lists those reason codes), or sending may be switched off for
-        // its kind of mail (`is_held_by_family` has that switch for each kind).
+        // Delete old counters, and the reservations of mails that are not about to be sent. That includes mails that
+        // wait on purpose, as in a pause, and those whose family (kind of mail) is switched off. A wait is on purpose
+        // if monitoring does not count it as late.
         transaction.add(query!(
             "daily/prune",
-            deliberate_wait_causes = json(&Wait::causes(|entry| !entry.is_late)),
+            deliberate_wait_causes = json(&Wait::causes(|wait| !wait.is_late)),
             is_held_by_family = config.policy.is_held_by_family(),
             day,
             rows_max = PRUNED_ROWS_MAX
         ));
     }
-    // If an app's quota was removed, its mails are released only if their API token is still valid, because a removed
-    // one may have leaked.
+    // This runs even without quotas, because mails may still be held under one that was removed. Those are released
+    // only if their API token is still valid, because the app may have been removed after its token leaked.
     transaction.add(query!(
         "daily/release",
         limits = &limits,
@@ -131,7 +134,7 @@ pub(super) fn release(transaction: &mut TransactionBuilder, config: &Config, now
         rows_max = WAKE_ROWS_MAX
     ));
     if has_limits {
-        // Remember the released mails, so that the next run does not give their share of the quota to others.
+        // Make the reservations.
         transaction.add(query!("daily/note_released", limits, now));
     }
 }

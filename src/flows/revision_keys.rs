@@ -1,16 +1,19 @@
-//! Computes the hashes by which the database finds all revisions of a renewal notice, so that a correction can cancel
-//! the mails that it replaces. There are two kinds:
+//! Computes the keys by which the database finds all revisions of a notice about a subscription's renewal.
 //!
-//! | Hash | Covers | Stored for |
+//! An app corrects a notice by submitting it again with a higher revision number, and the correction must find the
+//! mails that it replaces in order to cancel them. A key is a hash, made with a secret, of one of two kinds:
+//!
+//! | Key | Covers | Stored for |
 //! |---|---|---|
-//! | *notice key* (in the database, "fact key") | subscription, period and kind | the notices of the renewal flow |
+//! | *notice key* | subscription, period and kind | the notices of the renewal flow |
 //! | *business key* | the same, and the revision | every mail |
 //!
 //! The notice key finds all revisions at once. A notice that came through `/v1/intents` or an earlier release has
 //! none, so the business keys of the likely revisions are tried too.
 //!
-//! An earlier revision may have been hashed in another namespace of the app (*key space*), or with an older secret from
-//! `KEY_SECRETS`. Each hash is therefore computed for every space and secret.
+//! Since an earlier revision, `KEY_SECRETS` may have been rotated, or a change of the app's settings may have given it
+//! another *key space*, the namespace that is part of each hash. Each key is therefore computed for every space and
+//! secret.
 
 use crate::config::{Config, KeySpaces, Owners};
 use crate::db::intake::revisions::RevisionKey;
@@ -20,7 +23,7 @@ use crate::mail::proof::keys::{business_keys, revisionless_keys as notice_keys};
 /// How many lower revisions, besides revision 0, a correction looks up by business key.
 const REVISIONS_BELOW_MAX: u32 = 16;
 
-/// Returns the hashes of all these notices. The revisions of one notice share a `key_group`, which is the position of
+/// Returns the keys of all these notices. The revisions of one notice share a `key_group`, which is the position of
 /// the first of them in the request.
 pub(super) fn revision_keys(config: &Config, notices: &[Intent]) -> Vec<RevisionKey> {
     let owners = Owners::of_caller(config);
@@ -28,6 +31,7 @@ pub(super) fn revision_keys(config: &Config, notices: &[Intent]) -> Vec<Revision
     let mut earlier_notice_keys = Vec::new();
     for (position, notice) in notices.iter().enumerate() {
         let spaces = owners.key_spaces(&notice.family);
+        // Any one notice key is enough to tell whether this request has another revision of the same notice.
         let notice_key = notice_keys(&config.keys, &spaces.current, &notice.identity)
             .into_iter()
             .next();
@@ -49,7 +53,8 @@ fn keys_in_space(
     spaces: &KeySpaces,
     space: &str,
 ) -> Vec<RevisionKey> {
-    // All keys are looked up. Notice keys are also stored, in the spaces in which the app records new mails.
+    // All keys are looked up. Notice keys are also stored for later corrections to find: in the current space, and in
+    // `spaces.stored`, whose keys survive a renaming of the app.
     let stores_notice_keys = space == spaces.current || spaces.stored.iter().any(|other| other == space);
     let to_look_up = |key| RevisionKey {
         key_group,
@@ -68,7 +73,7 @@ fn keys_in_space(
         for (notice_key, revision_0_key) in notice_keys_of_secret.iter().zip(keys_of_revision(0)) {
             keys.push(to_look_up(revision_0_key));
             keys.push(RevisionKey {
-                // The database also stores a key that comes with the id of its secret.
+                // `Some` tells the database to store the key. With `None`, it only looks the key up.
                 secret_id: stores_notice_keys.then(|| secret.id().to_owned()),
                 ..to_look_up(notice_key.clone())
             });

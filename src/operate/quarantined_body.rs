@@ -2,12 +2,12 @@
 //!
 //! The quarantine holds input that Sealpost could not read: queue messages, provider events and apps' mail requests
 //! (*intents*). One-time codes and links in it are masked. If it may belong to a *sensitive* family, a kind of mail
-//! that no operator may read, only its outline is shown.
+//! that no operator may read, only its *outline* is shown: its family, recipient, type and time.
 
 use serde_json::Value;
 
 use crate::config::Config;
-use crate::db::stored_mail::named_by;
+use crate::db::stored_mail::named_by as find_mail_by_any_id;
 use crate::mail::envelope::Envelope;
 use crate::mail::id::is_provider_message_id;
 use crate::mail::message::content::SECRET;
@@ -23,7 +23,11 @@ pub(super) const PROVIDER_EVENT: &str = "receipts";
 /// The `source` of an entry that only points to an unreadable stored mail.
 pub(super) const STORED_MAIL: &str = "outbox";
 
-/// Returns the redacted body of a quarantine entry.
+/// Returns the redacted body of a quarantine entry. There are three cases:
+///
+/// - A mere reference to a mail has none of its text, and can be shown.
+/// - An intent names its family, and lists the values to mask in its `secret` field.
+/// - A provider's event may quote its mail, so the stored mail is looked up to learn its family and secrets.
 pub(super) async fn without_secrets(
     database: &impl Database,
     config: &Config,
@@ -36,12 +40,11 @@ pub(super) async fn without_secrets(
         return Ok(mask_secret_field(body));
     }
     // Input whose family cannot be determined is treated as sensitive if any family is.
-    let may_be_sensitive = config.policy.families().any(|family| family.sensitive);
-    let may_be_intent = source != PROVIDER_EVENT;
-    if may_be_intent {
+    let has_sensitive_family = config.policy.families().any(|family| family.sensitive);
+    if source != PROVIDER_EVENT {
         let intent: Value = serde_json::from_str(body).unwrap_or_default();
         let family = intent.get("family").and_then(Value::as_str);
-        let is_sensitive = family.map_or(may_be_sensitive, |family| config.policy.is_sensitive(family));
+        let is_sensitive = family.map_or(has_sensitive_family, |family| config.policy.is_sensitive(family));
         return Ok(if is_sensitive {
             outline(body)
         } else {
@@ -52,14 +55,14 @@ pub(super) async fn without_secrets(
     // place of `@`.
     let ids = body.split(['"', '\\', '<', '>']).map(|text| text.replace('@', "_"));
     let ids: Vec<String> = ids.filter(|text| is_provider_message_id(text)).take(IDS_MAX).collect();
-    // If the event's mail is found and may be read, mask that mail's secrets. If there is no mail and no sensitive
-    // family, only the Worker's own secrets need masking.
-    Ok(match named_by(database, &ids).await? {
+    Ok(match find_mail_by_any_id(database, &ids).await? {
         Some(mail) => match MailView::of(&mail, config) {
             Some(view) if !view.is_withheld() => view.hide_in_report(body),
+            // The mail is withheld from operators, or it is unreadable and so its secrets are unknown.
             Some(_) | None => outline(body),
         },
-        None if may_be_sensitive => outline(body),
+        None if has_sensitive_family => outline(body),
+        // Without a mail, the only known secrets are the Worker's own.
         None => config.credentials.secrets.hide(body),
     })
 }

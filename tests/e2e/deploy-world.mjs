@@ -3,7 +3,14 @@
 //
 // To move mails from database A to B, the user closes A with a backup, say `bkp_1`, so that A accepts no more mail.
 // `deploy` marks A as moved, and uploads a version with a higher `DATABASE_EPOCH` and `AWAITED_BACKUP=bkp_1`. That
-// version refuses mail until `bkp_1` is restored into B. The value `any_…` awaits any backup, and `none_…` awaits none.
+// version refuses mail until `bkp_1` is restored into B.
+//
+// The value of `AWAITED_BACKUP` is the version's start condition, and has one of three forms:
+//
+// - `bkp_…` awaits that backup, as in the move above.
+// - `any_…` awaits any backup, because the database was lost.
+// - `none_…` awaits nothing, because the user has chosen to start without the earlier mails.
+//
 // These rules imitate src/api/backup/; tests/package/team.test.mjs runs the real ones.
 import { RESERVATION } from '../../npm/deploy/api.ts';
 import { variablesOf } from '../../npm/deploy/database-plan.ts';
@@ -88,7 +95,7 @@ export class World {
       holdsData: database.mails.length > 0,
       isClosed: Boolean(database.isClosed || awaits),
       expects: (isUnmet ? awaits : database.closingBackupId) ?? null,
-      // Only versions from before a move see the database as moved.
+      // A version from before the move, as after a rollback, must not use this database. A later one may move back.
       move: database.move?.epoch > Number(epoch) ? database.move : null,
       createdAt: database.createdAt,
       appWebhookSha256: sha256(version.secrets.APP_WEBHOOK_SECRETS ?? ''),
@@ -104,7 +111,8 @@ export class World {
     const database = this.databaseOf(version);
     const state = this.state(version);
     if (state.awaits || state.move) return undefined;
-    // The database was in use under this version, so a `none_…` must not hide the closing backup from `expects`.
+    // A `none_…` has no restore that would mark it as met, so that is done here. While it is unmet, `state` would not
+    // report the new backup in `expects`.
     if (!state.isClosed) database.metConditions.push(version.described.vars.AWAITED_BACKUP);
     Object.assign(database, { isClosed: true, closingBackupId: `bkp_${this.now++}` });
     return { id: database.closingBackupId, mails: [...database.mails] };
@@ -117,6 +125,7 @@ export class World {
     const isInUse = !database.isClosed && holdsData;
     const awaitsOtherBackup = awaitedBackup?.startsWith('bkp_') && awaitedBackup !== file.id;
     if (movedAway || isInUse || awaitsOtherBackup) return undefined;
+    // A backup is outdated once the database has been opened with it, because mails may have been sent since.
     const hasAllMails = losslessBackup === file.id && !database.metConditions.includes(file.id);
     database.mails = [...file.mails];
     database.metConditions.push(file.id);
@@ -130,7 +139,8 @@ export class World {
     const { awaits: awaitedBackup, expects: losslessBackup, move: movedAway, holdsData } = this.state(version);
     if (movedAway || !database.isClosed) return undefined;
     const isUpToDate = losslessBackup === database.closingBackupId;
-    // If another database was used since the closing, this one must have nothing to send or await.
+    // The two differ if the user moved away and has come back. The mails here may have been sent from the other
+    // database meanwhile, so this one may reopen only if it is empty and awaits no backup.
     if (!isUpToDate && (holdsData || awaitedBackup)) return undefined;
     this.#open(version);
     return 'open';

@@ -75,6 +75,7 @@ suite('a team', { concurrency: 2 }, () => {
     const asAdmin = (args) => inClone(`SEALPOST_OPERATOR_TOKEN=${adminToken} npx sealpost ${args} --env production`);
     await assertMistakesInCiChangeNothing(project, secretVariables);
 
+    // The first deployment fails after it has created the queues. Running it again must finish the job.
     account.failsUploads = true;
     await assertCommand(
       inWorkersBuild('sealpost', `${secretVariables} npx sealpost deploy`),
@@ -91,6 +92,7 @@ suite('a team', { concurrency: 2 }, () => {
       /^wrangler +warns: .*workers_dve/ms,
     );
     assert.equal(account.workers.sealpost.secrets.KEY_SECRETS, key);
+    // `blog` has no token. Without an admin's token, `deploy` cannot be sure of that, so it only warns.
     addVariable('PRODUCER_RULES = "blog: mails=own"');
     await assertCommand(inClone('CI=true npx sealpost deploy'), 0, /^warning .*blog/m);
     // A later deployment uploads no secrets.
@@ -99,6 +101,8 @@ suite('a team', { concurrency: 2 }, () => {
     project.editConfig(/^PRODUCER_RULES.*\n/m, '');
     await assertCommand(asAdmin('backup --file mail.db'), 0);
 
+    // The database is a Durable Object, and is deleted with the Worker. The new Worker needs the old secrets and the
+    // backup to recognise Ada's mail as a duplicate, so it must accept no mail without them.
     await edge.delete();
     await assertCommand(
       inClone(`CI=true ${AWS} npx sealpost deploy`),
@@ -125,6 +129,7 @@ suite('a team', { concurrency: 2 }, () => {
       `CI=true ${AWS} DATABASE_TOKEN=token SEALPOST_PRODUCER_TOKEN=${'a'.repeat(32)} KEY_SECRETS=${keys} RECIPIENT_SECRET=${recipient} npx sealpost deploy`;
     await assertCommand(deploy(key, secret), 0);
     await sendAndWait('Ada');
+    // A database at Turso outlives the Worker. Its hashes are useful only with the secrets that made them.
     await edge.delete();
     await assertCommand(
       inClone(deploy(`k1:${randomSecret()}`, secret)),
@@ -137,6 +142,7 @@ suite('a team', { concurrency: 2 }, () => {
       0,
       /^warning .*cannot confirm the value of KEY_SECRETS\./m,
     );
+    // `--leave-mails` deletes no mail at Turso, so Ada's is still recognised.
     await assertCommand(inClone(`${deploy(key, secret)} --leave-mails`), 0);
     assert.deepEqual([(await submit('Ada')).mail.duplicate, sentTo], [true, ['Ada']]);
   });
@@ -201,7 +207,8 @@ suite('a team', { concurrency: 2 }, () => {
     const { hasPreviews, metadata } = account.workers.sealpost;
     assert.deepEqual([hasPreviews, metadata.bindings.find(({ name }) => name === 'FILES').jurisdiction], [true, 'eu']);
 
-    // Rename staging to `env.production`, which then takes precedence over the top level.
+    // So far, production was the top level of wrangler.toml. An `env.production` takes that role from it, so renaming
+    // the staging section must move the subscription back to staging's queue.
     project.editConfig(/env\.staging/g, 'env.production');
     project.editConfig(/^\[+env\.production/m, '[env.production]\nname = "sealpost-staging"\n$&');
     // A queue that is outside the configured jurisdiction must cause a warning.

@@ -1,13 +1,15 @@
 //! Tests that the database rows which common operations read do not grow with the number of stored mails.
 //!
-//! A tick is one run of the cron job, which queues due mails and prunes the content of old ones.
+//! The operations are an intake (recording an app's mail), a batch (sending the queued mails), a tick, and a click on
+//! an unsubscribe link. A tick is one run of the cron job, which publishes due mails to the queue and prunes the
+//! content of old ones.
 
 use sealpost_testkit::{SECOND, TestWorld, click_unsubscribe_link, config_with, notice_with_key};
 
-/// Returns the rows read by an intake, a consumer's batch, a tick that publishes one mail, and an unsubscribe click.
+/// Returns the rows that each operation reads in a database with `stored_mails` other mails.
 async fn rows_read_by_operation(stored_mails: i64) -> [(&'static str, u64); 4] {
-    // The sent mails are large and due for pruning. The small budget makes a tick prune the same number for any
-    // `stored_mails`.
+    // Half of the stored mails are due for pruning. A small budget of requests makes the tick prune equally many for
+    // any `stored_mails`. Otherwise it would rightly read more rows in the larger database.
     let world = TestWorld::with(config_with(&[("SUBREQUEST_BUDGET", "13")])).await;
     let id = world.record_notice().await;
     world.consume_all_once().await;
@@ -21,7 +23,7 @@ async fn rows_read_by_operation(stored_mails: i64) -> [(&'static str, u64); 4] {
     let intake = take_rows_read();
     world.consume_all_once().await;
     let batch = take_rows_read();
-    // The queue refuses this mail's message, so that the tick has to publish it.
+    // The queue refuses this mail's message. The tick publishes such a mail once it is 30 seconds old.
     world.broker.start_refusing();
     world.record(&[notice_with_key("two")]).await;
     world.broker.stop_refusing();
@@ -41,7 +43,8 @@ async fn rows_read_by_operation(stored_mails: i64) -> [(&'static str, u64); 4] {
 
 /// Inserts mails modelled on the mail `id`. Half were sent to its recipient, and half are due far in the future.
 async fn insert_history(world: &TestWorld, id: &str, stored_mails: i64) {
-    // Odd rows are the sent mails. 9e12 is a time far in the future.
+    // Each `iif(i % 2, a, b)` gives `a` for a sent mail and `b` for a waiting one. The time 1 is long ago, and 9e12 is
+    // far in the future. Every mail claims to have 1e6 bytes of content.
     let insert_mails = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ?1)
       INSERT INTO outbox (id, family, fingerprint, fingerprint_version, fingerprint_secret_id, recipient_hash,
         idempotency_key, status, cause, provider, provider_scope, provider_message_id, letter_bytes, next_attempt_at,
@@ -56,7 +59,8 @@ async fn insert_history(world: &TestWorld, id: &str, stored_mails: i64) {
     let keys = "INSERT INTO intent_keys (key, secret_id, outbox_id)
       SELECT 'k' || seq, 'k1', id FROM outbox WHERE id LIKE 'ntc_bulk%'";
     world.sql(keys, vec![]).await;
-    // Mark the inserted mails' events as counted, so that this one-time cost is not measured.
+    // The statistics of bounces and complaints read each new event once. Skip the events of the inserted mails, so that
+    // this one-time cost is not measured.
     let counted = "UPDATE outbox_rates_position SET counted = (SELECT max(seq) FROM events)";
     world.sql(counted, vec![]).await;
 }

@@ -45,7 +45,7 @@ fn advance_to(world: &TestWorld, text: &str) {
     world.clock.advance(at.since(now));
 }
 
-/// Returns `intent` with `members` added.
+/// Returns `intent`, an app's request for a mail, with these JSON `members` added.
 fn with_members(mut intent: Json, members: &Json) -> Json {
     for (name, value) in members.as_object().expect("members") {
         intent[name] = value.clone();
@@ -121,7 +121,8 @@ async fn a_window_counts_from_the_business_time_and_is_never_wider_than_the_fami
     let absolute = json!({ "notBefore": "2026-02-27T20:00:00Z", "notAfter": "2026-03-01T10:30:00+01:00" });
     assert_eq!(record(&world, "n1", absolute).await, id);
 
-    // The family's window is 7 March 9:00 to 9 March 9:00.
+    // The family of renewal notices has its own window, from 72 to 24 hours before `businessAt`: here 7 March 9:00 to 9
+    // March 9:00. A request can narrow it at either end, but cannot widen it.
     let mut ids = Vec::new();
     for (number, (mut members, opens, closes)) in [
         (json!({}), "2026-03-07T09:00:00.000Z", "2026-03-09T09:00:00.000Z"),
@@ -144,7 +145,7 @@ async fn a_window_counts_from_the_business_time_and_is_never_wider_than_the_fami
         ids.extend(world.record(&[renewal(&members)]).await);
         assert_eq!(window(&world, &ids[number]).await, between(opens, closes), "{members}");
     }
-    // Nothing goes out before the window opens, and what missed it never does.
+    // By 6 March, no renewal's window has opened. The clock then jumps over the whole window of the third.
     world.run_without_redelivery_for(64 * DAY, 8 * HOUR).await;
     assert_eq!(world.mailer.call_count(), 1, "the notice alone");
     advance_to(&world, "2026-03-08T10:00:00Z");
@@ -321,21 +322,23 @@ async fn a_mail_due_in_quiet_hours_waits_until_morning_without_using_an_attempt(
         record(&world, "n2", json!({ "notAfter": "2026-01-06T01:00:00Z" })).await,
         record(&world, "n3", to_tokyo).await,
     ];
+    let (waiting, expiring) = (&ids[0], &ids[1]);
     // The provider declines the first two mails just before the quiet hours begin.
     world.mailer.fault_times("security_error", 2);
     world.consume_all_once().await;
     assert_eq!(
-        attempt_and_claim_counts(&world, &ids[0]).await,
+        attempt_and_claim_counts(&world, waiting).await,
         Counts {
             attempts: 1,
             counted_attempts: 1,
             claims: 1
         }
     );
+    // Their retries arrive from the queue at night, and are postponed.
     advance_to(&world, "2026-01-05T23:30:00Z");
     world.transport.reset_round_trips();
     assert_eq!(
-        world.deliver_ids(&[&ids[0], &ids[1]]).await,
+        world.deliver_ids(&[waiting, expiring]).await,
         [AckOrRetry::Acknowledge; 2]
     );
     assert_eq!(
@@ -343,9 +346,9 @@ async fn a_mail_due_in_quiet_hours_waits_until_morning_without_using_an_attempt(
         2,
         "without a call, the third round trip for results is not needed"
     );
-    assert_eq!(world.state(&ids[0]).await, state("retry", "outside_hours"));
+    assert_eq!(world.state(waiting).await, state("retry", "outside_hours"));
     assert_eq!(
-        attempt_and_claim_counts(&world, &ids[0]).await,
+        attempt_and_claim_counts(&world, waiting).await,
         Counts {
             attempts: 1,
             counted_attempts: 1,
@@ -358,7 +361,7 @@ async fn a_mail_due_in_quiet_hours_waits_until_morning_without_using_an_attempt(
     assert_eq!(world.statuses(&ids).await, ["retry", "expired", "sent"]);
     world.run_without_redelivery_for(5 * HOUR, 10 * MINUTE).await;
     assert_eq!(
-        attempt_and_claim_counts(&world, &ids[0]).await,
+        attempt_and_claim_counts(&world, waiting).await,
         Counts {
             attempts: 1,
             counted_attempts: 1,
@@ -366,13 +369,14 @@ async fn a_mail_due_in_quiet_hours_waits_until_morning_without_using_an_attempt(
         },
         "it is not claimed again during the night"
     );
+    // A queue message that arrives just before the quiet hours end is delayed until then.
     advance_to(&world, "2026-01-06T06:59:30Z");
     assert_eq!(
-        world.deliver_ids(&[&ids[0]]).await,
+        world.deliver_ids(&[waiting]).await,
         [AckOrRetry::Retry { delay_seconds: 30 }]
     );
     world.run_without_redelivery_for(10 * MINUTE, MINUTE).await;
-    assert_eq!(world.status(&ids[0]).await, "sent");
+    assert_eq!(world.status(waiting).await, "sent");
 }
 
 #[tokio::test]
@@ -507,8 +511,8 @@ async fn a_version_that_does_not_know_the_family_repeats_only_what_is_in_doubt()
     let mut world = world_with_quiet_nights("2026-01-05T20:50:00Z", &[]).await;
     let original_config = world.config.clone();
     let ids = world.record_notices(2).await;
-    // The first mail is declined, and a 503 leaves the second in doubt. Without the family, its quiet hours are
-    // unknown.
+    // The first mail is declined, and a 503 leaves the second in doubt. Then a version without their family is
+    // deployed. It cannot know the quiet hours, so it holds back the mail that can safely wait.
     world.mailer.fault_once_for("n0@", "security_error");
     world.mailer.fault_once_for("n1@", "service_unavailable");
     world.consume_all_once().await;

@@ -1,7 +1,8 @@
 // Finds the rights that apps would gain by a deployment, perhaps by accident.
 //
-// An entry in the setting PRODUCER_RULES replaces all rules of the token with that name. So even a new entry can widen
-// its rights: if the token `shop` has `per_day=100`, adding `shop: mails=own` drops that daily limit.
+// An app's rules are restrictions, and can be in two places: in the secret of its token, and in its entry in the
+// setting PRODUCER_RULES. An entry replaces all of the token's own rules. So even a new entry can widen the app's
+// rights: if the token `shop` has `per_day=100`, adding `shop: mails=own` drops that daily limit.
 //
 // `before` and `after` are the deployed and the new settings. `listing` has the Worker's tokens, if they could be read.
 // Otherwise only the names of its secrets show which tokens exist (`hasOwnSecret`).
@@ -28,15 +29,19 @@ interface AppRules {
   oldEntry?: string;
   /** The rules in the secret of each of its tokens. */
   tokenRules: string[];
+  /** Whether a secret's name shows that it has a token, whose rules are unknown. */
   hasUnreadableToken: boolean;
 }
 
+/** Returns the own rules of each of the app's tokens, leaving out tokens for which the listing does not show them. */
 function readableTokenRules({ listing, after }: Review, name: string): string[] {
   const tokens = listing?.items.filter((token) => token.kind === 'app' && token.name === name) ?? [];
-  // The rules of a removed token's placeholder still apply to an app that sends over a service binding.
+  // A removed token can leave a placeholder, which keeps its rules but lets nobody in. Those rules matter only to a
+  // bound app: another Worker that sends over a service binding, and so needs no token.
   const applicable = tokens.filter((token) => !isPlaceholder(token) || after.boundApps.includes(name));
   return applicable.flatMap(({ ownRules, namedIn, rules: rulesInForce }) => {
-    // A Worker of 0.4.0 omits `ownRules`. The rules in force are the token's own unless an entry replaces them.
+    // Release 0.4.0 lists only the rules in force. If the app has an entry, those are the entry's, and the token's own
+    // stay unknown.
     const inferredRules = namedIn.includes('PRODUCER_RULES') ? [] : rulesInForce;
     return ownRules ?? inferredRules;
   });
@@ -67,8 +72,10 @@ const droppedFromEntry = (name: string, rules: string[]): string =>
   `the app ${name} loses ${rules.join(' ')} of the deployed PRODUCER_RULES`;
 
 /**
- * Warns of each new name in `BINDING_APPS`, the apps that send over a service binding. If it is an existing app
- * renamed, that app loses its idempotency keys and rules.
+ * Warns of each name in `BINDING_APPS`, the list of bound apps, that may be a new name for an existing app.
+ *
+ * For example, an app has sent with the token `shop`, and switches to a service binding as `store`. It then counts as a
+ * new app, and loses the rules and idempotency keys of `shop`.
  */
 export function checkNewBoundApps({ before, after, isFirstDeployment, secretNames, listing, warnings }: Review): void {
   if (isFirstDeployment) return;

@@ -4,8 +4,12 @@
 // `shpo: per_day=100`, the real token becomes unrestricted. The Worker cannot distinguish that from a token that is yet
 // to be added. `deploy` can, by comparing the running settings (`before`) with the new ones (`after`).
 //
-// With an admin's token, `deploy` gets the Worker's full list of tokens (`listing`). Without one, it sees only the
-// names of the secrets. These reveal a token that has a secret of its own, but none in a list such as PRODUCER_TOKENS.
+// What `deploy` knows about the existing tokens depends on the situation:
+//
+// - Before the first deployment, there is no Worker that could have any.
+// - With an admin's token, it gets the Worker's full list of tokens (`listing`).
+// - Otherwise it sees only the names of the Worker's secrets. PRODUCER_TOKEN_SHOP_1A2B3C4D reveals a token `shop`, but
+//   the tokens inside a shared secret such as PRODUCER_TOKENS stay unseen.
 import { nearestName, type Parsed } from '../../lib/parser.mjs';
 import type { Review } from './findings.ts';
 import { hasOwnSecret, type Kind, type Listing, PREFIX, toSecretName } from './token.ts';
@@ -54,16 +58,23 @@ function hasToken(review: Review, setting: SettingWithNames, name: string): bool
   if (!secretSuggestsToken(review, setting.kind, name)) return false;
   // The secret PRODUCER_TOKEN_MY_SHOP_… fits `my-shop`, `my_shop` and `My-Shop` alike, but the token has only one of
   // these names. So capitals are suspect, and so is a change of the setting from `my-shop` to `my_shop`.
-  const isRespelt = includesSimilar(removedNames(review, setting), name);
+  const isRespelt = includesAnySpelling(removedNames(review, setting), name);
   return name === name.toLowerCase() && !isRespelt;
 }
 
+/**
+ * Reports a name for which no token was found. The first case that applies decides:
+ *
+ * - The name is already deployed, and may have an unseen token: nothing is reported.
+ * - It is new, and another name was probably intended: the deployment is refused.
+ * - It is new, and the listing proves that it has no token: the deployment is refused.
+ * - Any other name causes a warning.
+ */
 function reportName(review: Review, setting: SettingWithNames, name: string): void {
   const { before, isFirstDeployment, listing, title, refusals, warnings } = review;
   const { kind, effectWithoutToken } = setting;
   const isNew = !setting.namesIn(before).includes(name);
   const mayHaveUnseenToken = !isFirstDeployment && !listing;
-  // A name that is already deployed is reported only if its token is certainly missing.
   if (!isNew && mayHaveUnseenToken) return;
 
   const add = `\`npx sealpost token add ${name} ${kind === 'app' ? '--app' : '--role ROLE'} --env ${title}\``;
@@ -76,7 +87,6 @@ function reportName(review: Review, setting: SettingWithNames, name: string): vo
   }
 
   const intendedName = guessIntendedName(review, setting, name);
-  // A new name is refused if it looks like a typo, or the Worker has confirmed that it has no token.
   if (isNew && intendedName) refusals.push(`${problem}, and ${intendedName} would have no entry there. ${remedy}`);
   else if (isNew && listing) refusals.push(`${problem}. ${remedy}`);
   else warnings.push(`${problem}. Until it has one, ${effectWithoutToken}, and /health reports it. ${remedy}`);
@@ -90,11 +100,12 @@ function guessIntendedName(review: Review, setting: SettingWithNames, name: stri
   const candidates = [
     ...removed,
     ...knownNames(review, kind).filter((each) => !names.includes(each)),
-    ...namesInSecrets(review.secretNames, kind).filter((each) => !includesSimilar(names, each)),
+    ...namesInSecrets(review.secretNames, kind).filter((each) => !includesAnySpelling(names, each)),
   ];
   const similarName = nearestName(name, candidates);
   if (secretSuggestsToken(review, kind, name)) return similarName;
-  // Nothing suggests that this token exists, so even a dissimilar name that it has replaced may be the right one.
+  // Nothing suggests that this token exists. If its name has replaced another, as `store` might replace `shop`, the
+  // token probably still has the old name, however different the two are.
   return similarName ?? removed[0];
 }
 
@@ -102,7 +113,7 @@ const removedNames = ({ before, after }: Review, { namesIn }: SettingWithNames):
   namesIn(before).filter((name) => !namesIn(after).includes(name));
 
 /** Ignores case, and the difference between - and _, as the name of a secret does. */
-const includesSimilar = (names: string[], name: string): boolean =>
+const includesAnySpelling = (names: string[], name: string): boolean =>
   names.map(toSecretName).includes(toSecretName(name));
 
 /** The names of the Worker's secrets count only if it could not list its tokens. */

@@ -1,10 +1,9 @@
 -- Query: five independent checks for trouble with the services that sending needs: provider, database and queue.
--- Each gives an alarm's code and a figure, which is 0 or NULL if all is well.
---
--- Anything that has lasted since :late_since is late.
+-- Each gives an alarm's code and a figure. If all is well, it gives no row, or the figure 0 or NULL.
 
--- High bounce and complaint rates. A rule applies if, from `since` on, at least `sent_min` mails were sent, and at
--- least `mails_min` of them, and `per_10000` in 10000, were affected. `outbox_rates` has the daily counts.
+-- High bounce and complaint rates. For each rule in :rate_rules, the inner query adds up the daily counts from the
+-- rule's `since` on: the mails `sent`, and the `mails` that bounced or drew a complaint. The rule raises its alarm if
+-- their share reaches `per_10000`. Its two minimums keep a handful of mails from doing so.
 SELECT code, max(mails)
 FROM (
   SELECT
@@ -41,21 +40,24 @@ FROM (
     AND last_error IN (SELECT value FROM json_each(:provider_errors))
   LIMIT 1000
 )
--- A sole provider is not failing if it has accepted or refused another mail in the last minute.
+-- These mails count only if nothing shows that their provider works again. A response to any mail in the last minute
+-- shows that, unless there are several providers, because it may then have come from another.
 WHERE :several_providers
   -- {last_settled_at} is when an attempt last ended a mail as sent or failed.
   OR coalesce({last_settled_at}, 0) < :now - 60000
 
 UNION ALL
--- Automatic pauses of sending that no operator has lifted (which sets `strikes` to 0).
+-- Pauses that Sealpost has set itself after failures, either of one provider or of sending. `strikes` is 0 once a pause
+-- has been lifted.
 SELECT iif(scope LIKE 'provider:%', 'provider_down', 'sending_paused'), count(*)
 FROM pauses
 WHERE set_by = 'system'
   AND strikes > 0
   AND CASE
-    -- A provider's pause must have lasted for 30 seconds.
+    -- :down_since is 30 seconds ago. A pause after a single error ends sooner, and needs no alarm.
     WHEN scope LIKE 'provider:%' THEN created_at <= :down_since
-    -- Any other must not be long expired. For a transient fault, it must also have lasted a while.
+    -- :late_since is ten minutes ago, and a pause that ran out before then is ignored. A transient fault ends without
+    -- an operator, so its pause counts only once it is ten minutes old. Any other counts at once.
     ELSE until > :late_since
       AND (created_at <= :late_since OR reason NOT IN (SELECT value FROM json_each(:transient_reasons)))
   END

@@ -5,7 +5,8 @@
 //! Before the first attempt, the provider request is *frozen*: its exact bytes are stored. Once the provider may have
 //! accepted it, the request must stay unchanged, because the provider deduplicates only identical requests.
 //!
-//! For example, a mail is addressed to Ada and Bob, and Bob is then suppressed. Normally it gets a new request without
+//! A *suppression* blocks mail to an address, as after a bounce, for one family (kind of mail) or for all (`*`).
+//! Suppose that a mail is addressed to Ada and Bob, and Bob is then suppressed. Normally it gets a new request without
 //! him. After a timeout, a new request could reach Ada twice, so his suppression applies to the whole mail.
 
 mod blocks;
@@ -32,16 +33,19 @@ pub struct Conditions<'a> {
 }
 
 impl Conditions<'_> {
-    /// The pause of this scope, even if it has run out.
+    /// The pause of this scope (a family, a provider, or `*` for all mail), even if it has run out.
     pub fn pause(&self, scope: &str) -> Option<&Pause> {
         self.pauses.iter().find(|pause| pause.scope == scope)
     }
 
-    /// Returns the suppression that stops the whole mail. A mail with several recipients is stopped if everybody in
-    /// `to` is suppressed, or if its request includes a suppressed recipient and cannot be changed because it may have
-    /// been accepted.
+    /// Returns the suppression that stops the whole mail. The cases are:
+    ///
+    /// - Its only recipient, or everybody in `to`, is suppressed. The suppression of the first is returned.
+    /// - Its frozen request includes a suppressed recipient, and cannot be changed because it may have been accepted.
+    /// - Otherwise nothing stops it, because any suppressed recipients can be left out.
     pub fn suppression_of(&self, mail: &Mail, now: Millis) -> Option<&Suppression> {
         let mut to = mail.recipients.iter().filter(|recipient| recipient.is_to);
+        // `recipients` is filled only if there are several. `recipient_hash` is always the first address in `to`.
         let has_one_recipient = mail.recipients.is_empty();
         if has_one_recipient || to.all(|recipient| self.suppression_of_one(&recipient.hash, mail, now).is_some()) {
             self.suppression_of_one(&mail.recipient_hash, mail, now)
@@ -74,6 +78,7 @@ impl Conditions<'_> {
 
     /// Returns the suppression that blocks this mail for one recipient, preferring one that covers all families.
     pub fn suppression_of_one(&self, hash: &str, mail: &Mail, now: Millis) -> Option<&Suppression> {
+        // Some suppressions let through mail that the person has asked for, such as a password reset.
         let is_requested = || self.settings.family_has(mail, |family| family.requested);
         let stopping = self.suppressions.iter().filter(|suppression| {
             suppression.recipient_hash == hash && suppression.stops(&mail.family, is_requested(), now)

@@ -8,7 +8,8 @@
 //! The result is a `Report` of the step reached and the last reply, which `responses.rs` classifies.
 //!
 //! Servers limit concurrent connections without announcing the limit. So if a new connection fails or hangs while
-//! others work, the pool's limit is lowered, and the mail waits for one of those.
+//! others work, the pool's limit is lowered, and the mail waits for one of those. `Report::has_waited` records every
+//! wait for a connection, so that a timeout after it is treated as a rate limit and not as a failure of the server.
 
 use core::cell::Cell;
 use core::pin::pin;
@@ -39,7 +40,7 @@ pub struct Client<S: Sockets> {
     has_connected: Cell<bool>,
 }
 
-/// A connection in use by one mail, with its pool slot.
+/// A connection in use by one mail, with its slot: the permit that counts it towards the pool's limit.
 type Lease<'a, S> = (Slot<'a, Connection<S>>, Connection<S>);
 
 /// A `Handover` that records nothing, reports no earlier retries, and always proceeds. The duration is the timeout for
@@ -138,7 +139,14 @@ impl<S: Sockets> Client<S> {
             .ok_or(Stop::TimedOut)?
     }
 
-    /// Returns an idle or new connection on which `MAIL FROM` has succeeded.
+    /// Returns a connection on which `MAIL FROM` has succeeded. Each round waits for a slot in the pool, and ends in
+    /// one of these ways:
+    ///
+    /// - An idle connection works, or else a new one does. It is returned.
+    /// - The server rejects this mail's sender or size. The attempt fails, because no other connection would help.
+    /// - The new connection fails, but another has logged in. The server is probably at its connection limit, so the
+    ///   next round waits for that other connection.
+    /// - The new connection fails, and no other is left. The server is unusable, so the attempt fails.
     async fn start_mail(
         &self,
         server: &Server,
@@ -164,16 +172,14 @@ impl<S: Sockets> Client<S> {
                 Ok(connection) => return Ok((slot, connection)),
                 Err(stop) => stop,
             };
-            // If the server rejects this mail's sender or size, another connection would not help.
             let is_mail_refused = report.step == Step::Sender
                 && matches!(&stop, Stop::Reply(reply) if reply.code != CLOSING && !limits_connections(reply));
             if is_mail_refused {
                 return Err(stop);
             }
-            // The server is either at its connection limit or down. The other connections show which: retry once one
-            // has logged in, and fail if none is left.
             slot.release_and_lower_limit();
             report.has_waited = true;
+            // `size` includes connections that are still being opened. Wait until one logs in or all have failed.
             pool.wait_until(|| self.has_connected.get() || pool.size() == 0).await;
             if pool.size() == 0 {
                 return Err(stop);

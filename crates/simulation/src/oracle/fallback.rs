@@ -1,11 +1,11 @@
 //! The part of the simulation's oracle (its checker of invariants) that checks the choice between a mail's own provider
-//! and `FALLBACK_PROVIDER`.
+//! (the *primary*) and `FALLBACK_PROVIDER`. A *row* is a mail in the database.
 //!
-//! A failing provider is paused until a probe succeeds. The probe is normally a health check, and sometimes a real
-//! mail. The invariants are:
+//! A failing provider is paused until a *probe*, a trial call, succeeds. The probe is normally a health check, which
+//! sends no mail, and sometimes a real mail. The invariants are:
 //!
 //! - A refusal by the fallback does not fail the mail.
-//! - The fallback gets a mail only if the mail's own provider is paused or has already been tried. While one provider
+//! - The fallback gets a mail only if the primary is paused or has already been tried. While one provider
 //!   works, a mail probes the other only if health checks cannot be relied on.
 //!
 //! A Worker reads the pauses when it claims (leases) a mail, and they may change before its call. So a call is a
@@ -21,10 +21,7 @@ use crate::deploys::has_two_reply_addresses;
 use crate::invariant::Invariant::{FallbackFailsNoMail, NoNeedlessSwitch};
 use crate::store::{OutboxRow, PauseRow};
 
-/// The shortest time for which only health checks probe a pause, counted from the last failure of a real mail.
-///
-/// A health check may keep failing although mails would succeed, so a real mail eventually probes instead. The wait
-/// equals the pause's age at that failure, but is at least this time and at most eight times as long.
+/// The shortest time for which health checks alone are trusted to probe a paused provider.
 const TRUSTED_MS: i64 = 45 * 60_000;
 
 #[derive(Default)]
@@ -37,8 +34,11 @@ pub(super) struct Tracker {
     sent_to_fallback: BTreeSet<(String, String)>,
 }
 
-/// Returns the time from which a real mail may probe this pause instead of a health check. The pause sets that time
-/// itself (`mail_probes_at`) if a health check may miss its fault.
+/// Returns the time from which a real mail may probe this pause.
+///
+/// Health checks may keep failing although mails would succeed, so they are trusted only for a while, which grows with
+/// the outage. If a mail last failed two hours into the pause, the next may probe two hours after that. A pause for a
+/// fault that health checks may miss has its own time, `mail_probes_at`.
 fn mail_probe_allowed_at(pause: &PauseRow) -> i64 {
     let trusted_ms = (pause.mail_failed_at - pause.created_at).clamp(TRUSTED_MS, 8 * TRUSTED_MS);
     pause.mail_probes_at.unwrap_or(pause.mail_failed_at + trusted_ms)
@@ -51,7 +51,13 @@ impl Oracle {
     }
 
     /// Checks that a Worker with a fallback is right to call `provider`. `primary` is the mails' own provider, and
-    /// `key` is the call's idempotency key.
+    /// `key` is the call's idempotency key. The cases are:
+    ///
+    /// - A mail is in doubt, so the Worker has no choice.
+    /// - The provider that was not called could not be used, so the call is right.
+    /// - The fallback is called although the primary could be used, which is a violation.
+    /// - The primary is called while the fallback could be used. If the primary is paused, the call must be a permitted
+    ///   probe.
     pub fn check_provider_choice(
         &self,
         who: Invocation,
@@ -105,6 +111,7 @@ fn coverage_name(fallback: &str) -> &'static str {
 impl State {
     /// Whether the claim with this token had no reason to avoid `provider` for these rows.
     fn could_use_provider(&self, provider: &str, rows: &[OutboxRow], token: &str, body: &str) -> bool {
+        // There is an entry for each state of the pauses since the claim, which is `None` if the provider had no pause.
         let was_ever_paused = self
             .pause_since_claim(token, &pause_scope(provider))
             .iter()
@@ -112,6 +119,7 @@ impl State {
         let was_tried = self.calls_with(rows).any(|call| call.provider == provider);
         // After a crash, a mail can be in doubt and change its provider although the first one was never called.
         let was_abandoned = rows.iter().any(|row| self.fallback.second_copies.contains(&row.id));
+        // Cloudflare cannot send a mail with two Reply-To addresses.
         let is_unsupported = provider == "cloudflare" && has_two_reply_addresses(body);
         !(was_ever_paused || was_tried || was_abandoned || is_unsupported)
     }

@@ -4,13 +4,14 @@
 //! interval apart. A call needs one slot of the provider, and each of its mails needs one of its family and domain.
 //! Invariant `RateLimitsRespected` requires that no slot is used twice, and that no call is made before its slot.
 //!
-//! A stalled Worker may call long after its slot, so counting calls per second would report false violations. Nor does
-//! the oracle trust the slots in the database. It relies only on this: a slot lies between the Worker's last database
-//! request (`requested_at`) and its call (`called_at`). So all calls that were both requested and made within some
-//! period must fit into that period. For example, with an interval of 100 ms, a period of 250 ms can hold three calls.
-//! Times are read from the Workers' own clocks, as slots are, so clock skew needs no tolerance.
+//! A Worker reserves its slots in a database request, waits for them, and then calls the provider. If it stalls, it
+//! calls long after its slot, so counting calls per second would report false violations. Nor does the oracle trust the
+//! slots in the database. It relies only on this: a slot lies between the Worker's last database request
+//! (`requested_at`) and its call (`called_at`). So all calls that were both requested and made within some period must
+//! fit into that period. For example, with an interval of 100 ms, a period of 250 ms can hold three calls. Times are
+//! read from the Workers' own clocks, as slots are, so clock skew needs no tolerance.
 //!
-//! One Worker's calls must also stay the provider's interval apart, however late they are.
+//! Calls whose slots were reserved together must also stay the provider's interval apart, however late they are.
 //!
 //! Part of the provider's rate may be reserved for urgent mails, which gives two *lanes*. Ordinary calls must fit into
 //! their own lane, and all calls together into both. Urgent calls need no slot of a domain.
@@ -24,7 +25,8 @@ use crate::invariant::Invariant;
 use crate::rate_limited::RateLimits;
 use crate::store::OutboxRow;
 
-/// A call that waited longer than this counts as delayed by the rate limit. An ordinary database response is faster.
+/// The coverage report counts a call as delayed by a rate limit only if it waited longer than this. An ordinary
+/// database response is faster.
 const WAITED_MS: i64 = 400;
 
 /// The oracle's state for these checks.
@@ -32,7 +34,8 @@ const WAITED_MS: i64 = 400;
 pub(super) struct Tracker {
     /// The ms between two slots of each bucket, or 0 for no limit.
     intervals: RateLimits,
-    /// Each invocation with a family that its version lacks, and whose rate limit it therefore cannot apply.
+    /// Pairs of an invocation (one run of a Worker) and a family that its deployed version does not know. It cannot
+    /// apply that family's rate limit, so it is not held to it.
     missing_families: BTreeSet<(u64, String)>,
     /// Each invocation's last database request.
     last_requests: BTreeMap<u64, DatabaseRequest>,
@@ -119,7 +122,8 @@ impl Oracle {
         self.inner.borrow_mut().rate_limit.intervals = intervals;
     }
 
-    /// Records the time of a database request. The retry of a failed request keeps the first one's time.
+    /// Records the time of a database request. A request that seemed to fail may still have reserved slots, so its
+    /// retry keeps the earlier time.
     pub fn record_database_request(&self, who: Invocation, now: i64) {
         let mut state = self.inner.borrow_mut();
         let requests = &mut state.rate_limit.last_requests;
@@ -186,7 +190,7 @@ impl State {
         domains.map(str::to_owned).collect()
     }
 
-    /// Checks a call against the buckets of its provider, families and domains.
+    /// Checks the call with the idempotency key `key` against the buckets of its provider, families and domains.
     pub(super) fn check_rate_limits(&mut self, who: Invocation, now: i64, key: &str, provider: &'static str) {
         let rows: Vec<OutboxRow> = self
             .rows_for_key(key)
@@ -292,7 +296,12 @@ impl State {
     }
 }
 
-/// Finds a period around the `new` call that uses more slots than its lanes have.
+/// Finds a period around the `new` call that uses more slots than its lanes have. Every period from one call's
+/// `requested_at` to one call's `called_at` is tried.
+///
+/// A batch is sent at its first slot, so the other slots of a period's last call may lie after the period. For example,
+/// 250 ms have three slots at an interval of 100 ms. Calls of 2 and 5 mails fit, because they need 2 + 1 slots within
+/// the period. Calls of 3 and 5 mails do not.
 fn find_overfull_period(uses: &[SlotUse], new: SlotUse, lane_intervals_ms: &[i64]) -> Option<Period> {
     let ends = uses
         .iter()
@@ -309,8 +318,7 @@ fn find_overfull_period(uses: &[SlotUse], new: SlotUse, lane_intervals_ms: &[i64
                 .filter(|call| call.requested_at >= start && call.called_at <= end);
             let slots: i64 = calls.clone().map(|call| call.slots).sum();
             let largest_call = calls.map(|call| call.slots).max().unwrap_or(0);
-            // Only the first slot of the last call must lie within the period. Any call could be the last, so assume
-            // the largest.
+            // The order of the slots is unknown, so assume the most lenient one, in which the largest call is last.
             let needed = slots - largest_call + 1;
             // A lane can have a slot at the start, and another after each interval.
             let ms = end - start;

@@ -1,8 +1,11 @@
 //! The simulated `Mailer`, through which the Worker calls all four providers.
 //!
-//! It picks each call's fault, from a script, a scenario or at random. Resend and Cloudflare are then served by
-//! `model_call.rs`, and the others by `ses.rs` and `smtp.rs`. Every call and acceptance is reported to the
-//! oracle, the invariant checker, which thus has the truth about what was sent.
+//! A call can go wrong in two ways. A *fault*, such as a timeout, comes from a script, a scenario or chance. A
+//! `Refusal` of a bad address or for an exhausted quota occurs only in *bystander* runs, which check that such trouble
+//! does not harm other mails.
+//!
+//! Resend and Cloudflare are served by `model_call.rs`, and the others by `ses.rs` and `smtp.rs`. Every call and
+//! acceptance is reported to the oracle, the invariant checker, which thus has the truth about what was sent.
 
 use std::rc::Rc;
 
@@ -88,7 +91,10 @@ impl SimMailer {
         }
     }
 
-    /// Makes a call, after applying any planned crash and any bug that is planted to test the simulation.
+    /// Makes a call, unless the invocation is planned to crash here.
+    ///
+    /// `sim.planted` can hold a deliberate bug, to prove that the oracle notices it: it alters the request, repeats the
+    /// call, or alters the response. In an ordinary run it changes nothing.
     async fn send_mail(&self, request: MailRequest<'_>, handover: Option<&impl Handover>) -> CallResult {
         let sim = &self.sim;
         let (key, body) = (sim.planted.request)(request.idempotency_key, &request.body.whole(), self.who.invocation);
@@ -121,11 +127,11 @@ impl SimMailer {
         let scripted = sim.script.next(self.who, Io::Provider);
         let fault = self.choose_fault(scripted, request.provider, body);
         let kind = fault.as_ref().map(|(fault, _)| fault.kind);
-        // These two providers name the unverified domain, so the Worker can see that only this mail's sender is at
-        // fault.
-        let judges_domains = ["resend", "cloudflare"].contains(&request.provider);
+        // The oracle must know if the provider rejects this one mail rather than the whole account. An unverified
+        // domain counts if it is that of the mail's own sender, and the error names it so that the Worker can tell.
+        let names_domain = ["resend", "cloudflare"].contains(&request.provider);
         let has_a_bad_sender =
-            kind == Some(FaultKind::UnverifiedDomain) && judges_domains && self.has_foreign_sender(body);
+            kind == Some(FaultKind::UnverifiedDomain) && names_domain && self.has_foreign_sender(body);
         if kind == Some(FaultKind::Refuse) || has_a_bad_sender {
             sim.oracle.record_content_refusal(call);
         }
@@ -215,7 +221,7 @@ impl SimMailer {
         self.sim.note(|| format!("#{} {fault}", self.who.invocation));
     }
 
-    /// In a run of `bystander/`, returns the provider's refusal of this body or address, if any.
+    /// In a bystander run, returns the provider's refusal of this body or address, if any.
     pub(super) fn refusal(&self, provider: &str, text: &str) -> Option<Refusal> {
         self.sim.plan.bystander.as_ref()?.refusals.refusal_for(provider, text)
     }
@@ -250,17 +256,18 @@ impl SimMailer {
         // An HTTP provider that validates first rejects the missing recipient, which hides any fault. Only a wrong API
         // key or a refused connection fails earlier than that.
         let validates_first = sim.plan.fallback.validates_first && request.provider != "smtp";
-        let strikes = |fault: &Fault| {
+        let is_visible = |fault: &Fault| {
             !validates_first || [FaultKind::InvalidKey, FaultKind::RefuseConnection].contains(&fault.kind)
         };
-        let fault = fault.map(|(fault, _)| fault).filter(strikes);
+        let fault = fault.map(|(fault, _)| fault).filter(is_visible);
         let kind = fault.as_ref().map(|fault| fault.kind);
         match request.provider {
             "smtp" => return smtp::converse(self, None, request, kind, scripted, None::<&NoHandover>).await,
             "ses" => return ses::exchange(self, None, &body, kind, scripted).await,
             _ => scripted.before(sim).await,
         }
-        // The model must respond at once. Otherwise it has started to send a mail.
+        // The simulated provider rejects a request without a recipient at once. Any other result means that the
+        // Worker's health check would send a real mail.
         let Next::Responded(outcome) = self.pass_to_model(fault, request.idempotency_key, &body, request) else {
             sim.oracle.report_violation(
                 Invariant::OneMailPerFact,

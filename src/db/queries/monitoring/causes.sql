@@ -1,18 +1,21 @@
 -- Lists why mails are not being sent, for the dashboard and `sealpost causes`. A result row says, for example, "40
 -- mails have been paused since 09:00, and here is the id of one".
 --
--- `affected` collects a row for each affected mail, reading at most :rows_max from each source, and the final SELECT
--- groups them. `category` is the kind of problem, `cause` its exact code, and `since` when it began.
+-- `affected` collects a row for each affected mail, and the final SELECT groups them. `category` is the kind of
+-- problem, `cause` its exact code, and `since` when it began. A `family` is a kind of mail.
+--
+-- There are seven sources, and at most :rows_max mails are read from each. A Durable Object allows only five terms in a
+-- UNION, so the four sources that need fewer columns are combined first, in `more_affected`.
+--
+-- The conditions `seq > 0` and `> ''` exclude nothing. They make SQLite search an index instead of scanning.
 WITH due AS (
   SELECT *, last_error IN (SELECT value FROM json_each(:provider_errors)) AS is_failing
   -- The view `owed_mails` has the unsent mails that are not held back on purpose. `owed_since` is when each is due.
   FROM (SELECT * FROM owed_mails WHERE owed_since <= :now ORDER BY owed_since LIMIT :rows_max)
 ),
--- Four sources of `affected` are listed apart, because a Durable Object allows only five terms in a compound SELECT.
 more_affected (category, cause, family, id, since) AS (
   -- Unsent mails that wait for an operator. The category is where the fault lay: 'pipeline' or 'recipient'.
   SELECT dead_class, cause, family, id, updated_at
-  -- `seq > 0` is always true, and makes SQLite search an index instead of scanning.
   FROM (SELECT * FROM outbox WHERE status = 'dead_letter' AND seq > 0 ORDER BY seq LIMIT :rows_max)
   UNION ALL
   -- Mails that may or may not have been sent.
@@ -37,11 +40,11 @@ more_affected (category, cause, family, id, since) AS (
   GROUP BY e.outbox_id
 ),
 affected AS (
-  -- Mails that are failing with a provider error, or are late.
+  -- Mails that are failing with a provider error, or are late: due since :late_since, which is two minutes ago.
   SELECT
     iif(is_failing, 'failing', 'late') AS category,
     iif(is_failing, last_error, cause) AS cause,
-    -- What is paused or switched off: a family (kind of mail), a provider, or '*' for all mail.
+    -- What is paused or switched off: a family, a provider, or '*' for all mail.
     NULL AS scope,
     -- Why a pause began, and when it ends.
     NULL AS reason, NULL AS until,
@@ -59,9 +62,8 @@ affected AS (
     'paused' AS category, 'paused' AS cause, pause.scope, pause.reason, pause.until, mail.family, mail.id,
     pause.created_at AS since, NULL AS failed_at
   FROM pauses pause
-  -- `> ''` matches every value, and makes SQLite search an index instead of scanning.
   LEFT JOIN (SELECT family, id FROM paused_mails WHERE family > '' ORDER BY family, seq LIMIT :rows_max) AS mail
-    -- While all mail is paused, a mail counts under that pause only.
+    -- A mail counts under one pause only: that of all mail if there is one, and otherwise that of its family.
     ON pause.scope = '*' OR (pause.scope = mail.family AND NOT EXISTS (SELECT 1 FROM pauses WHERE scope = '*'))
   -- Skip a lifted pause (`strikes` is 0). An expired one is still shown if it holds mails or concerns a provider.
   WHERE pause.strikes > 0 AND (pause.until > :now OR mail.id IS NOT NULL OR pause.scope LIKE 'provider:%')

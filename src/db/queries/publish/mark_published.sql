@@ -1,22 +1,23 @@
--- Marks mails as `enqueued` after the queue has accepted their messages. Each item `queued` of :mails describes a
--- mail as it was before that, with the time at which its message is due (`due_at`).
+-- Marks mails as `enqueued` after the queue has accepted their messages. Each item `queued` of :mails has a mail's id,
+-- its counters from before it was queued, and the time at which its message is due (`due_at`).
 --
 -- A Worker may receive the message before this statement runs, and its result must not be overwritten. So a mail is
 -- skipped if it has since been picked up (`claim_count`) or queued again (`publish_count`).
 UPDATE outbox
 SET
   status = 'enqueued', cause = 'published',
-  -- Bulk mail, such as a newsletter, is counted here when it is admitted to the queue. Other mail is already counted.
+  -- `publish_count` is how often the mail was queued. It is normally raised beforehand. Bulk mail, such as a
+  -- newsletter, waits in the database until the rate limit admits it to the queue, and is counted only now.
   publish_count = publish_count + iif(queued.value ->> 'is_bulk_admission', 1, 0),
   next_attempt_at = NULL,
   -- At `relay_at` the mail is queued again, in case this message is lost. A delayed message gets that much longer.
   relay_at = :relay_at + max(0, (queued.value ->> 'due_at') - :now),
   updated_at = :now,
-  -- The mail's history must show this step. If it has stored events, a trigger adds one. Otherwise it is cheaper to set
-  -- `published_at`: the trigger then writes nothing, and a view derives the event from that time.
+  -- The mail's history must show this step, which a trigger normally stores in `events`. A mail without any rows there
+  -- saves that write: setting `published_at` silences the trigger, and the history derives the step from that time.
   published_at = iif(EXISTS (SELECT 1 FROM events WHERE outbox_id = outbox.id), published_at, :now),
-  -- Bulk mail waits for the rate limit on purpose, so monitoring measures its delay only from `kept_until`, the end of
-  -- that wait. A mail with attempts that the provider may have accepted (`doubts`) is monitored all along.
+  -- Monitoring counts a mail as late only from `kept_until`, so that bulk mail's intended wait raises no alarm. A mail
+  -- with attempts that the provider may have accepted (`doubts`) gets no such grace.
   kept_until = iif(bulk = 1 AND doubts = 0, max(:now, queued.value ->> 'due_at'), kept_until)
 FROM json_each(:mails) queued
 WHERE outbox.id = queued.value ->> 'id'
