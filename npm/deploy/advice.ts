@@ -30,7 +30,9 @@ export interface Deployment {
 /** The members of the mail's status (`GET /v1/intents/{id}`) that the check uses. */
 export interface Mail {
   id: string;
+  /** `sent` means that the provider has accepted the mail. Whether it arrived is in `delivery`. */
   status: string;
+  /** The reason code for `status`, such as `paused`. */
   cause: string;
   /** How often the Worker has picked the mail up for sending. */
   claimCount: number;
@@ -56,23 +58,31 @@ interface Pause {
   reason: string;
 }
 
+/** The statuses of a mail that the Worker is still trying to hand to a provider. */
 const IN_PROGRESS = ['pending', 'enqueued', 'processing', 'retry'];
 
 /** The delivery states of a mail that can still arrive. */
 const ON_ITS_WAY = ['scheduled', 'sent', 'delayed'];
 
 /**
- * Whether waiting longer would change nothing. If there is a fallback provider, it may still send a mail that the main
- * provider refuses or is paused for.
+ * Whether the check can stop polling its test mail. That is so if:
+ *
+ * - the provider refuses the recipient or sending is paused, and there is no fallback that could take the mail;
+ * - the mail has ended without being sent;
+ * - the provider has reported a final delivery state, good or bad;
+ * - the mail was sent, but the provider's events do not reach the Worker.
  */
 export async function isWaitingFutile(deployment: Deployment, mail: Mail): Promise<boolean> {
   const { troubles, fallback, hasSeveralEventSources } = deployment;
   // The provider's account is in test mode, and refuses this recipient.
   if (mail.cause === 'testing_recipient' && !fallback) return true;
-  if (IN_PROGRESS.includes(mail.status)) return mail.cause === 'paused' && !fallback && staysPaused(deployment, mail);
+  if (IN_PROGRESS.includes(mail.status)) {
+    if (mail.cause !== 'paused' || fallback) return false;
+    return staysPaused(deployment, mail);
+  }
   if (mail.status !== 'sent') return true;
   if (mail.delivery) return !ON_ITS_WAY.includes(mail.delivery);
-  // A problem named `receipt_…` means that provider events are not getting through, so none is worth waiting for.
+  // `/health` names its problems with provider events `receipt_…`.
   return !hasSeveralEventSources && troubles.some((trouble) => trouble.startsWith('receipt_'));
 }
 
@@ -124,6 +134,7 @@ function adviceFromStatus(deployment: Deployment, mail: Mail, recipient: string)
 async function adviceFromWorker(deployment: Deployment, mail: Mail): Promise<string> {
   const explained = await getAsOperator<Cause>(deployment, `explain/${mail.id}`);
   const { text = '', pausedFor, pauseReason } = explained.body;
+  // A pause of all mail, or of this kind of mail, holds it at every provider.
   if (pausedFor && !pausedFor.startsWith('provider:'))
     return pauseAdvice({ ...deployment, provider: mail.provider ?? deployment.provider }, pausedFor, pauseReason);
 

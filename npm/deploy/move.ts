@@ -6,7 +6,9 @@
 //    refuses mail until it has `bkp_1`. That id is the version's `startCondition`.
 // 3. `restore` loads `bkp_1`, and opens B.
 //
-// Without step 1, `deploy` refuses, unless A is empty.
+// Without step 1, `deploy` refuses (`refuse` throws), unless A is empty.
+//
+// A plan also has an `epoch`, a number that grows with each change of database, so that a rollback is recognised.
 import { phaseOf } from '../backup/state.ts';
 import type { DatabasePlan } from './database-plan.ts';
 import type { Facts } from './facts.ts';
@@ -14,6 +16,10 @@ import { refuse } from './move-refusal.ts';
 import { awaitsAnyBackup, NO_BACKUP, newStartCondition } from './start-condition.ts';
 import type { WorkerVersion } from './worker-version.ts';
 
+/**
+ * What `deploy` has found out. `running.databaseReport` is the deployed Worker's report on the old database.
+ * `environment` comes from wrangler.toml, and `turso` describes the new database if it is hosted at Turso.
+ */
 export type DatabaseChange = Facts & { running: WorkerVersion };
 
 /** When the Worker may retire its database. Without either member, the database must be empty. */
@@ -33,10 +39,12 @@ export function planMove(change: DatabaseChange): DatabasePlan {
     case 'empty':
       return { ...freshStart(change, NO_BACKUP), retireCondition: canRetire(change) ? IF_STILL_EMPTY : undefined };
     case 'in_use':
-      // A database in use cannot be replaced, but it may get another address.
+      // A database in use cannot be replaced, but the same Worker may reach it under a new URL. A copy looks the same
+      // from here, so `verifiesAddress` has the deployment rule that out first.
       if (!isSameOrCopy(change) || running.name !== environment.workerName) refuse(change);
       return { epoch: runningEpoch(change), verifiesAddress: true };
-    // `closed` is an ordinary move. In the next four phases the Worker still waits for a backup, and passes that on.
+    // `closed` follows step 1. In the other four phases the old database is itself waiting for a restore, after an
+    // unfinished move or a loss. The new database then waits for the same backup.
     case 'closed':
     case 'restoring':
     case 'awaits_move':
@@ -44,7 +52,8 @@ export function planMove(change: DatabaseChange): DatabasePlan {
     case 'conflict':
       return handOver(change);
     case 'moved': {
-      // It is retired already, but the upload was interrupted or rolled back. Repeat that with the recorded values.
+      // Step 2 has retired the old database, but its upload was interrupted or rolled back. The old database has
+      // recorded that upload's epoch and start condition (`awaited`), so the upload is repeated with them.
       const recordedMove = running.databaseReport?.move ?? refuse(change);
       return { epoch: recordedMove.epoch, startCondition: recordedMove.awaited ?? undefined };
     }
@@ -53,27 +62,31 @@ export function planMove(change: DatabaseChange): DatabasePlan {
   }
 }
 
-/** Retires the old database, and has the new one wait for the backup that holds the mails. */
+/**
+ * Retires the old database. What happens to the new one depends on whether it is in use:
+ *
+ * - It is not, as in an ordinary move: it waits for the backup.
+ * - It is, and the mails were thought lost: it is taken for the lost database, found again, and needs no restore.
+ * - It is, and nothing was lost: the move is refused, because the restore would overwrite its mails.
+ */
 function handOver(change: DatabaseChange): DatabasePlan {
-  // `expects` is the id of the backup that closed the database, or `any_…` if its mails were lost.
+  // This is the id of the backup that holds the mails. If they were lost, it is `any_…`: any backup will do.
   const backup = change.running.databaseReport?.expects;
   if (!canRetire(change) || !backup) return refuse(change);
   const plan = { epoch: nextEpoch(change), retireCondition: { backup } };
-  if (isTargetInUse(change)) {
-    // The new database has mails already. After a loss, it is the lost one found again, and needs no restore.
-    if (awaitsAnyBackup(backup)) return plan;
-    // Otherwise the restore would overwrite those mails.
-    refuse(change);
-  }
-  return { ...plan, startCondition: backup };
+  if (!isTargetInUse(change)) return { ...plan, startCondition: backup };
+  const wereMailsLost = awaitsAnyBackup(backup);
+  return wereMailsLost ? plan : refuse(change);
 }
 
-/** Plans a version that does not take over the old database. `prefix` is `NO_BACKUP` or `ANY_BACKUP`. */
+/**
+ * Plans a version that does not take over the old database. With the `prefix` `NO_BACKUP` it accepts mail at once, and
+ * with `ANY_BACKUP` only after some backup has been restored.
+ */
 export function freshStart(facts: Facts, prefix: string): DatabasePlan {
   return { epoch: nextEpoch(facts), startCondition: newStartCondition(prefix) };
 }
 
-/** The epoch grows with each change of database, so that a rollback is recognised. */
 export const runningEpoch = ({ running }: Facts): number => Number(running?.vars.DATABASE_EPOCH ?? 0);
 
 const nextEpoch = (facts: Facts): number => Math.max(facts.now, runningEpoch(facts) + 1);
@@ -94,7 +107,8 @@ export function isSameOrCopy({ running, saved, turso }: Facts): boolean {
 export function canRetire(facts: Facts): boolean {
   const { environment, running } = facts;
   if (running?.database === environment.database || isSameOrCopy(facts)) return false;
-  // `move` is undefined if the Worker did not respond, or is too old to retire a database.
+  // `move` is an object once the database is retired, and null until then. It is undefined if the Worker did not
+  // respond, or is too old to retire a database.
   const confirmsNotRetired = running?.databaseReport?.move === null;
   return confirmsNotRetired && running.name === environment.workerName;
 }

@@ -1,6 +1,6 @@
-// Plans the edits with which `sealpost init --in-app` connects an app to the Sealpost project inside it: the Vite
-// plugin, service bindings, an event handler, types, and exceptions for linters. The names of Workers and apps come
-// from the project's wrangler.toml.
+// Plans the edits with which `sealpost init --in-app` connects two Workers: the user's own (the app), and a Sealpost
+// Worker in one of its subfolders (the project). The app gets a Vite plugin, service bindings, an event handler, types,
+// and exceptions for linters. Nothing is written here: the edits are collected in `changes`.
 import { dirname, join, resolve } from 'node:path';
 import type { WorkerApp } from './app.ts';
 import { addBinding, type Project } from './binding.ts';
@@ -19,11 +19,13 @@ import { includeTypes } from './tsconfig.ts';
 export function connect(app: WorkerApp, project: Project, changes: Changes): void {
   const relativeProject = pathFrom(app.folder, project.folder);
   const call = pluginCall(app.folder, project.folder);
-  const lines = `${PLUGIN_IMPORT}\nplugins: [${call}, cloudflare(…), …]`;
+  // The user is asked to add these lines if the Vite config cannot be edited safely.
+  const manualEdit = `${PLUGIN_IMPORT}\nplugins: [${call}, cloudflare(…), …]`;
   if (app.viteConfig && app.hasCloudflarePlugin && !app.hasSealpostPlugin)
-    changes.add(app.viteConfig, `the plugin ${call}`, lines, (text) => withPlugin(text, call));
+    changes.add(app.viteConfig, `the plugin ${call}`, manualEdit, (text) => withPlugin(text, call));
   for (const [env] of environmentsOf(app.config)) addBinding(app, env, project, changes);
-  // APP_EVENTS is the binding in the other direction, through which Sealpost calls the app's event handler.
+  // The project reports events to the app through its binding APP_EVENTS. If that names the default handler class, the
+  // app's entry file (`main`) has to export that class.
   if (app.main && bindingIn(project.config, 'APP_EVENTS')?.entrypoint === HANDLER_CLASS)
     addHandler(app.folder, app.main, changes);
   includeTypes(app, relativeProject, changes);
@@ -38,6 +40,7 @@ function excludeFromAssets({ config, wranglerConfig }: WorkerApp, projectFolder:
   if (!wranglerConfig) return;
   const directories = environmentsOf(config).flatMap(([, { assets }]) => assets?.directory ?? []);
   for (const assets of new Set(directories.map((each) => resolve(dirname(wranglerConfig), each)))) {
-    if (!pathFrom(assets, projectFolder).startsWith('..')) changes.ignore(join(assets, '.assetsignore'), projectFolder);
+    const containsProject = !pathFrom(assets, projectFolder).startsWith('..');
+    if (containsProject) changes.ignore(join(assets, '.assetsignore'), projectFolder);
   }
 }

@@ -1,12 +1,12 @@
 //! The application flow: a person applies for a programme through a form, and is mailed the decision once the app
 //! submits one.
 //!
-//! IO steps of a decision, and what a crash right after each leaves behind:
+//! A decision takes three steps:
 //!
-//! 1. *Read* the application. A crash leaves nothing.
-//! 2. *Decide* (one transaction): writes the decision and its mail if the application is still as it was read. It is not repeated
-//!    after a lost response. The caller gets an error and repeats the request, which changes nothing if it was written.
-//! 3. *Respond*, then *publish* the mail to the queue.
+//! 1. Read the application.
+//! 2. Write the decision and its mail in one transaction, if the application is still as it was read. If the database's
+//!    response is lost, the app gets an error and repeats its request, which changes nothing if the write succeeded.
+//! 3. Respond to the app, and then publish the mail to the queue.
 
 use serde_json::{Value, json};
 
@@ -121,8 +121,12 @@ pub enum Outcome {
 
 /// Records a decision and the mail that announces it.
 ///
-/// Repeating a decision changes and sends nothing. The exception is a mail that never went out (it failed, expired, or
-/// was suppressed or canceled): naming it in `replaces` sends a new one.
+/// A first decision is always written. After that, it matters whether `replaces` names the current decision's mail:
+///
+/// - Another decision is written if it does. Otherwise it is a conflict, so that a delayed request cannot overturn a
+///   decision that its sender has never seen.
+/// - The same decision is written again, with a new mail, if it does and that mail reached nobody (it failed, expired,
+///   or was suppressed or canceled). Otherwise it is a repetition, which changes and sends nothing.
 ///
 /// # Errors
 /// [`IntakeError`]; after an ambiguous database error the same request may be repeated.
@@ -138,6 +142,7 @@ pub async fn decide_application<W: World>(
             return Ok(Outcome::Unknown);
         };
         if let Some(decision) = current.decision {
+            // `outbox_id`, `mail_seq` and `status` all describe the mail that announced the current decision.
             let replaces_current_mail = request.replaces == current.outbox_id;
             if decision == request.decision
                 && let (Some(mail_id), Some(seq), Some(status)) = (&current.outbox_id, current.mail_seq, current.status)
@@ -158,6 +163,7 @@ pub async fn decide_application<W: World>(
             return Ok(outcome);
         }
     }
+    // Each time, another request changed the application between the read and the write.
     Err(DatabaseError::Busy.into())
 }
 

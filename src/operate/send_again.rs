@@ -46,6 +46,9 @@ struct SendAgainArguments {
     note: Option<String>,
 }
 
+/// Why a mail is not sent again: the error code, and the message for the operator.
+type Obstacle = (RefusalCode, &'static str);
+
 /// Whom the operator has chosen to get the copy.
 enum Audience {
     AllRecipients,
@@ -76,6 +79,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Ne
 
     let identity = copy_key(&context, id);
     let audience = choose_audience(config, to, arguments.recipient_hash).map_err(refused)?;
+    // If this request is a repeat, the first one has already canceled the dead letter with `ReplacedByCopy`.
     let replaces_dead_letter =
         source_mail.status == Status::DeadLetter || Cause::ReplacedByCopy == source_mail.cause.as_str();
     if let Some(copy) = find_earlier_copy(&identity, &source_mail, &copies, config) {
@@ -124,7 +128,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Ne
         _ => error.into(),
     })?;
 
-    // Get the copy's state and queue message in the same way as for an app's batch, here of one mail without repeats.
+    // `build_response` gives the state and queue message of each newly recorded mail, here only of the copy.
     let accepted = build_response(&[copy_row], &recorded, config, now).ok_or(DatabaseError::Shape)?;
     let mail = accepted.mails.first().ok_or(DatabaseError::Shape)?;
     let is_stored = !world.is_dry_run();
@@ -154,8 +158,8 @@ fn choose_audience(config: &Config, to: Option<Address>, hash: Option<String>) -
     Ok(Audience::OnePerson { hash, address: to })
 }
 
-/// Builds the copy's deduplication key from the original's id and the operation's id, so that a repeated request finds
-/// the same copy. Without an operation id, every request makes a new copy.
+/// Builds the copy's deduplication key from the original's id and the `orderId` (`operation_id`), so that a repeated
+/// request finds the same copy. Without an `orderId` a random id is used, so every request makes a new copy.
 fn copy_key<W: World>(context: &Context<'_, W>, id: &str) -> Identity {
     let operation_id = context
         .operation_id
@@ -179,8 +183,11 @@ fn find_earlier_copy<'a>(
     })
 }
 
-/// Whether an earlier copy went to exactly this audience.
+/// Whether an earlier copy went to exactly this audience. If not, the operator has reused an `orderId` for somebody
+/// else, and a response of "duplicate" would hide that this person gets no mail.
 fn went_to(copy: &CopyRow, audience: &Audience, source_mail: &Original) -> bool {
+    // `further_recipients` is `None` if the original has a single recipient. Otherwise it counts the copy's recipients
+    // after the first.
     let original_has_several = copy.further_recipients.is_some();
     let copy_has_several = copy.further_recipients.unwrap_or(0) > 0;
     // A mail's `recipient_hash` is that of its first recipient.
@@ -284,8 +291,8 @@ async fn predict_recipients<W: World>(
     content: &MailContent,
     now: Millis,
 ) -> Result<Vec<CopyRecipient>, DatabaseError> {
-    // Load the suppressions (part of `conditions`). A single recipient needs no query here, because `record_copy`
-    // refuses the copy if they are suppressed.
+    // Load the suppressions (in `conditions`) and the original (the only one of `mails`), against which they are
+    // matched. A single recipient needs no query, because `record_copy` refuses the copy if they are suppressed.
     let mails_and_conditions = if content.recipients.are_several() {
         Some(read_for_mails(world.database(), &[id], config.send_settings()).await?)
     } else {
@@ -342,7 +349,7 @@ fn copy_intent(
         identity,
         revision: 0,
         content,
-        // The next two fields serve to compare an app's repeated request with its first, so a copy needs neither.
+        // The next three fields serve to compare an app's repeated request with its first, so a copy needs none.
         fingerprint_body: None,
         optional_members_json: None,
         emails_request_hash: None,
@@ -382,9 +389,6 @@ fn new_row<W: World>(
         ..row
     })
 }
-
-/// Why a mail is not sent again.
-type Obstacle = (RefusalCode, &'static str);
 
 const UNFINISHED: Obstacle = (
     RefusalCode::NotFinished,

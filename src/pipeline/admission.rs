@@ -24,7 +24,7 @@ use crate::mail::sorting::StableSort;
 use crate::mail::time::rate_limit::Buckets;
 use crate::mail::time::{Millis, whole_ms};
 
-/// The most bulk mails in flight, whatever the rate limit.
+/// The most bulk mails *in flight* (admitted and not yet finished), whatever the rate limit.
 ///
 /// A queued mail cannot be held back or overtaken. A tick that reaches this limit waits for earlier mails to finish.
 const ADMITTED_MAX: i64 = 10_000;
@@ -34,7 +34,7 @@ const ADMITTED_TICKS: u32 = 2;
 /// A burst lasts at most half as long as a consumer may wait for a slot (`rate_limit_wait`), because urgent mails use
 /// some of its slots too.
 const BURSTS_PER_RATE_LIMIT_WAIT: i64 = 2;
-/// The number of mails in one batch call.
+/// The number of mails in a batch call, which the provider's rate limit counts as a single call.
 const BATCH_MAILS: i64 = 100;
 /// Bucket times are in hundredths of a millisecond, so that one mail's share of a batch call is a whole number.
 const HUNDREDTHS_PER_MS: i64 = 100;
@@ -105,22 +105,25 @@ impl<'a> Planner<'a> {
         Self { config, now, routes }
     }
 
-    /// Returns the waiting mails that have a route, each with the ms until its slot.
+    /// Returns the waiting mails that have a provider now, each with the ms until its slot.
+    ///
+    /// A mail's slot comes when all its buckets are free. Suppose that the provider allows 10 mails a second, and each
+    /// domain 1. Two mails to a.com and then one to b.com get slots in 0 ms, 1,000 ms and 100 ms.
     fn schedule(&self, page: &'a Page) -> Vec<(i64, &'a Waiting)> {
         let mut buckets = self.occupied_buckets(page);
         let mails = Vec::from_iter(page.waiting.iter().filter(|mail| self.route(&mail.family).is_some()));
-        let demands = Vec::from_iter(mails.iter().map(|mail| {
+        let costs_by_mail = Vec::from_iter(mails.iter().map(|mail| {
             let costs = self.costs(&mail.family, mail.domain_hash.as_deref(), mail.goes_alone);
-            // A bucket that nothing occupies yet is free from time 0.
+            // Bucket times count from now, so a bucket that nothing occupies yet is free from 0.
             Vec::from_iter(
                 costs
                     .into_iter()
                     .map(|(name, time)| (buckets.find_or_add(name, 0), time)),
             )
         }));
-        let slots = buckets.start_times(&demands).into_iter();
-        slots
-            .map(|slot| slot.div_euclid(HUNDREDTHS_PER_MS))
+        let hundredths_until_slots = buckets.start_times(&costs_by_mail).into_iter();
+        hundredths_until_slots
+            .map(|hundredths| hundredths.div_euclid(HUNDREDTHS_PER_MS))
             .zip(mails)
             .collect()
     }
@@ -131,12 +134,13 @@ impl<'a> Planner<'a> {
         if self.is_batched(&mail.family, mail.goes_alone) {
             burst = burst.min(BATCH_BURST_MS_MAX);
         }
-        let slot = self.now.get().saturating_add(ms_until_slot);
-        let burst_start = slot.div_euclid(burst).saturating_mul(burst);
+        let slot_at = self.now.get().saturating_add(ms_until_slot);
+        let burst_start = slot_at.div_euclid(burst).saturating_mul(burst);
         burst_start.saturating_sub(1_000).max(self.now.get())
     }
 
-    /// Returns the buckets as occupied by the mails in flight, or by consumers that have reserved even later slots.
+    /// Returns the buckets before any new mail is admitted. Each is occupied until the mails in flight have been sent,
+    /// or until the last slot that queue consumers have really reserved (`busy_buckets`), whichever is later.
     fn occupied_buckets(&self, page: &Page) -> Buckets {
         let mut occupied_for = BTreeMap::<String, i64>::new();
         for group in &page.in_flight {
@@ -201,7 +205,8 @@ fn route_of_family(family: &str, conditions: &Conditions<'_>, now: Millis) -> Op
     let typical_mail = Mail {
         family: family.to_owned(),
         bulk: true,
-        // This keeps it from being chosen as the one mail that tests a paused provider.
+        // A mail on its first pick-up (claim) may be routed to a paused provider to test it. Only one mail does that,
+        // so the typical mail poses as one that has often been picked up.
         claim_count: u32::MAX,
         ..Mail::default()
     };

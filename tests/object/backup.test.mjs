@@ -21,6 +21,7 @@ import { startStack, until } from '../e2e/harness.mjs';
 
 // The command's exit codes.
 const OK = 0;
+const WRONG_USAGE = 2;
 const REFUSED = 3;
 
 const MAIL_COUNT = Number(process.env.SEALPOST_MOVED_MAILS ?? 300);
@@ -90,6 +91,7 @@ const deploy = (url, file) =>
     AWAITED_BACKUP: JSON.parse(queryBackup(file, 'SELECT info FROM backup_info')[0][0]).id,
   });
 
+// The snapshot test submits these mails and fills in their ids. Later tests check that they survive.
 const initialMails = notices('old', MAIL_COUNT);
 const ids = [];
 
@@ -165,8 +167,9 @@ test('a backup that is taken while mails flow is a consistent snapshot, and is l
     [[77, 'sent']],
   );
 
-  // No mail may be missing, and each needs its key and its content (`letters`). `stale` counts the mails whose status
-  // differs from the last step of their history.
+  // Tables copied at different moments would disagree. So the number of mails must equal the last row number issued
+  // (`recorded`), the number of mails with a deduplication key, and the number of contents (`letters`). `stale` counts
+  // the mails whose status differs from the last step of their history.
   const [[mails, recorded, keys, contents, stale]] = queryBackup(
     'flowing.db',
     `SELECT count(*), (SELECT seq FROM sqlite_sequence WHERE name = 'outbox'), (SELECT count(DISTINCT outbox_id) FROM intent_keys), (SELECT count(*) FROM letters),
@@ -183,7 +186,7 @@ test('a backup that is taken while mails flow is a consistent snapshot, and is l
   assert.equal((await asOperator('/v1/audit')).body.items[0].action, 'backed_up');
   // The triggers that tracked changes during the backup must be gone.
   assert.deepEqual(await stack.sql("SELECT name FROM sqlite_schema WHERE sql LIKE '%INTO outbox_changes%'"), []);
-  assert.match(await assertCommand(2, 'backup --file flowing.db'), /is there already/);
+  assert.match(await assertCommand(WRONG_USAGE, 'backup --file flowing.db'), /is there already/);
   assert.match(await assertCommand(REFUSED, 'restore --file flowing.db'), /holds mails.*backup --close/);
 });
 
@@ -196,6 +199,7 @@ test('a deployment moves to sqld and back with its keys, suppressions, waiting m
   );
   const file = randomBytes(3 * 2 ** 20);
   const html = 'é"'.repeat(690_000);
+  // The pause keeps the two large mails waiting through both moves.
   await pause('report');
   const attachments = [{ filename: 'a.pdf', content: file.toString('base64') }];
   const waiting = [
@@ -211,6 +215,8 @@ test('a deployment moves to sqld and back with its keys, suppressions, waiting m
     ...(await record(stack, [{ ...notices('long', 1)[0], family: 'report', content: { subject: 'a', html } }])),
   ];
   for (const id of waiting) await waitForStatus(id, 'retry');
+
+  // Move from the Durable Object to sqld. The durations are only reported, not checked.
   let startedAt = Date.now();
   await assertCommand(OK, 'backup --close --file there.db');
   context.diagnostic(`backup of the object: ${Date.now() - startedAt} ms`);
@@ -219,6 +225,7 @@ test('a deployment moves to sqld and back with its keys, suppressions, waiting m
   const bucket = await stack.worker.bucket();
   for (const { key } of await stack.files()) await bucket.delete(key);
   await deploy(sqld.url, 'there.db');
+  // Only `there.db` can open the new database. `unused.db`, from the first test, is an older closing backup.
   assert.deepEqual(
     [(await stack.intents([initialMails[0]])).status, (await asOperator(`/v1/intents/${ids[0]}`)).status],
     [503, 503],
@@ -247,7 +254,7 @@ test('a deployment moves to sqld and back with its keys, suppressions, waiting m
   await assertRepeatsAreDuplicates();
 
   await assertCommand(OK, 'backup --close --file back.db');
-  // An empty URL selects the Durable Object.
+  // Move back. An empty URL selects the Durable Object.
   await deploy('', 'back.db');
   startedAt = Date.now();
   assert.match(await assertCommand(OK, 'restore --file back.db'), /waiting mails go on/);
@@ -279,7 +286,8 @@ test('restoring an outdated backup pauses sending, and sends no mail twice', asy
   await liftPause();
   await waitForStatus(dueId, 'sent');
 
-  // Restore the same file again. It closed its database and is awaited, but mail has been sent since its first restore.
+  // Restore the same file again. It looks like the right one for a move, but still lists `dueId` as waiting.
+  // `present.db` is taken only to close the database, since a restore refuses one that is in use.
   await deploy('', 'once.db');
   await assertCommand(OK, 'backup --close --file present.db');
   assert.match(await assertCommand(OK, 'restore --file once.db'), /so sending is paused/);

@@ -1,4 +1,5 @@
-//! Sends *rushes* in the simulated runs whose concurrent invocations share database transactions.
+//! Tests that requests which share a database transaction (a *group*) do not suffer from each other's crashes and
+//! conflicts. One of them, the *leader*, runs the transaction for all. Groups are provoked by *rushes*.
 //!
 //! A rush is about a dozen simultaneous requests to one instance, followed by their mails' provider events. Each
 //! request submits a *fact*, a business event that must lead to at most one mail. Violations go to the oracle, the
@@ -26,8 +27,8 @@ const FACTS_FROM: u32 = 3_000;
 const WITHIN_MS: u32 = 40;
 /// An injected crash happens within this many awaits: the arrival, two waits, and a round trip.
 const AWAITS: u32 = 5;
-/// The time allowed for a response without faults, in ms. It covers two crashes of a group's leader (the request that
-/// runs the shared transaction), and then a separate transaction.
+/// The time allowed for a response without faults, in ms. It covers two crashed leaders, and then a transaction of the
+/// request's own.
 const RESPONSE_MS: i64 = 3_000;
 /// The possible delays from the requests to the provider events, in ms. Short ones let the events race with the
 /// sending.
@@ -43,14 +44,14 @@ enum Phase {
     FaultFree,
 }
 
-/// What a request submits under its fact's key.
+/// What a request submits for its fact: the fact's mail, or a different mail under the same deduplication key.
 #[derive(Clone, Copy)]
 enum Data {
     Original,
     Conflicting,
 }
 
-/// The possible requests for one fact.
+/// The requests for one fact, drawn at random: a single one (half of the time), a duplicate, or a conflict.
 const SUBMISSIONS: [&[Data]; 4] = [
     &[Data::Original],
     &[Data::Original],
@@ -58,7 +59,8 @@ const SUBMISSIONS: [&[Data]; 4] = [
     &[Data::Original, Data::Conflicting],
 ];
 
-/// Runs with deployments get no rushes, because their tokens and families differ.
+/// A rush needs shared transactions. Its requests also assume fixed tokens and families (kinds of mail), which differ
+/// in runs that simulate deployments.
 fn has_rushes(sim: &Sim) -> bool {
     sim.sharing.is_on() && !sim.plan.deploys.is_on()
 }
@@ -89,8 +91,8 @@ pub fn play(sim: &Rc<Sim>) {
 /// One request of a rush.
 struct Caller {
     fact: Fact,
-    /// The idempotency key, if the request uses Resend's API.
-    key: Option<&'static str>,
+    /// With an idempotency key, the request goes to the Resend-compatible API. Without one, it goes to Sealpost's own.
+    resend_key: Option<&'static str>,
     data: Data,
     /// Whether no other request has its fact.
     is_sole_request: bool,
@@ -106,15 +108,15 @@ async fn rush(sim: Rc<Sim>, phase: Phase) {
     let instance = sim.instances.borrow()[0];
     let mut facts = Vec::new();
     let crash_permille = choices.one(STREAM, &[0, 200, 500]);
-    // The first two facts use Resend's API, with these idempotency keys.
+    // The first two facts use the Resend-compatible API, with these idempotency keys.
     let (first_number, keys) = match phase {
         Phase::WithFaults => (FACTS_FROM, ["rush 1", "rush 2"]),
         Phase::FaultFree => (FACTS_FROM + FACTS, ["rush 3", "rush 4"]),
     };
     for number in 0..FACTS {
-        let key = keys.get(number as usize).copied();
+        let resend_key = keys.get(number as usize).copied();
         let mut fact = Fact::new(first_number + number, PLAIN_FAMILY);
-        if key.is_some() {
+        if resend_key.is_some() {
             fact.family = "emails";
         }
         sim.oracle
@@ -125,7 +127,7 @@ async fn rush(sim: Rc<Sim>, phase: Phase) {
                 .record_submission(&fact.name, matches!(data, Data::Conflicting));
             let caller = Caller {
                 fact: fact.clone(),
-                key,
+                resend_key,
                 data,
                 is_sole_request: submissions.len() == 1,
                 crashes_in: choices
@@ -157,7 +159,7 @@ impl Caller {
             Data::Original => &self.fact.intent,
             Data::Conflicting => &self.fact.conflicting_intent,
         };
-        let (path, body) = match self.key {
+        let (path, body) = match self.resend_key {
             None => ("/v1/intents", json!({ "intents": [intent] })),
             // The conflicting intent differs only in the recipient's name, so use that as the text to keep the
             // conflict.
@@ -172,7 +174,7 @@ impl Caller {
             path: path.to_owned(),
             body: body.to_string(),
             authorization: Some("Bearer producer"),
-            idempotency_key: self.key,
+            idempotency_key: self.resend_key,
             ..SimRequest::default()
         };
         let asked_at = sim.now();
@@ -180,7 +182,12 @@ impl Caller {
         self.check_response(&sim, responded, asked_at);
     }
 
-    /// Checks that the response is prompt and the request's own, and reports no false conflict and no false failure.
+    /// Checks that the rest of the group has not affected this request's response:
+    ///
+    /// - A success names this fact's mail, and not another request's.
+    /// - A conflict (409) is reported only if the fact is *contested*: two different mails were submitted for it.
+    /// - An error that says "nothing was recorded" is true.
+    /// - In the fault-free phase, a request succeeds promptly unless it crashes itself or its fact is contested.
     fn check_response(&self, sim: &Sim, responded: Responded, asked_at: i64) {
         let (oracle, name) = (&sim.oracle, &self.fact.name);
         // Status 0 stands for no response.
@@ -189,6 +196,7 @@ impl Caller {
         let is_contested = oracle.has_conflicting_submissions([name.as_str()].into_iter());
         match status {
             200 | 202 => {
+                // Sealpost's own API returns a list of mails, and the Resend-compatible one a single mail.
                 let id = body["intents"].get(0).unwrap_or(&body)["id"]
                     .as_str()
                     .unwrap_or_default();

@@ -1,6 +1,9 @@
--- The columns from which Rust rebuilds the recipient and subject of a mail `o` that was deliberately sent twice,
--- because its first outcome was unknown. They cannot be read from the first request to the provider, which has been
--- deleted. For any other mail, `first_copy_provider` is NULL, and so is `content`.
+-- Columns that help to recognise the mail `o` in a provider's records or events when its message id is unknown, as
+-- after a timeout. That takes its recipient and subject, which come from one of two places:
+--
+-- 1. Normally they are in the stored request to the provider. `content` is then not needed, and is NULL.
+-- 2. If the mail was deliberately sent a second time (`first_copy_provider` is set), the first request has been
+--    deleted. Rust then rebuilds them from these columns.
 --
 -- - {stored_mail} is the mail's id, template and other columns needed to display it.
 -- - `letters` holds each mail's content. Its HTML and text are not needed here, and are left out.

@@ -2,14 +2,16 @@
 -- row stores only the worst result (`delivery`). If that is 'bounced', these columns can show that the mail bounced for
 -- Ann but reached Bob.
 --
--- `left_out`: the positions of the recipients who were omitted, or whom the mail server refused.
+-- `left_out`: a JSON list of the recipients (by position) whom Sealpost omitted or the mail server refused. It is NULL
+-- if there are none.
 o.left_out,
--- SMTP reports bounces only while sending, so `left_out` has them all. The exception is a mail that was sent twice
--- (`first_copy_provider` is set).
+-- `left_out_has_all_bounces`: whether a bounce cannot concern anybody else. With SMTP, a bounce is the server's refusal
+-- of an address while sending, which `left_out` records. But if the mail was sent twice (`first_copy_provider` is set),
+-- the bounce may belong to the other copy.
 o.provider IS 'smtp' AND o.left_out IS NOT NULL AND o.first_copy_provider IS NULL AS left_out_has_all_bounces,
--- `limited`: {limited_people} lists the recipients who were omitted because they have had too many mails.
+-- `limited`: {limited_people} lists the address hashes of those in `left_out` who have had too many mails.
 {limited_people} AS limited,
--- `hashes`: all recipients in order. A mail with one recipient has no row in `outbox_recipients`.
+-- `hashes`: all recipients' address hashes, by position. A mail with one recipient has no row in `outbox_recipients`.
 (
   SELECT iif(count(*) = 0, json_array(o.recipient_hash), json_group_array(recipient_hash))
   FROM (SELECT recipient_hash FROM outbox_recipients WHERE outbox_id = o.id ORDER BY position)

@@ -9,7 +9,8 @@ WITH change AS (
     -- that column may be cleared later, so the event's time is used.
     iif(e.cause = 'verdict_sent', e.at, coalesce(o.settled_at, e.at)) / 86400000 AS day,
     o.family, e.cause, e.from_status IS NOT 'sent' AS became_sent,
-    -- The time of acceptance is known only from a provider's response.
+    -- `ms` is how long the mail waited from being due until the provider accepted it. Only the provider's response
+    -- (the cause 'accepted') gives that time, so it is NULL for every other event.
     iif(e.cause = 'accepted', max(0, o.settled_at - max(o.created_at, coalesce(o.not_before, 0))), NULL) AS ms
   FROM events e
   CROSS JOIN outbox o ON o.id = e.outbox_id
@@ -22,19 +23,21 @@ WITH change AS (
       e.from_status IS NOT 'sent' OR e.cause IN ('delivery_delivered', 'delivery_bounced', 'delivery_complained')
     )
 ),
--- Each change counts twice: for its own day, and for the day -1, which holds the totals.
+-- The statistics keep each family's all-time totals under the day -1. Joining these two rows counts each change once
+-- for its own day, and once for those totals.
 span (is_day) AS (SELECT 1 UNION ALL SELECT 0)
 SELECT
   iif(span.is_day, day, -1) AS day,
   family,
   sum(became_sent) AS sent,
+  -- A mail that was reported as spam has arrived too.
   sum(cause IN ('delivery_delivered', 'delivery_complained')) AS delivered,
   sum(cause = 'delivery_bounced') AS bounced,
   sum(cause = 'delivery_complained') AS complained,
-  -- `ms` is how long a mail waited from being due until the provider accepted it, or NULL if that is unknown.
+  -- The number and the sum of the known waits.
   count(ms) AS timed,
   coalesce(sum(ms), 0) AS waited_ms,
-  -- A cumulative histogram of those waits. `IS 1` turns NULL into 0.
+  -- A histogram: how many mails waited at most 250 ms, at most 500 ms, and so on. `IS 1` turns NULL into false.
   sum(ms <= 250 IS 1),
   sum(ms <= 500 IS 1), sum(ms <= 1000 IS 1), sum(ms <= 2000 IS 1), sum(ms <= 5000 IS 1), sum(ms <= 15000 IS 1),
   sum(ms <= 60000 IS 1), sum(ms <= 300000 IS 1), sum(ms <= 3600000 IS 1), sum(ms <= 86400000 IS 1)

@@ -23,7 +23,8 @@ pub struct Intake<'a> {
     pub revisions: &'a [RevisionKey],
     /// Whether it runs at once, instead of waiting to share a transaction.
     pub is_urgent: bool,
-    /// Called just before the transaction runs, if no other request shares it.
+    /// Called just before the transaction runs, if no other request shares it. The caller uses this moment to invite
+    /// the database's Durable Object to send the mail right away.
     pub when_alone: &'a dyn Fn(),
 }
 
@@ -79,7 +80,8 @@ impl Item for NewIntent {
     }
 }
 
-/// Records the intents. The number of statements is fixed, except for one more per 2 MB of contents or attachments.
+/// Records the intents, in a transaction that checks for reused keys, inserts the new mails, and reads what may hold
+/// them back. The number of statements is fixed, except for one more per 2 MB of contents or attachments.
 ///
 /// Safe to repeat: the ids are chosen beforehand, a mail is inserted only if its key is unknown, and the result is read
 /// back by key. A second run therefore returns the same ids.
@@ -88,7 +90,8 @@ impl Item for NewIntent {
 /// If a key is reused for a different mail, [`OTHER_FINGERPRINT`] refuses the transaction.
 pub async fn record(world: &impl World, intake: Intake<'_>, now: Millis) -> Result<Recorded, DatabaseError> {
     let Intake { intents, revisions, .. } = intake;
-    // `run_batched` calls this with `intents` alone, or with the joined intents of several requests.
+    // If requests share a transaction, `run_batched` calls the closure of only one of them, with the intents of all.
+    // It can still use its own `revisions` and `is_emails_batch`, because a request with either always runs alone.
     let run_transaction = async |all_intents: &[NewIntent], now| {
         let options = Options {
             revisions,

@@ -1,13 +1,18 @@
 //! Classifies invisible Unicode characters in text such as display names and file names. Some are needed to spell
-//! certain scripts and emoji. The others are *needless*: they only hide or reorder text, which allows spoofing.
+//! certain scripts and emoji. The others are *needless*: they only hide or reorder text, which allows spoofing. For
+//! example, a right-to-left override before `fdp.exe` displays it as `exe.pdf`.
+//!
+//! There are two sets, which differ only in the zero-width joiner and non-joiner. Persian, Indic scripts and emoji use
+//! those anywhere in a word, so text for display must keep them. [`is_hidden`] includes them, and [`is_invisible`] does
+//! not.
 
-/// Whether a character has no glyph, whatever it is used for.
+/// Whether a character has no glyph, joiners included. Use it to check or match text, such as an address or a search.
 pub(crate) const fn is_hidden(character: char) -> bool {
-    matches!(character, '\u{200c}' | '\u{200d}') || is_invisible(character)
+    let is_joiner = matches!(character, '\u{200c}' | '\u{200d}');
+    is_joiner || is_invisible(character)
 }
 
-/// As [`is_hidden`], but without the two zero-width joiners, which Persian, Indic scripts and emoji use anywhere in a
-/// word.
+/// Whether a character has no glyph and is not a joiner. Only these can be needless.
 ///
 /// The list covers the soft hyphen, zero-width spaces, direction marks and controls, Hangul fillers, the byte order
 /// mark and tag characters.
@@ -86,6 +91,7 @@ fn is_needed(before: Option<char>, character: char) -> bool {
         | (Some('\u{1820}'..='\u{18aa}'), '\u{180e}')
         // Keeps the order of Hebrew and Arabic vowel points.
         | (Some('\u{590}'..='\u{6ff}'), '\u{34f}') => true,
+        // Text that mixes both directions may need a direction mark anywhere.
         _ => is_direction_mark(character),
     }
 }

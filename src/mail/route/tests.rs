@@ -1,7 +1,8 @@
 //! Table tests for choosing the provider of a mail whose primary provider is Resend and whose fallback is SMTP.
 //!
 //! A *pause* blocks a provider after failures. Once it has expired, a *probe* tests the provider: preferably a health
-//! check, or else one real mail, which risks an unknown outcome.
+//! check, which sends no mail, or else one real mail. That is a risk for the mail: if its call times out, it may have
+//! been accepted, and can no longer switch providers without risking a duplicate.
 //!
 //! Each case is a list of `Fact`s. The expected value is a provider, or the reason and length of a wait. The lengths
 //! come from:
@@ -31,28 +32,32 @@ enum Fact {
     Probing(Provider),
     /// The pause has expired, and health checks cannot detect the fault, so a real mail has to probe.
     NeedsProbe(Provider),
+    /// As `NeedsProbe`, but the real mail is not called for until 4 s from now.
     NeedsProbeSoon(Provider),
     /// The provider's pause is for a timeout, after which nobody can tell whether a mail was sent.
     TimedOut(Provider),
-    /// Its pause followed refusals that bad addresses could explain, so it blocks only some mails.
+    /// Its pause followed refusals that bad addresses could explain. It blocks only bulk mail, and refused mails that
+    /// are not urgent.
     Partial(Provider),
     /// Only health checks have tested its pause for 45 minutes.
     DownForLong(Provider),
-    /// Its pause is extended by 7 s.
+    /// Its expired pause is in force again, for 7 s.
     Renewed(Provider),
-    /// An operator has lifted its pause.
+    /// An operator has ended its pause, which calls for a real mail as the probe at once.
     Lifted(Provider),
     /// The pause of this kind of mail has expired.
     FamilyPauseExpired,
     /// Another mail has already been chosen as the probe.
     ProbeTaken,
+    /// The provider has refused this mail temporarily.
     Refused(Provider),
     RefusedForGood(Provider),
     RateLimited(Provider),
     /// The provider asked to retry this recipient later, as in greylisting.
     Deferred(Provider),
-    /// The provider may have accepted an earlier copy of the mail.
+    /// The provider may have accepted the mail, which is now deliberately sent a second time.
     FirstCopy(Provider),
+    /// Resend may have accepted the mail, and it must not be sent twice.
     MaybeAccepted,
     /// The mail was refused without a reason, so its address may be bad.
     SuspectAddress,
@@ -76,6 +81,7 @@ struct Routed {
     seconds_until_fallback: Option<u64>,
 }
 
+/// Applies the facts to a new mail and two healthy providers, and routes that mail.
 fn route_case(case: &[Fact]) -> Routed {
     let (mut mail, mut pauses, mut probes) = (mail(), Vec::new(), Vec::new());
     mail.claim_count = 1;
@@ -121,7 +127,7 @@ fn route_case(case: &[Fact]) -> Routed {
         probes: &probes,
         now: NOW,
     };
-    // `super::route` is the entry point for callers that have chosen no probes.
+    // `super::route` assumes that no other mail is the probe, so a case with `ProbeTaken` calls `choose` directly.
     let chosen = if probes.is_empty() {
         super::route(&mail, &conditions, NOW)
     } else {
@@ -192,7 +198,7 @@ fn a_mail_probes_only_if_there_is_no_safer_option() {
         &[Paused(RESEND), PauseExpired(SMTP), TimedOut(SMTP), DownForLong(SMTP)],
         "smtp",
     );
-    // A mail volunteers only on its first pick-up.
+    // A mail volunteers only on its first pick-up. A probe can miss its turn, so it might otherwise never be sent.
     assert_route(&[NeedsProbe(RESEND), Claimed(2)], "smtp");
     // A mail that Resend may have accepted cannot switch.
     assert_route(&[Paused(RESEND), MaybeAccepted], "provider_down 9s");
@@ -209,6 +215,7 @@ fn without_a_healthy_provider_a_mail_takes_the_less_risky_one() {
     // A provider that awaits a mail as its probe is safer than one that fails health checks, and sooner is safer.
     assert_route(&[PauseExpired(RESEND), NeedsProbeSoon(SMTP)], "smtp");
     assert_route(&[NeedsProbeSoon(RESEND), NeedsProbe(SMTP)], "smtp");
+    // With SMTP paused and another mail probing Resend, this one waits for that probe's result.
     assert_route(&[PauseExpired(RESEND), Paused(SMTP), ProbeTaken], "provider_down 2s");
 }
 
@@ -274,6 +281,7 @@ fn one_mail_probes_an_expired_pause_unless_its_address_is_suspect() {
 
 #[test]
 fn a_partial_pause_holds_only_bulk_mail_and_retries_that_are_not_urgent() {
+    // A healthy provider is preferred, but a partly paused one beats the other choices.
     assert_route(&[Paused(RESEND), Partial(RESEND)], "smtp");
     assert_route(&[Paused(RESEND), Partial(RESEND), Refused(SMTP)], "resend");
     assert_route(
@@ -308,6 +316,8 @@ fn a_partial_pause_holds_only_bulk_mail_and_retries_that_are_not_urgent() {
 
 #[test]
 fn a_refused_mail_lets_others_probe_a_partial_pause_first() {
+    // A refused mail may have a bad address, and would then renew the pause although the provider works. A bulk mail
+    // that Resend has not refused probes at once. `RefusedForGood(SMTP)` leaves Resend as the only choice.
     assert_route(
         &[PauseExpired(RESEND), Partial(RESEND), RefusedForGood(SMTP), Bulk],
         "resend",
@@ -350,12 +360,12 @@ fn a_refused_mail_lets_others_probe_a_partial_pause_first() {
     // The wait stops growing at two refusals.
     let mut refused_nine_times = vec![PauseExpired(RESEND), Partial(RESEND), RefusedForGood(SMTP)];
     refused_nine_times.extend([Refused(RESEND); 9]);
-    // A healthy provider is preferred, but a partly paused one beats the other choices.
     assert_route(&refused_nine_times, "provider_refuses 120s");
 }
 
 #[test]
 fn the_other_provider_counts_until_it_has_refused_the_mail() {
+    // The seconds until the mail could switch from Resend to SMTP, or `None` if it cannot.
     let times = [
         vec![],
         vec![PauseExpired(SMTP)],

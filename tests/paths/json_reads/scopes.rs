@@ -1,7 +1,8 @@
 //! Finds the table that a column in an SQL statement belongs to, and the expression that defines the column.
 //!
 //! Every `usize` is the position of a token. `table_at` is where a table reference starts: at a table's name, at
-//! `json_each`, or at the parenthesis that opens a subquery.
+//! `json_each`, or at the parenthesis that opens a subquery. The `find_token…` methods skip whole pairs of parentheses,
+//! so a search for `(` or `)` finds the one that encloses its starting point.
 
 use std::ops::Range;
 
@@ -9,7 +10,10 @@ use super::JSON_COLUMNS;
 use super::tokens::{Tokens, before_separator};
 
 impl Tokens<'_> {
-    /// Finds the table that provides `alias.column` at position `at`; `alias` may be empty. The innermost query wins.
+    /// Finds the table that provides `alias.column` at position `at`. As in SQL, the innermost query wins.
+    ///
+    /// For an unqualified column, `alias` is empty. Its table is then a stored one that is listed with this column in
+    /// `JSON_COLUMNS`, or one for which the statement itself defines the column.
     pub fn table_of_column(&self, at: usize, alias: &str, column: &str) -> Option<usize> {
         let provides_column = |table_at: &usize| match (alias, self.get(*table_at)) {
             ("", name) => {
@@ -24,7 +28,13 @@ impl Tokens<'_> {
         visible.min_by_key(|table_at| self.enclosing_query(*table_at).len())
     }
 
-    /// The end of the expression from which a `json_each`, a subquery or a `WITH` table makes this column.
+    /// Finds the last token of the expression from which a table gets this column. That is `body` in each case:
+    ///
+    /// - `json_each(o.body)`, for the column `value`.
+    /// - `(SELECT o.body AS item FROM …)`, for the column `item`.
+    /// - The name `list`, after `WITH list AS MATERIALIZED (SELECT o.body FROM …)`, for the column `body`.
+    ///
+    /// Returns `None` for any other kind of table, or if the table has no such column.
     pub fn column_definition_end(&self, table_at: usize, column: &str) -> Option<usize> {
         // Find the parenthesis that opens the subquery or the definition of the `WITH` table.
         let open = match self.get(table_at) {
@@ -43,6 +53,7 @@ impl Tokens<'_> {
         } else {
             at
         };
+        // In `SELECT body || x`, the name is only an operand, and defines no column.
         let ends_list_item = [",", "FROM"].contains(&self.get(at + 1));
         ends_list_item.then_some(end)
     }
@@ -73,6 +84,7 @@ impl Tokens<'_> {
     /// Returns the token range of the innermost query that contains `at`.
     fn enclosing_query(&self, at: usize) -> Range<usize> {
         let start = self.find_token_before(at, &["(", "UNION", "EXCEPT", "INTERSECT", ";"]);
+        // The search includes `at` itself, which may open a subquery whose `)` must be skipped.
         let end = self.find_token_after(at - 1, &[")", "UNION", "EXCEPT", "INTERSECT", ";"]);
         start.unwrap_or(0)..end.unwrap_or(self.tokens.len())
     }

@@ -1,8 +1,9 @@
 //! The part of the simulation's oracle (its checker of invariants) that checks `max_per_recipient`, which limits the
 //! mails of one family (kind of mail) to one person within a time window.
 //!
-//! - Providers accept no more mails for a person than the limit allows.
-//! - A mail is withheld ("stopped") only from a person who has reached the limit.
+//! - `NoFalseRecipientLimit`, checked when a mail is recorded: it is *stopped* (not sent) only for a person who has
+//!   reached the limit.
+//! - `RecipientLimitKept`, checked when a provider accepts a mail: nobody gets more mails than the limit allows.
 //!
 //! A fact is a business event that should cause one mail, and a row is that mail in `outbox`.
 
@@ -14,15 +15,16 @@ use crate::limits::DeployedLimits;
 use crate::store::{OutboxRow, Store};
 
 /// How much earlier than its row's timestamp a request may have read the clock, because it waited to share a
-/// transaction with other requests (a group commit).
+/// transaction with other requests (a group commit). A mail this close to a window's edge may rightly be stopped or
+/// sent, so the first check widens the window by this much, and the second narrows it.
 const SLACK_MS: i64 = 3_000;
 
 #[derive(Default)]
 pub(super) struct Tracker {
     /// The mails that `max_per_recipient` applied to, in recording order.
     counted_mails: Vec<CountedMail>,
-    /// The addresses that were over their limit. Each fact spells a person's address differently, so an entry applies
-    /// to one fact.
+    /// The addresses for which a mail was stopped. The simulation spells a person's address differently in each fact,
+    /// so an address identifies one mail to one person, while its hash identifies the person.
     pub(super) stopped: BTreeSet<String>,
 }
 
@@ -71,12 +73,13 @@ impl State {
         }
     }
 
-    /// Counts a new mail for each recipient in `to`, and checks that it is withheld only from those of them who have
+    /// Counts a new mail for each recipient in `to`, and checks that it is stopped only for those of them who have
     /// reached their limit. Other invariants ensure that the rest get it.
     fn count_mail_and_check_stops(&mut self, row: &OutboxRow, deployed: &DeployedLimits, store: &Store) {
         const STOPPED: &str = "SELECT group_concat(recipient_hash) FROM outbox_recipient_counts
           WHERE outbox_id = ?1 AND stopped_at IS NOT NULL";
         let stopped_hashes = store.one_text(STOPPED, &row.id).unwrap_or_default();
+        // A copy that an operator has sent is exempt from the limit.
         let is_limited = self.is_subject_to_limits(&row.id) && !row.is_sent_again();
         let limit = deployed.per_recipient.filter(|_| is_limited);
         let (Some((mails_max, window_s)), Some(expected_mail)) = (limit, self.expected_mail_of(row).cloned()) else {
@@ -90,6 +93,7 @@ impl State {
         };
         for recipient in expected_mail.recipients {
             let is_stopped = stopped_hashes.contains(&recipient.hash);
+            // The limit does not apply to recipients in `cc` or `bcc`.
             if recipient.field != "to" {
                 if is_stopped {
                     self.add_violation(
@@ -120,16 +124,15 @@ impl State {
         }
     }
 
-    /// Checks that the recipient of a withheld mail had reached their limit.
+    /// Checks that the recipient of a stopped mail had reached their limit.
     fn check_limit_was_reached(&mut self, mail: &CountedMail) {
         self.report.checked(NoFalseRecipientLimit);
-        let counts = |other: &&CountedMail| {
+        let uses_up_limit = |other: &&CountedMail| {
             !self.recipient_limit.stopped.contains(&other.address)
                 && !["canceled", "expired", "suppressed"].contains(&self.rows[&other.row].status.as_str())
         };
-        // The slack widens the window here and narrows it for `RecipientLimitKept`, so that a borderline case passes
-        // both.
-        if !mail.exceeds_limit(self.recipient_limit.counted_mails.iter().filter(counts), SLACK_MS) {
+        let earlier = self.recipient_limit.counted_mails.iter().filter(uses_up_limit);
+        if !mail.exceeds_limit(earlier, SLACK_MS) {
             self.add_violation(
                 NoFalseRecipientLimit,
                 format!("{} is kept from somebody who has room for it", mail.row),
@@ -137,8 +140,10 @@ impl State {
         }
     }
 
-    /// Checks `RecipientLimitKept`. Each accepted mail is counted with those recorded before it, against the limit that
-    /// applied when it was recorded.
+    /// Notes that a provider has accepted `row` for the addresses `to`, and checks `RecipientLimitKept`.
+    ///
+    /// Each accepted mail is counted with those recorded before it, against the limit that applied when it was
+    /// recorded. Mails can be accepted out of order, so this one may put a later one over the limit: all are rechecked.
     pub(super) fn check_accepted_within_recipient_limit(&mut self, row: &OutboxRow, to: &[String]) {
         let Tracker { counted_mails, stopped } = &mut self.recipient_limit;
         for mail in counted_mails.iter_mut().filter(|mail| mail.row == row.id) {

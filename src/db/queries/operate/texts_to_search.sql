@@ -1,18 +1,20 @@
 -- `sealpost forget` erases one person's data, and must also find their address outside their own mails. This statement
--- reads the next page of texts that may contain it, up to :bytes_max. Rust does the exact matching.
+-- reads the next page of texts that may contain it. SQL cannot recognise every spelling of an address, so it only rules
+-- texts out, and Rust does the exact matching.
 WITH texts (kind, id, edits, body) AS (
   -- Unreadable input that waits in the quarantine (`parking`).
   SELECT 'parked', hash, 0, body
   FROM parking
   WHERE state = 'parked' AND body <> ''
   UNION ALL
-  -- Mail requests (`intent`) that apps inserted into `letterbox`: the refused ones, then the waiting ones. `edits`
-  -- counts the changes to such a row, and is 0 for every other kind of text.
+  -- Apps can submit a mail by inserting its JSON (`intent`) into the table `letterbox`. These are the refused rows.
+  -- `edits` counts how often the app has rewritten a row, so that one that changes after this read is not erased.
   SELECT 'refused', b.id, b.edits, b.intent
   FROM parking p
   CROSS JOIN letterbox b ON b.id = p.origin
   WHERE p.state = 'parked' AND p.source = 'letterbox' AND b.refused IS NOT NULL
   UNION ALL
+  -- The rows of `letterbox` that have not been processed yet.
   SELECT 'waiting', id, edits, intent
   FROM letterbox
   -- `seq > 0` is always true, and makes SQLite search an index instead of scanning.
@@ -43,11 +45,12 @@ candidates AS (
       -- It has a full-width letter or digit, escaped or not.
       OR lower(text) GLOB '*\uff[1-5]*'
       OR text GLOB '*[０-９Ａ-Ｚａ-ｚ]*'
-      -- Compressed content, which is shorter than its size, may have the address in any spelling.
+      -- It is stored compressed, in fewer bytes than its real size, so the tests above cannot rule it out.
       OR length(CAST(text AS BLOB)) < bytes
     )
 )
 SELECT kind, id, edits, bytes, text
 FROM candidates
+-- The text that crosses the limit is included, so that even one larger than a whole page is read.
 WHERE bytes_before < :bytes_max
 ORDER BY kind, id

@@ -1,13 +1,18 @@
 -- Resumes paused mails, by making them due, once no pause holds them any more. It runs every minute, and in each
 -- transaction that can end a pause.
 --
--- :lifted_scope is what an operator is resuming: one family (kind of mail), or '*' for all. Without an operator it is
--- NULL, and all families are checked. Lifting 'newsletter' resumes newsletters, unless all mail is paused too.
+-- A pause's `scope` is one family (kind of mail), or '*' for all. There are three cases:
+--
+-- - An operator lifts the pause of :lifted_scope. Up to :rows_max mails in that scope resume. Lifting 'newsletter'
+--   resumes newsletters, unless all mail is paused too.
+-- - No operator is involved, so :lifted_scope is NULL. Up to :rows_max mails of any family resume.
+-- - No operator is involved, and a pause for a provider's used-up quota has expired. That happens many times before the
+--   quota is renewed, so only :probes_max mails resume, to test it.
 --
 -- {paused_families} is a recursive query that lists the families with paused mails, and a final NULL.
 WITH RECURSIVE {paused_families},
 resumed_families (family) AS MATERIALIZED (
-  -- The families among them that no full pause holds, the most urgent first.
+  -- The families among them that may resume, the most urgent first.
   SELECT family
   FROM paused_families
   WHERE family IS NOT NULL
@@ -17,18 +22,17 @@ resumed_families (family) AS MATERIALIZED (
   ORDER BY (SELECT priority FROM paused_mails WHERE family = paused_families.family ORDER BY seq LIMIT 1), family
   LIMIT 1000
 ),
--- A pause for a provider's used-up quota expires many times before the quota is renewed. So unless an operator is
--- lifting a pause, only :probes_max mails then resume, to test the quota.
+-- The quota pauses of those families. They hold no mail any more, so they have either expired or been lifted.
 expired_quota_pauses AS (
   SELECT 1
   FROM pauses, resumed_families
-  -- `strikes` is 0 once an operator has lifted the pause.
+  -- Lifting a pause resets its count of failures (`strikes`), so this leaves the expired ones.
   WHERE scope IN ('*', family) AND reason LIKE '%quota' AND strikes > 0
 )
 UPDATE outbox
 SET
   cause = CASE
-    -- An operator has just lifted the pause, which makes it end now.
+    -- An operator has lifted the pause in this transaction, which set its end (`until`) to :now.
     WHEN EXISTS (SELECT 1 FROM pauses WHERE scope = :lifted_scope AND until = :now) THEN 'pause_lifted'
     -- The pause has expired, but keeps its row until a test send succeeds.
     WHEN EXISTS (SELECT 1 FROM pauses WHERE scope IN ('*', outbox.family)) THEN 'pause_ran_out'

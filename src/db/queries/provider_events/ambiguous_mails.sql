@@ -4,15 +4,18 @@
 -- to the same recipient. This statement returns such mails, and the caller compares their time and subject with the
 -- event. The provider account is ignored, because two deployments may name it differently.
 --
--- After such a timeout, the setting `at_least_once` sends the mail a second time, and sets `first_copy_provider`. That
--- mail can have two message ids, but its row stores only one. The other may be in `attempts`, in the stored provider
--- events (`receipts`), or still unknown.
+-- There are two kinds of candidate:
+--
+-- - Sent once (`first_copy_provider` is NULL). The mail has no message id yet. Its subject is read from the stored
+--   request to the provider (`body_start`).
+-- - Sent twice (`first_copy_provider` is set), as the setting `at_least_once` does after a timeout. The mail can have
+--   two message ids, but its row stores only one. The other may be in `attempts`, in the stored provider events
+--   (`receipts`), or still unknown. The first copy's request is gone, so its subject is rebuilt from the content.
 SELECT
-  -- {look_up_columns} is the mail's id and template columns, plus its `content` if it was sent twice, because the first
-  -- copy's request is then gone.
+  -- {look_up_columns} is the mail's id and template columns, plus its `content` if it was sent twice.
   {look_up_columns}, o.status,
-  -- When the provider may first have seen the mail. `window_anchor_at` covers only the current copy, so a mail that was
-  -- sent twice takes the time of its first attempt.
+  -- When the provider may first have seen the mail. `window_anchor_at` is that time for the latest copy, so a mail that
+  -- was sent twice takes the time of its first attempt instead.
   iif(
     o.first_copy_provider IS NULL, o.window_anchor_at, (SELECT min(opened_at) FROM attempts WHERE outbox_id = o.id)
   ) AS first_call_at,
@@ -32,8 +35,8 @@ FROM outbox o
 -- {mails_to_recipient} lists the ids of the mails that have the person (:recipient_hash) as a recipient.
 WHERE o.id IN {mails_to_recipient}
   AND CASE
-    -- Sent once: the mail has no message id, but an attempt may have been accepted. `doubts` counts such attempts. An
-    -- operator's verdict "not sent" clears that count, but may be wrong, so such a mail remains a candidate.
+    -- Sent once: an attempt may have been accepted. Either `doubts` still counts that attempt, or an operator has
+    -- cleared the count by declaring the mail "not sent", which this event may prove wrong.
     WHEN o.first_copy_provider IS NULL
       THEN o.provider = :provider AND (o.doubts > 0 OR o.cause = 'verdict_not_sent') AND o.provider_message_id IS NULL
     -- Sent twice: one of its attempts could have produced this id.

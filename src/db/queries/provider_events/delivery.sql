@@ -6,10 +6,17 @@
 -- - 'delayed' and a later 'delivered' give 'delivered'.
 -- - A transient bounce and 'opened' give 'delivered'.
 --
--- src/mail/recipient_results.rs applies the same rules to a single recipient.
+-- `receipts` holds the events. `news` is an event's type. `detail` is the kind of bounce, such as 'permanent' or
+-- 'transient', and NULL for other events. A provider may report an out-of-office reply as a transient bounce, so
+-- `is_refusal` marks the bounces that are certainly real.
 --
--- `receipts` holds the events. `news` is an event's type, `detail` the kind of bounce, and `is_refusal` marks a bounce
--- that is certainly not an out-of-office reply.
+-- :ranks is a JSON object that has three values for each event type:
+--
+-- - `state` is the delivery state that it leads to. For 'opened', that is 'delivered'.
+-- - `failure_rank` is higher for a worse failure, and 0 if the type is no failure.
+-- - `rank` orders all types, from 'scheduled' up to 'complained'.
+--
+-- src/mail/recipient_results.rs applies the same rules to a single recipient.
 WITH touched (id) AS MATERIALIZED (
   -- Step 1: the mails to recompute: those with unprocessed events, those of the events :event_ids, and the mail :id.
   SELECT outbox_id
@@ -23,13 +30,14 @@ WITH touched (id) AS MATERIALIZED (
   SELECT :id
 ),
 report (id, person, news, at, detail, is_refusal) AS (
-  -- Step 2: their events. `person` is NULL unless an event is clearly about one of several recipients.
+  -- Step 2: their events. A delivery to Bob must not disprove a bounce for Ann, so `person` says which of several
+  -- recipients an event is about. It is NULL if that is uncertain, or if the mail has only one.
   SELECT
     r.outbox_id,
     (
       SELECT addressee.recipient_hash
       FROM outbox_recipients addressee
-      -- {recipient_is_certain} is true if it is certain which of the mail's recipients the event `r` concerns.
+      -- {recipient_is_certain} is false if the event `r` may just repeat the mail's `to`, whoever was affected.
       WHERE addressee.outbox_id = r.outbox_id AND addressee.recipient_hash = r.recipient_hash AND {recipient_is_certain}
     ),
     r.news, r.at, r.detail, r.is_refusal
@@ -39,15 +47,16 @@ report (id, person, news, at, detail, is_refusal) AS (
   JOIN outbox o ON o.id = r.outbox_id AND {counts_for_delivery}
   WHERE r.outbox_id IN (SELECT id FROM touched)
   UNION ALL
-  -- Old events are deleted. If the one behind the mail's current state is gone, rebuild it from that state.
-  -- A bounce that became the state was judged real then, so `is_refusal` keeps step 3 from taking it for a reply.
+  -- Old events are deleted, so a late 'opened' could overwrite a 'complained' whose event is gone. To prevent that, the
+  -- mail's current state stands in for its missing event. If it is a bounce, it has already been judged real, so it
+  -- gets `is_refusal`.
   SELECT id, NULL AS person, delivery AS news, delivery_at, delivery_detail, 1 AS is_refusal
   FROM outbox
   WHERE id IN (SELECT id FROM touched)
     AND NOT EXISTS (
       SELECT 1
       FROM receipts stored
-      -- :ranks maps each event type to its delivery state and ranks. For 'opened', the state is 'delivered'.
+      -- This is the event that set the current state: it has the same time, and its type leads to that state.
       WHERE stored.outbox_id = outbox.id AND stored.at = delivery_at AND :ranks -> stored.news ->> 'state' = delivery
     )
     AND delivery IS NOT NULL
@@ -56,7 +65,6 @@ ranked AS (
   SELECT
     report.*,
     kind.value ->> 'state' AS state,
-    -- `rank` orders the types from 'scheduled' up to 'complained'. `failure_rank` is 0 unless the type is a failure.
     kind.value ->> 'rank' AS rank,
     kind.value ->> 'failure_rank' AS failure_rank,
     kind.value ->> 'state' = 'delivered' AS is_delivery,

@@ -47,8 +47,9 @@ const PROBE_PAUSE_MAX: Duration = Duration::from_secs(45);
 /// The cap on the back-off base of a mail that failed as a probe. It exceeds `PROBE_PAUSE`, so that another waiting
 /// mail probes next: this one may have caused the error.
 const PROBE_BACKOFF_BASE: Duration = Duration::from_secs(4);
-/// After an ambiguous response, mails that can use another provider avoid this one for this many times `PAUSE_MS`.
-const UNCLEAR_PAUSES: u32 = 30;
+/// After an ambiguous result, mails that can use another provider avoid this one for this many times the configured
+/// length of a pause (`timing.pause`).
+const PAUSES_BEFORE_PROBE: u32 = 30;
 
 /// A mail's next state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -159,8 +160,8 @@ fn after_response(response: &ProviderResponse, case: &Case, timing: &Timing) -> 
             after_temporary_refusal(code, Blame::Mail, case, timing),
             Signal::MailRefused,
         ),
-        // The fault may be the mail's or the account's. Blame the mail only if others were accepted since its last
-        // refusal.
+        // The fault may be the mail's or the account's, as when an account in test mode refuses a recipient. Blame the
+        // mail only if others were accepted since its last refusal.
         ProviderResponse::Unexplained { code }
         | ProviderResponse::Misconfigured {
             code: code @ Code::TestingRecipient,
@@ -184,6 +185,7 @@ fn after_response(response: &ProviderResponse, case: &Case, timing: &Timing) -> 
             after_provider_failure(Outcome::NotSent, outage_plan(code.as_str(), OUTAGE_PAUSE), case, timing)
         }
         ProviderResponse::Throttled { kind, wait } => after_throttling(kind, wait, case, timing),
+        // The provider is still processing an earlier call with this idempotency key.
         ProviderResponse::InProgress { wait } => {
             let next = case.history.retry_while_key_is_valid(wait, timing);
             (
@@ -246,7 +248,12 @@ fn after_throttling(kind: ThrottleKind, mut wait: Duration, case: &Case, timing:
     (decision, Signal::SlowDown(outage_plan(code, wait)))
 }
 
-/// Decides about a mail whose provider accepts nothing at present and is being paused.
+/// Decides about a mail whose provider accepts nothing at present:
+///
+/// - Without a fallback, the mail waits for the pause to end.
+/// - A provider that is no longer configured for the mail (`Role::Former`) gets no pause, so the mail backs off itself.
+/// - With a fallback, a mail in doubt must still wait for this provider. Any other mail gets a new request, so that it
+///   can switch.
 fn after_provider_failure(outcome: Outcome, plan: PausePlan, case: &Case, timing: &Timing) -> (Decision, Signal) {
     let waits = |wait| Decision::new(Next::Waits(wait), outcome, plan.reason);
     let decision = match case.role {
@@ -271,7 +278,8 @@ fn after_ambiguous_result(
 ) -> (Decision, Signal) {
     let next = case.history.retry_while_key_is_valid(requested_wait, timing);
     let can_retry_safely = matches!(next, Next::Waits(_));
-    // With `at_least_once`, send a second copy if a safe retry is impossible or the other provider is available.
+    // A mail that `may_go_twice` is configured to prefer a duplicate to a loss. It gets a second copy if a safe retry
+    // is impossible or the other provider is available.
     let decision = if case.may_go_twice && (!can_retry_safely || case.is_other_provider_available()) {
         let with_new_request = Decision::with_new_request(DiscardReason::FirstCopy, Outcome::Ambiguous, code);
         with_new_request.with_cause(Cause::SecondCopy)
@@ -281,8 +289,11 @@ fn after_ambiguous_result(
     (decision.counting_as_attempt(), ambiguous_signal(code, case, timing))
 }
 
-/// An ambiguous result starts a pause only if further mails would be harmed by the same result: left in doubt, they
-/// would lose their fallback, or become `unknown` because the provider has no idempotency keys.
+/// Decides whether an ambiguous result starts a pause. That depends on what the same result would do to further mails:
+///
+/// - There is a fallback, which they could no longer use once in doubt. The provider is paused, so that they switch.
+/// - The provider has no idempotency keys, as with SMTP, so they would end as `unknown`. The provider is paused.
+/// - Otherwise they could simply be retried, so no pause starts.
 fn ambiguous_signal(code: &'static str, case: &Case, timing: &Timing) -> Signal {
     // Only a request's first ambiguous result counts here, since repeated ones may be caused by the request itself.
     let others_would_lose_fallback = case.role.has_fallback() && !case.history.is_in_doubt;
@@ -297,8 +308,9 @@ fn ambiguous_signal(code: &'static str, case: &Case, timing: &Timing) -> Signal 
     let mut plan = outage_plan(code, OUTAGE_PAUSE);
     if others_would_lose_fallback {
         // Health checks might miss this fault, so a real mail has to probe eventually.
-        plan.mail_probes_after = Some(timing.pause.saturating_mul(UNCLEAR_PAUSES));
+        plan.mail_probes_after = Some(timing.pause.saturating_mul(PAUSES_BEFORE_PROBE));
     } else {
+        // Each failed probe leaves another mail `unknown`, so the pause may grow longer than in other outages.
         plan.max_length = PAUSE_MAX;
     }
     // `UnclearDelivery` may be caused by a single recipient, so the breaker pauses only after a series of them.
