@@ -1,9 +1,15 @@
 // The Worker's report on its database (`POST /v1/backup/state`), from which `deploy`, `check`, `backup` and `restore`
-// decide what is safe. A closed database accepts no mail; it is closed during a restore, or a move to another database.
+// decide what is safe.
+//
+// A *closed* database accepts no mail. A *move* from database A to database B has three steps:
+//
+// 1. A is closed and backed up, so that the backup lacks nothing.
+// 2. A Worker version that uses B is deployed, with that backup's id in `AWAITED_BACKUP`. It accepts no mail yet.
+// 3. The backup is restored into B, and the Worker accepts mail again.
 
 /**
- * The variable `AWAITED_BACKUP` names the backup that a Worker waits for. With this prefix, any backup will do, because
- * the database was lost.
+ * If the old database was lost, no final backup of it exists. `AWAITED_BACKUP` then has this prefix, which means that
+ * any backup will do.
  */
 export const ANY_BACKUP = 'any_';
 
@@ -81,6 +87,7 @@ export function phaseOf(state: Partial<State> = {}): Phase {
   if (state.phase) return state.phase;
   if (state.move) return 'moved';
   if (state.isClosed === false) return state.holdsData ? 'in_use' : 'empty';
+  // The Worker refuses mail. If its database is open and has data all the same, the Worker is waiting for a backup.
   if (state.isInUse) return 'conflict';
   if (state.isLoading) return 'restoring';
   if (state.mayReopen) return 'closed';
@@ -89,6 +96,7 @@ export function phaseOf(state: Partial<State> = {}): Phase {
   return state.move === null ? 'needs_backup' : 'unknown';
 }
 
+/** Whether the Worker is new enough (0.5.0) to say if its database has been replaced. */
 export const reportsMoves = (state: State) => state.move !== undefined;
 
 /** Whether a closed database is known to lack mails. A Worker of an earlier release does not say. */

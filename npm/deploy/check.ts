@@ -74,7 +74,7 @@ async function checkStages(
   const { troubles, operatorToken } = await checkWorker(environment, url, operatorTokens);
   if (appTokens.length === 0) throw missingToken('producer');
   const fallback = settings.fallback && settings.fallback !== provider ? settings.fallback : undefined;
-  // Only a provider that sends delivery events has `eventSteps`.
+  // Advice about missing delivery events depends on how many providers send them. Those that do have `eventSteps`.
   const hasSeveralEventSources = providersInUse(settings).filter(({ eventSteps }) => eventSteps).length > 1;
   const deployment: Deployment = {
     environment,
@@ -100,7 +100,8 @@ async function checkStages(
     if (environment.webhooks.length + environment.handlers.length > 0)
       await followEvents(deployment, id, Number(wait) * 1_000);
   } else {
-    // No usable recipient was found. The team's own address (`team`) is `UNREADABLE_ADDRESS` if it cannot be read.
+    // The last resort was the team's own address. Either it is stored as a secret, which this command cannot read, or
+    // mail to it would probably bounce.
     if (settings.team === UNREADABLE_ADDRESS) throw new Failure('Say with --to who gets the mail.');
     const command = `${environment.checkCommand}${requestedFamily ? ` --family ${family}` : ''} --to YOUR_ADDRESS`;
     sayPart(
@@ -114,7 +115,8 @@ async function checkStages(
 /** Both sources are tried, because a colleague may have revoked the token in this machine's file. */
 function appTokensToTry({ handlers }: Environment, { producerToken: saved }: DeployedFile): string[] {
   const passed = process.env.SEALPOST_PRODUCER_TOKEN;
-  // A mail's events go to the app that sent it. With event handlers, the user's token goes first, to select one.
+  // A mail's events go to the app that sent it. If apps have event handlers, the token from the environment therefore
+  // goes first, so that the user can choose whose handler is checked.
   return (handlers.length > 0 ? [passed, saved] : [saved, passed]).flatMap((token) => token || []);
 }
 
@@ -150,7 +152,14 @@ function chooseFamily(requestedFamily: string | undefined): string {
   throw new Failure(`The check needs a live family without a template, bulk, quiet hours or a window. ${remedy}`);
 }
 
-/** Fails unless the Worker can accept mail. Returns its minor problems, and the operator token that it accepts. */
+/**
+ * Asks `/health` with the first of the operator's `tokens`. The first case that applies decides:
+ *
+ * 1. The database is closed for a restore or a move: fails with advice on finishing that.
+ * 2. The Worker is unreachable or cannot accept mail (a `fault`): fails.
+ * 3. The token is refused: starts over with the remaining tokens, and fails if there are none.
+ * 4. Otherwise returns the token, and the codes of the lesser problems that `/health` lists (`troubles`).
+ */
 async function checkWorker(
   environment: Environment,
   url: string,
@@ -169,7 +178,7 @@ async function checkWorker(
   // An obstacle is a proxy or firewall in the way, which deploying again would not fix.
   const remedy = obstacleOf(health) ? '' : ` Fix that, and run \`${environment.deployCommand}\`.`;
   if (fault) throw new StageFailure('worker', `${fault}.${remedy}`);
-  // `/health` omits `schemaVersion` if it does not accept the token. The next token is tried then.
+  // `/health` responds to anyone, but includes `schemaVersion` only if it accepts the token.
   if (schemaVersion === undefined && others.length > 0) return checkWorker(environment, url, others);
   for (const [trouble, setting] of Object.entries(RULES_WITHOUT_TOKEN))
     if (troubles.includes(trouble))

@@ -63,8 +63,10 @@ export function checkNoSecretInVars(environment: Environment): void {
 }
 
 /**
- * Parses the variables and `secrets` with the Worker's own code, and fails if the Worker would reject them.
- * `deployedSecretNames` is absent until Cloudflare has been asked.
+ * Parses the settings with the Worker's own code, and fails if the Worker would reject them.
+ *
+ * `secrets` are the values that are about to be uploaded. `deployedSecretNames` lists the secrets that Cloudflare
+ * already has, whose values cannot be read. Callers that have not asked Cloudflare, as before the login, omit it.
  */
 export function readSettings(
   environment: Environment,
@@ -73,14 +75,17 @@ export function readSettings(
 ): Settings {
   const { vars } = environment.config;
   const values: Record<string, unknown> = { ...bindingsAsSettings(bindingNames(environment)), ...vars, ...secrets };
-  // Null tells the parser that a setting exists as a secret, with an unknown value.
+  // A user may keep MAIL_FROM in a secret, so its absence from wrangler.toml is a mistake only once we know that there
+  // is no such secret. Until then it is null, which tells the parser that it is set to an unknown value.
   const maySenderBeSecret = !deployedSecretNames || deployedSecretNames.includes('MAIL_FROM');
   if (maySenderBeSecret) values.MAIL_FROM ??= null;
   const { settings, fault } = checkSettings(values, compileProject().families);
   const warnings = unreadSettings(environment.name, deployedSecretNames);
+  // A secret is not in wrangler.toml, so this message must not send the user there.
   if (fault && fault.setting in secrets) throw new Failure(`${fault.message}. Nothing was uploaded.`);
   // The warnings list variables that nothing reads, one of which may be the missing setting misspelt.
   if (fault) throw refusal(environment, [explainFault(environment, fault), ...warnings]);
+  // Without a fault, the parser has returned all of `Settings` but `needsAccountKey` and `warnings`.
   const parsedSettings = settings as Settings;
   const needsAccountKey = parseSettings(vars).apps.some(({ resend }) => resend.length > 0);
   return {
@@ -115,7 +120,7 @@ export function senderFault(from: string): string | undefined {
 /** Validates the rules of one app, as given to `token add --rules`. Returns the mistake, if any. */
 export function rulesFault(rules: string): string | undefined {
   const { apps, faults } = parseSettings({ PRODUCER_RULES: `app: ${rules}` });
-  // In PRODUCER_RULES these would begin the rules of another app.
+  // In PRODUCER_RULES a semicolon or line break would begin the rules of another app.
   if (/[;\n]/.test(rules))
     return "must be like 'mails=own families=a,b senders=shop.example per_day=5000 resend=contacts', on one line and without a semicolon";
   const familyNames = compileProject().families.map(({ name }: { name: string }) => name);
@@ -125,6 +130,7 @@ export function rulesFault(rules: string): string | undefined {
     : `names a family that families.toml does not have: "${unknownFamily}"`;
 }
 
+/** The error that lists what the user must correct in wrangler.toml. */
 export function refusal(environment: Environment, faults: string[]): Failure {
   const list = faults.map((fault) => `  ${fault}`).join('\n');
   return new Failure(

@@ -1,5 +1,8 @@
 // Finds nodes in Babel's syntax tree of a user's module, and builds insertions of text that match the module's style.
 // `sealpost init` edits an app's source with these.
+//
+// Throughout, `text` is the module's source. The `insert…` functions change nothing themselves: each returns an
+// `Insertion`, the pair of an offset in `text` and the string to put there.
 import { parse } from '@babel/parser';
 import type { CallExpression, Node, ObjectExpression, Program } from '@babel/types';
 import { type Insertion, indentAt } from './text.ts';
@@ -46,6 +49,7 @@ export const importsOf = (program: Program) => program.body.filter((node) => nod
 /** The calls of a package's function, under whatever name it was imported. */
 export function callsOf(program: Program | undefined, from: string, name: string): CallExpression[] {
   const nodes = nodesIn(program);
+  // A module that never names the package `from` can only be calling another function of the same name.
   if (!nodes.some((node) => nameOf(node) === from)) return [];
   const specifier = nodes
     .filter((node) => node.type === 'ImportSpecifier')
@@ -54,6 +58,7 @@ export function callsOf(program: Program | undefined, from: string, name: string
   return nodes.filter((node) => node.type === 'CallExpression').filter((call) => calledName(call) === localName);
 }
 
+/** The value of an object literal's property. If the name occurs twice, the last wins, as in JavaScript. */
 export function property(object: Node | undefined, name: string): Node | undefined {
   if (object?.type !== 'ObjectExpression') return undefined;
   return object.properties.filter((each) => each.type === 'ObjectProperty').findLast(({ key }) => nameOf(key) === name)
@@ -62,6 +67,7 @@ export function property(object: Node | undefined, name: string): Node | undefin
 
 /** Adapts `code` to the indentation, quotation marks and semicolons that the module `text` uses first. */
 export function inStyleOf(text: string, code: string): string {
+  // `code` is written with two spaces for each level, single quotes and semicolons.
   const step = /\{\r?\n(\t| +)/.exec(text)?.[1] ?? '  ';
   const indented = code.replace(/^( {2})+/gm, (spaces) => step.repeat(spaces.length / 2));
   const nodes = nodesIn(programOf(text));
@@ -83,15 +89,20 @@ export function insertImportAfter(last: Node, line: string, text: string): Inser
 
 /** Puts code before an item of a list or an object. A comment above that item stays with it. */
 export function insertItemBefore(item: Node, code: string, text: string): Insertion {
+  // `indentAt` is undefined unless the offset begins its line. That rules out a comment that trails the previous item.
   const commentAbove = item.leadingComments?.find(({ start }) => indentAt(text, start ?? 0) !== undefined);
   const at = commentAbove?.start ?? item.start ?? 0;
   const indent = indentAt(text, at);
+  // The new item gets a line of its own only if the existing one has one.
   return [at, `${inStyleOf(text, code)},${indent === undefined ? ' ' : `\n${indent}`}`];
 }
 
 /**
- * Adds a nested property. Returns undefined if it exists, or if an object on the path is computed or has a spread that
- * could override the value.
+ * Adds a property at a path of keys, with any objects that are missing on the way. The path `['a', 'b']` and the value
+ * `1` turn `{}` into `{ a: { b: 1 } }`, and `{ a: { c: 2 } }` into `{ a: { b: 1, c: 2 } }`.
+ *
+ * Returns undefined if the property exists, or if an object on the path is no literal or has a spread that could
+ * override the value.
  */
 export function insertProperty(
   object: Node,

@@ -1,8 +1,12 @@
 //! Parses `APP_WEBHOOK_URL` and its related settings into the endpoints at which apps receive events about their mails.
 //!
-//! The settings are lists. An entry such as `shop:https://shop.example/hook` belongs to the app `shop`, and one without
-//! a name to the shared endpoint, which serves the apps that have none of their own. An endpoint is either a webhook or
-//! a handler, which is an app's method `onEvent` behind a service binding.
+//! There are two kinds of endpoint. Both can use a service binding, Cloudflare's direct link to another Worker:
+//!
+//! - A *webhook* gets signed HTTP requests, through its binding if it has one, and otherwise over the internet.
+//! - A *handler* is an app's method `onEvent`, and is always called through a binding.
+//!
+//! The settings are lists. An entry such as `shop:https://shop.example/hook` belongs to the endpoint of the app `shop`.
+//! One without a name belongs to the *shared* endpoint, which serves the apps that have none of their own.
 
 use super::app_handlers::{self, Handler};
 use super::apps::App;
@@ -118,8 +122,9 @@ pub(super) fn read(
     let mut endpoints = webhook_endpoints(lookup, webhooks)?;
     for Handler { name, binding } in &handlers {
         let mut types = types_of(&type_list, name);
-        // An app's own list of event types wins. Without one, its handler uses the shared endpoint's list if both have
-        // the same service binding, and otherwise gets all types.
+        // If only one app uses the binding `APP_EVENTS`, the same `onEvent` can be both that app's endpoint and the
+        // shared one. Types listed without a name must then filter both, or the method would still get every type for
+        // the app's mails. A list under the app's name takes precedence.
         let also_serves_shared = handlers
             .iter()
             .any(|other| other.name == SHARED && other.binding == *binding);
@@ -145,7 +150,7 @@ pub(super) fn read(
         return Err(SettingError::invalid(EVENTS, rule));
     }
     if forwards {
-        enable_forwarding(&mut endpoints, app_tokens, apps)?;
+        decide_forwarding(&mut endpoints, app_tokens, apps)?;
     }
     Ok(endpoints)
 }
@@ -165,6 +170,7 @@ fn webhook_endpoints(lookup: &dyn Lookup, webhooks: Vec<WebhookSetting>) -> Resu
                 "must have one common address, and one name:address for each app",
             ));
         }
+        // The shared endpoint's empty name gives `APP_WEBHOOK_`, hence the trim.
         let binding = binding_of(BINDING, &name).trim_end_matches('_').to_owned();
         // An app called url, secrets, events or forward can have no binding, since those names are settings.
         let is_setting = [URLS, SECRETS, EVENTS, FORWARD].contains(&binding.as_str());
@@ -180,9 +186,14 @@ fn webhook_endpoints(lookup: &dyn Lookup, webhooks: Vec<WebhookSetting>) -> Resu
     Ok(endpoints)
 }
 
-/// Chooses where forwarded events go: to the only endpoint, or else to the shared one. They belong to no app, so they
-/// must not reach an *isolated* app, which may see only its own mails (`mails=own`).
-fn enable_forwarding(endpoints: &mut [AppEndpoint], app_tokens: &TokenList, apps: &[App]) -> Result<(), SettingError> {
+/// Decides which endpoint, if any, gets the forwarded events. They belong to no app, so they must not reach an
+/// *isolated* app, which may see only its own mails (`mails=own`). The first case that applies decides:
+///
+/// 1. There is a shared endpoint: it gets them.
+/// 2. There are several endpoints, or the only one is an isolated app's: the settings are invalid.
+/// 3. The only endpoint names a known app: it gets them.
+/// 4. It names an unknown app: nobody gets them, because `shpo` may be a typo for the isolated app `shop`.
+fn decide_forwarding(endpoints: &mut [AppEndpoint], app_tokens: &TokenList, apps: &[App]) -> Result<(), SettingError> {
     let is_isolated = |name: &str| apps.iter().any(|app| app.name == name && app.has_own_mails);
     let is_only_endpoint = endpoints.len() == 1;
     let rule = "needs an address without an app's name in APP_WEBHOOK_URL";
@@ -190,7 +201,6 @@ fn enable_forwarding(endpoints: &mut [AppEndpoint], app_tokens: &TokenList, apps
         .iter_mut()
         .find(|endpoint| endpoint.name == SHARED || (is_only_endpoint && !is_isolated(&endpoint.name)))
         .ok_or(SettingError::invalid(FORWARD, rule))?;
-    // An unknown app gets nothing, because a name such as `shpo` may be a typo for the isolated app `shop`.
     target.gets_forwarded = target.name == SHARED || app_tokens.has_name(&target.name);
     Ok(())
 }

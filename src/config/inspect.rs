@@ -54,7 +54,8 @@ pub fn check(settings: &ToolSettings) -> Value {
 
 fn validate(settings: &ToolSettings) -> Result<Value, SettingError> {
     match Config::read(settings) {
-        // `Config::read` checks these two last, so if they are merely hidden, all other settings were valid.
+        // `Config::read` cannot finish without the values of these two secrets, and calls them missing if they are
+        // hidden. It reads them last, so all other settings were valid.
         Err(SettingError::Missing(name @ ("KEY_SECRETS" | "RECIPIENT_SECRET"))) if settings.is_hidden(name) => {}
         Err(error) => return Err(error),
         Ok(_) => {}
@@ -92,17 +93,19 @@ fn value_or_report<T>(faults: &mut Vec<Value>, read: Result<T, SettingError>) ->
 /// No setting is required, and the names of families (kinds of mail) are not checked. An invalid setting counts as
 /// empty, and is reported in `faults`.
 ///
-/// The caller decides how tokens are listed: the result's `tokens` is whatever `list_tokens` returns for the apps'
-/// tokens, the apps' rules, the names of their webhooks, and the operators.
+/// `list_tokens` formats the result's `tokens`. The operator API supplies it, so that the tools and the API list tokens
+/// alike. It gets the apps' tokens, the apps' rules, the names of the apps' webhooks, and the operators.
 pub fn parse<T: serde::Serialize>(
     settings: &ToolSettings,
     list_tokens: fn(&TokenList, &[App], &[&str], &Operators) -> T,
 ) -> Value {
     let faults = &mut Vec::new();
+    // The sender is not part of the result. It is read only to report a mistake in it.
     value_or_report(faults, read::mailbox(settings, "MAIL_FROM"));
 
     let app_tokens = value_or_report(faults, apps::app_tokens(settings)).unwrap_or_default();
     let apps = value_or_report(faults, apps::read(settings, &app_tokens)).unwrap_or_default();
+    // An app gets events about its mails at a webhook (a URL) or a handler (a method behind a service binding).
     let webhooks = app_endpoints::webhook_settings(settings);
     let handlers = value_or_report(
         faults,
@@ -116,7 +119,8 @@ pub fn parse<T: serde::Serialize>(
     let apps_json = apps.iter().filter(|app| app.is_in_settings).map(
         |app| json!({ "name": app.name, "rules": app.rules, "families": app.families(), "resend": app.resend_areas }),
     );
-    // `Operators::read` above has already reported any error. A rule names a token, an address or an `@domain`.
+    // Each rule gives an operator's role to a token, an address or an `@domain`. An error is dropped here, because
+    // `Operators::read` has already reported it.
     let roles = operators::rules(settings).unwrap_or_default();
     let roles_json = roles.iter().map(|(name, role)| {
         json!({
@@ -127,6 +131,7 @@ pub fn parse<T: serde::Serialize>(
         })
     });
 
+    // The only recipients who may get mail, if the deployment restricts them.
     let allowed = value_or_report(faults, allowed::read(settings)).flatten().map(|list| {
         let addresses = Vec::from_iter(list.addresses.into_iter().map(|address| address.email));
         json!({ "addresses": addresses, "domains": list.domains, "redirectTo": list.redirect_to.map(|to| to.email) })
@@ -140,7 +145,7 @@ pub fn parse<T: serde::Serialize>(
         "handlers": handlers.unwrap_or_default(),
         // The apps that may call by service binding, without a token.
         "boundApps": app_tokens.bound,
-        // The event endpoints that have a signing secret.
+        // The names of the webhooks that have a signing secret.
         "signed": app_endpoints::names_with_secret(settings),
         "tokens": tokens,
         "allowed": allowed,

@@ -42,12 +42,18 @@ pub(crate) enum Step {
     DryRun(Done<OperationResponse>, String),
     /// The token has expired or is for another result. Holds the response of a new dry run, and the new token.
     Changed(Done<OperationResponse>, String),
+    /// The operation was applied. Holds its response.
     Done(Done<OperationResponse>),
     /// The operation or its dry run was refused.
     Refused(Response),
 }
 
-/// Runs the operation if `token` is a valid confirmation token, and otherwise only its dry run.
+/// Handles either of the two requests. The result depends on `token`:
+///
+/// - There is none: `DryRun`.
+/// - It has been used, as when a form is submitted twice: `Refused`.
+/// - It is unexpired and matches a fresh dry run: the operation is applied, and the result is `Done`.
+/// - Any other: `Changed`, and the person has to confirm again.
 ///
 /// `note` is the operator's note, for callers that collect it together with the confirmation. It affects no result, so
 /// the token does not cover it.
@@ -61,7 +67,8 @@ pub(crate) async fn step<W: World>(
     note: Option<&str>,
 ) -> Result<Step, ArgumentError> {
     let call = operation.call(arguments)?;
-    // Refuse a token that has been used. If this read fails, carry on, because a repetition is harmless (see below).
+    // Reading and marking used tokens may fail without harm. An operation of one transaction stores the token in that
+    // transaction, and so cannot be applied twice. Any other operation is safe to repeat.
     if let Some(token) = token.filter(|token| is_operation_id(token))
         && once::is_used(world.database(), token).await == Ok(true)
     {
@@ -102,8 +109,7 @@ pub(crate) async fn step<W: World>(
             }
             let done = run_call(world, config, operator, &operation.call(&arguments)?).await;
             if done.is_ok() {
-                // A failure can be ignored: a single-transaction operation has already stored
-                // its id, and any other operation is safe to repeat.
+                // The change has been applied, so a failure to mark the token must not be reported as a refusal.
                 let _ = once::mark_used(world.database(), token, now).await;
             }
             Ok(done.map_or_else(Step::Refused, Step::Done))
@@ -114,12 +120,14 @@ pub(crate) async fn step<W: World>(
 
 /// Returns the part of a dry run's response that a person confirms: everything but its times and volatile figures.
 ///
-/// The `sealpost` command uses this. Its clock is not the Worker's, so it cannot tell which times fall within the run.
+/// The `sealpost` command compares dry runs with this. Its clock is not the Worker's, so it cannot tell which times
+/// merely say when the run took place, and removes them all.
 pub fn confirmed_part(response: &Value) -> Value {
     stable_part(response, Millis::new(i64::MIN), Millis::new(i64::MAX))
 }
 
-/// Removes from a response what differs between equal runs: the times from `began` to `ended`, and the volatile figures.
+/// Removes what differs between two dry runs with the same result: the `VOLATILE` fields, and any time from `began` to
+/// `ended`, which merely says when the run took place.
 fn stable_part(value: &Value, began: Millis, ended: Millis) -> Value {
     match value {
         Value::Object(members) => Value::Object(

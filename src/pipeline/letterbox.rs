@@ -48,16 +48,21 @@ pub enum RowSelection<'a> {
 pub struct Adopted {
     /// The number of rows that were read; 0 if none is waiting.
     pub letterbox_rows: usize,
-    /// The ids of the rows that were adopted or refused. A row that conflicts with an earlier one of the same page is
-    /// left for the next page.
+    /// The ids of the rows that no longer wait, because they were adopted or refused.
     pub closed: Vec<String>,
-    /// The ids of the rows that were adopted.
+    /// Those of `closed` that were adopted.
     pub adopted: Vec<String>,
-    /// To be published now.
+    /// The mails that the caller must now put into the queue.
     pub to_publish: Vec<MailToPublish>,
 }
 
-/// Validates the selected rows and records their mails.
+/// Validates one page of rows and records their mails. Each row ends in one of three ways:
+///
+/// - It is adopted: its mail is recorded now, or had been before.
+/// - It is refused, and kept for an operator: it is malformed, the settings forbid its mail, or its key belongs to a
+///   different recorded mail. Only the transaction detects the last case, so even a `valid` row can be refused.
+/// - It keeps waiting: an earlier row of this page has the same key, but is no exact copy. The next page can compare it
+///   with that row's recorded mail.
 ///
 /// # Errors
 /// [`DatabaseError`]. The rows keep waiting, unless the database's response was lost (`Ambiguous`): then they may have
@@ -90,9 +95,11 @@ pub async fn adopt_letterbox_rows(
     )
     .await?
     else {
-        // One of the rows has changed since it was read. The next adoption reads it again.
+        // Since the read, the app has rewritten or removed a row, or an operator has discarded one. Nothing was
+        // written, and the next adoption reads the rows again.
         return Ok(Adopted::default());
     };
+    // This is what the API would respond to these intents. Only its list of mails to publish is needed.
     let response = build_response(&distinct_intents, &recorded, config, now).ok_or(DatabaseError::Shape)?;
     let fields = [
         ("letters", Field::count(valid.len())),
@@ -123,7 +130,10 @@ struct CheckedRows<'a> {
     refused: Vec<Refused<'a>>,
 }
 
-/// Parses the rows, and then checks them against the current settings, which never refuse a repeat of a recorded mail.
+/// Sorts the rows into valid and refused ones. A row that keeps waiting is in neither list.
+///
+/// A row is refused if it is malformed or the current settings forbid its mail. A repeat of a recorded mail is exempt
+/// from the settings, which may have changed since that mail was accepted.
 async fn check_rows<'a>(
     world: &impl World,
     config: &Config,

@@ -17,8 +17,9 @@ const CLAIM_EXPIRY: Duration = Duration::from_secs(302);
 
 /// Delivers these mails, and crashes the consumer after `requests` database requests.
 ///
-/// The first request claims the mails, and the second opens their attempts. A mail that is processed alone needs one
-/// more request before those.
+/// The first request claims the mails. The second opens their attempts: it records that a provider call may follow.
+/// After a crash both come one request later, because the batch's claim skips the suspect mail, which then gets its
+/// own.
 async fn crash_after(world: &TestWorld, ids: &[&str], requests: usize) {
     let before = world.transport.executed();
     let should_crash = || world.transport.executed() >= before + requests;
@@ -29,42 +30,42 @@ async fn crash_after(world: &TestWorld, ids: &[&str], requests: usize) {
 async fn a_mail_that_always_crashes_its_consumer_ends_with_an_alarm() {
     struct Case {
         label: &'static str,
-        round_trips_before_first_crash: usize,
-        round_trips_before_later_crashes: usize,
+        requests_before_first_crash: usize,
+        requests_before_later_crashes: usize,
         final_status: &'static str,
         alarm: &'static str,
     }
     let cases = [
         Case {
             label: "before its attempt",
-            round_trips_before_first_crash: 1,
-            round_trips_before_later_crashes: 2,
+            requests_before_first_crash: 1,
+            requests_before_later_crashes: 2,
             final_status: "dead_letter",
             alarm: "dead_lettered",
         },
         Case {
             label: "after its attempt was opened",
-            round_trips_before_first_crash: 2,
-            round_trips_before_later_crashes: 3,
+            requests_before_first_crash: 2,
+            requests_before_later_crashes: 3,
             final_status: "unknown",
             alarm: "outcome_unknown",
         },
     ];
     for Case {
         label,
-        round_trips_before_first_crash,
-        round_trips_before_later_crashes,
+        requests_before_first_crash,
+        requests_before_later_crashes,
         final_status,
         alarm,
     } in cases
     {
         let world = TestWorld::new().await;
         let id = world.record_notice().await;
-        crash_after(&world, &[&id], round_trips_before_first_crash).await;
+        crash_after(&world, &[&id], requests_before_first_crash).await;
         // The mail is given up after five crashes on its own. If an attempt was open, it may have been sent: `unknown`.
         for _ in 0..5 {
             world.clock.advance(CLAIM_EXPIRY);
-            crash_after(&world, &[&id], round_trips_before_later_crashes).await;
+            crash_after(&world, &[&id], requests_before_later_crashes).await;
             assert_eq!(world.status(&id).await, "processing", "{label}");
         }
         world.run_without_redelivery_for(HOUR, 5 * MINUTE).await;
@@ -84,7 +85,9 @@ async fn a_mail_that_crashes_its_consumer_affects_the_others_only_once() {
         let requests = world.transport.bodies();
         // Only the database request that stores a provider request has a `sha256` member.
         let stores_crashing_mail = |request: &String| request.contains(&ids[4]) && request.contains("sha256\\\":");
+        // The first request is the batch's claim, which stores no provider request.
         let has_reached_crashing_mail = requests.iter().skip(1).any(stores_crashing_mail);
+        // `replace` returns the old value, so the second condition holds only once: at the claim of the first batch.
         has_reached_crashing_mail || (!requests.is_empty() && is_first_batch.replace(false))
     };
     for _ in 0..15 {
@@ -100,6 +103,9 @@ async fn a_mail_that_crashes_its_consumer_affects_the_others_only_once() {
     );
 }
 
+/// After a crash, a mail is sent last in its batch and costs extra subrequests, of which Cloudflare allows an
+/// invocation only so many. It must get its turn even if the budget is tiny, if healthy mails could use it all up, or
+/// if an operator has paused sending in between.
 #[tokio::test]
 async fn a_mail_is_sent_after_a_crash_despite_full_batches_a_small_budget_or_a_pause() {
     struct Case {
@@ -143,6 +149,8 @@ async fn a_mail_is_sent_after_a_crash_despite_full_batches_a_small_budget_or_a_p
             world.run_without_redelivery_for(15 * MINUTE, 5 * MINUTE).await;
             assert_eq!(operator_get(&world, "/v1/pauses").await.body["items"], json!([]));
         }
+        // The mail gets three chances, each beside new healthy mails. The queue is emptied, since the test builds the
+        // batches itself.
         for round in 0..3 {
             let healthy: Vec<_> = (0..healthy_mails_per_batch)
                 .map(|n| notice_with_key(&format!("r{round}-{n}")))

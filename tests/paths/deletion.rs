@@ -123,7 +123,8 @@ async fn nothing_is_deleted_or_indexed_without_the_setting() {
         .await,
         1
     );
-    // Seven days are too few, and a longer retention (30 days here) postpones deletion.
+    // The setting's own limits: it must be at least 8 days, and no mail is deleted before it is due for pruning
+    // (`RETENTION_MS`, 30 days here).
     assert!(try_config(&[("DELETE_AFTER_DAYS", "7")]).is_err());
     let longer = config_with(&[DELETE_AFTER_TEN_DAYS, ("RETENTION_MS", "2592000000")]);
     assert_eq!(longer.timing.delete_after, Some(30 * DAY));
@@ -270,8 +271,7 @@ async fn a_late_complaint_suppresses_and_proves_no_other_mail() {
 #[tokio::test]
 async fn mails_that_are_still_needed_stay_and_hold_up_no_other() {
     let world = world_with_deletion().await;
-    // These must stay: unknown mails, mails that were sent again and their copies, one whose scheduled time or deadline
-    // is still ahead, one that could not be sent, and those that invitations, pledges and applications refer to.
+    // Two mails may or may not have been sent. An operator sends one of them again. Both stay, and so does the copy.
     let unknown = unknown_mails(&world, 2).await;
     assert!(
         resolve(
@@ -293,10 +293,15 @@ async fn mails_that_are_still_needed_stay_and_hold_up_no_other() {
             notice_with_key("deadline"),
         ])
         .await;
-    ok(world.cancel(&ids[0]).await);
-    world.lose_content(&ids[1]).await;
+    let (scheduled, unsendable, copied, with_deadline) = (&ids[0], &ids[1], &ids[2], &ids[3]);
+    // A canceled mail stays until the time for which it was scheduled, on day 25.
+    ok(world.cancel(scheduled).await);
+    // A mail that cannot be sent stays for an operator.
+    world.lose_content(unsendable).await;
+    // A mail stays until its deadline. 9e12 is a time far in the future.
     let deadline = "UPDATE outbox SET not_after = 9e12 WHERE id = ?1";
-    world.sql(deadline, vec![ids[3].as_str().into()]).await;
+    world.sql(deadline, vec![with_deadline.as_str().into()]).await;
+    // A mail stays while an invitation, pledge or application refers to it.
     for (flow, body) in [
         ("invitations", crate::deployments::invitation(0)),
         ("pledges", crate::deployments::pledge()),
@@ -309,11 +314,13 @@ async fn mails_that_are_still_needed_stay_and_hold_up_no_other() {
         assert_eq!(world.post(&format!("/v1/flows/{flow}"), APP, &body).await.status, 202);
     }
     world.run_without_redelivery_for(MINUTE, MINUTE).await;
+    // A sent mail of which a copy was requested stays, and so does the copy.
     assert_eq!(
-        crate::send_again::request_copy(&world, &ids[2], json!({})).await.status,
+        crate::send_again::request_copy(&world, copied, json!({})).await.status,
         202
     );
     let needed_count = mail_count(&world).await;
+    // Nothing needs this newest mail, so it alone is gone on day 20.
     send(&world, notice_with_key("plain")).await;
     advance_days_and_tick(&world, 20).await;
     assert_eq!(mail_count(&world).await, needed_count);
@@ -409,9 +416,9 @@ async fn a_tick_with_the_default_budget_prunes_21000_mails_or_deletes_11000() {
         let found = query_integer(&world, "SELECT count(*) FROM outbox WHERE pruned_at IS NULL").await;
         assert_eq!((found, mail_count(&world).await), (unpruned_mails, remaining_mails));
     }
-    // A deleted mail's unsubscribe link still works. Then skip a million sequence numbers, as if those were deleted
-    // too.
+    // All mails are deleted now, and their unsubscribe links must still work.
     sealpost_testkit::click_unsubscribe_link(&world, "ntc_years1").await;
+    // Deletion leaves a gap in the sequence numbers. Even a gap of a million must not give a search empty pages.
     world.skip_sequence_numbers(1_000_000).await;
     world.record_notices(1).await;
     let found = ok(operator_post(&world, "/v1/mails/search", &json!({})).await);

@@ -1,7 +1,8 @@
 //! Plans the simulated runs that set `FALLBACK_PROVIDER`.
 //!
-//! It picks the fallback provider, the Worker versions that have the setting, and outages that hit one provider at a
-//! time. The run's other faults apply as well.
+//! That setting names a second provider, which sends while the primary one is down. A run deploys several versions of
+//! the Worker in turn. This module picks the fallback, the versions that have the setting, and each provider's outage.
+//! The run's other faults apply as well.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -13,6 +14,8 @@ use super::faults::provider_name;
 use super::plan::{Profile, WorkerVersion};
 use super::sim::Sim;
 
+/// Each topic has its own stream of random numbers, so that changing its draws does not shift those of the others. This
+/// one decides versions and outages. `RandomStream::Routes` decides which provider is the fallback, and the options.
 const STREAM: RandomStream = RandomStream::Fallback;
 /// How many runs in 1,000 have a fallback, by primary provider. Resend is the primary in most runs, so its share is
 /// lower.
@@ -29,8 +32,8 @@ const OUTAGES: [&[FaultKind]; 4] = [
 ];
 /// Outages that refuse the mails themselves. Only the fallback gets them.
 const REFUSING_OUTAGES: [&[FaultKind]; 2] = [&[FaultKind::Refuse, FaultKind::InternalError], &[FaultKind::Refuse]];
-/// Further outages for SMTP and SES. Their simulated servers reuse these fault kinds for errors of their own, such as a
-/// quota error in unfamiliar words, or a sandbox account that may mail only certain recipients.
+/// Further outages for SMTP and SES. Here the kinds' names are only labels: each of the two simulated servers maps them
+/// to errors of its own, such as an unfamiliar quota error, or a sandbox account that may mail only certain people.
 const SMTP_AND_SES_OUTAGES: [&[FaultKind]; 3] = [
     &[FaultKind::MonthlyQuota, FaultKind::InProgress],
     &[FaultKind::Conflict],
@@ -41,6 +44,7 @@ const SMTP_AND_SES_OUTAGES: [&[FaultKind]; 3] = [
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Routes {
     pub fallback_provider: &'static str,
+    /// Whether some mails are also sent through the fallback when it is unknown if the primary accepted them.
     at_least_once: bool,
 }
 
@@ -105,6 +109,8 @@ impl Fallback {
         }
         let others = Vec::from_iter(PROVIDERS.into_iter().filter(|other| *other != primary));
         let fallback_provider = choices.one(RandomStream::Routes, &others);
+        // The primary always gets a kind of outage, and the fallback in 600 of 1,000 runs. For SMTP and SES, half of
+        // those are then replaced by one of their own.
         let mut down = BTreeMap::from([(primary, choices.one(STREAM, &OUTAGES))]);
         if choices.chance(STREAM, 600) {
             down.insert(
@@ -173,10 +179,10 @@ impl Fallback {
 
     /// Returns the fault and its name for the next call to `provider`, if that provider has an outage.
     pub fn fault_of(&self, sim: &Sim, provider: &str) -> Option<(Fault, &'static str)> {
-        let is_on = !sim.faults_are_over.get() && sim.now() - sim.plan.start_ms < self.outage_ms;
-        let kinds = self.down.get(provider).filter(|_| is_on);
-        let scenario_faults = self.scenario_faults.borrow().get(provider).copied();
-        let kind = scenario_faults.or(kinds.map(|kinds| sim.choices.one(STREAM, kinds)))?;
+        let is_outage_on = !sim.faults_are_over.get() && sim.now() - sim.plan.start_ms < self.outage_ms;
+        let kinds = self.down.get(provider).filter(|_| is_outage_on);
+        let scenario_fault = self.scenario_faults.borrow().get(provider).copied();
+        let kind = scenario_fault.or(kinds.map(|kinds| sim.choices.one(STREAM, kinds)))?;
         Some((Fault::once(kind), provider_name(kind)))
     }
 }

@@ -1,12 +1,14 @@
--- Condition: the providers' rate limits let a Worker make a call by the time :slot_by.
+-- Condition: a Worker that claims mails now (locks them for sending) can expect the providers' rate limits to allow its
+-- call by the time :slot_by. Two things must hold.
 --
--- Each limit named in :provider_buckets must be free by then, apart from those reserved for urgent mail.
+-- First, no rate limit is booked beyond that time. :provider_buckets names the limits, and the table `pace` has the
+-- time at which each allows its next call. The shares reserved for urgent mail ('urgent:...') are ignored.
 NOT EXISTS (
   SELECT 1
   FROM json_each(:provider_buckets) bucket
   CROSS JOIN pace ON pace.name = bucket.value
   WHERE next_free_at > :slot_by AND name NOT LIKE 'urgent:%'
 )
--- Few mails may be claimed (locked for sending) already, since they use up the next calls. `> ''` finds all claims
--- through an index.
+-- Second, other Workers hold fewer than :claimed_max mails, because those mails are about to take the next calls. `>
+-- ''` matches every claim, and lets SQLite use an index.
 AND (SELECT count(*) FROM (SELECT 1 FROM outbox WHERE claim_token > '' LIMIT :claimed_max)) < :claimed_max

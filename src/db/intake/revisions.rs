@@ -1,9 +1,11 @@
 //! Handles corrections. An app can send a higher revision of a mail about the same fact, such as a renewal with a new
 //! price. The highest revision cancels the lower ones that still wait, in whatever order they arrive.
 //!
-//! A mail's ordinary (business) key hashes fact and revision together, so it cannot find other revisions. A correctable
-//! fact therefore has one more row in `intent_keys`: its fact key, which omits the revision and points to the highest
-//! one's mail.
+//! The table `intent_keys` finds mails by two kinds of hashed key:
+//!
+//! - A *business key* hashes fact and revision, such as (renewal-7, 2), and points to that revision's mail.
+//! - A *fact key* hashes only the fact, renewal-7, and points to the mail of the highest revision so far. That is how
+//!   revision 5 finds revision 2 without knowing its number.
 
 use serde::Serialize;
 
@@ -14,28 +16,31 @@ use crate::db::query::json;
 use crate::mail::time::Millis;
 use crate::ports::database::Statement;
 
-/// A key under which a revision of a fact may be recorded.
+/// A key by which to look for the mails about a fact.
 #[derive(Clone, Debug, Serialize)]
 pub struct RevisionKey {
-    /// A number that groups the keys of one fact within a request.
+    /// A request can have mails about several facts. The keys of one fact have the same number.
     pub key_group: usize,
     /// The business key of one revision, or a fact key.
     pub key: String,
-    /// The id of the HMAC secret with which `key` was hashed. It is set only for a fact key that is to be stored.
+    /// `Some` for a fact key that is also to be stored: the id of the secret with which it was hashed. `None` for a key
+    /// that is only looked up.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub secret_id: Option<String>,
-    /// Whether the key is from the time when the app still shared its keys with other apps.
+    /// Whether the key is from the namespace that all apps share, which this app may have used before it got a private
+    /// one. Such a key could find another app's mail, so a match counts only if the mail is this app's.
     pub is_shared: bool,
 }
 
-/// Returns the statements that cancel replaced revisions on the app's behalf. They must follow the insert of the keys.
+/// Returns the statements that cancel the lower revisions. They must run after the requested mails (`intents`) and
+/// their business keys are inserted, so that the new revisions are compared too.
 ///
 /// Safe to retry: a second run finds the same highest revision, and the lower ones already canceled.
 pub(super) fn statements(keys: &[RevisionKey], intents: &[NewIntent], now: Millis) -> Vec<Statement> {
     if keys.is_empty() {
         return Vec::new();
     }
-    // `owners` lets the SQL recognise the calling app's mails.
+    // `owners` lists the names of this app and of the others, for the check that `is_shared` asks for.
     let (keys, owners) = (json(&keys), owners(intents));
     vec![
         query!(
@@ -45,8 +50,8 @@ pub(super) fn statements(keys: &[RevisionKey], intents: &[NewIntent], now: Milli
             now,
             cause = BY_APP
         ),
-        // A mail that cannot be canceled at once is marked for later cancellation. `also_claimed` includes mails that a
-        // Worker is sending.
+        // A lower revision cannot be canceled if it has failed, or while a Worker is sending it (`also_claimed`). It
+        // gets a mark instead, which forbids any retry.
         query!(
             "intake/mark_replaced",
             also_claimed = true,

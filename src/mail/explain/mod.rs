@@ -197,24 +197,30 @@ fn explain_unfinished<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Mill
     }
 }
 
-/// Returns the next step. For a mail that is not due yet, it returns what will still hold it back when it is due.
+/// Returns the next step, but replaces "not due yet" by a more useful reason if there is one. Suppose it is 09:00, and
+/// sending is paused until 10:00:
+///
+/// - A mail scheduled for 11:00 is just not due, because the pause will be over by then.
+/// - A mail scheduled for 09:30 waits for the pause.
+/// - So does a mail whose retry is at 10:00 sharp. To see that pause, the check is made 1 ms before the mail is due.
+/// - So does a mail that the consumer has already postponed because of the pause. Its retry time is only an effect of
+///   the pause, so the check ignores it, and uses the time for which the mail was scheduled (`not_before`).
 fn upcoming_step<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> NextStep<'a> {
     let step = next_step(mail, conditions, now);
     let NextStep::NotDue(Why::TooEarly | Why::WaitsForTry, _) = step else {
         return step;
     };
-    // A paused mail's next attempt is set to the end of the pause. Ignore that time, or the pause would look expired
-    // and not be reported as the reason.
     let waits_for_a_pause = Wait::entry_of(&mail.cause).is_some_and(|entry| entry.why == Why::Paused);
     let due = if waits_for_a_pause {
         mail.not_before
     } else {
         mail.due_at()
     };
-    // Look 1 ms before the due time, so that a pause that ends exactly then still counts as the reason.
     let last_moment = if_future(due, now).map_or(now, |due| due.minus(Duration::from_millis(1)));
-    // `route` chooses a provider, or returns what blocks the mail as its error. Only the error matters here.
-    route(mail, conditions, last_moment).err().map_or(step, NextStep::Wait)
+    match route(mail, conditions, last_moment) {
+        Ok(_provider) => step,
+        Err(waiting) => NextStep::Wait(waiting),
+    }
 }
 
 #[cfg(test)]

@@ -1,11 +1,16 @@
 //! Chooses the provider for a mail that is due, or returns why the mail has to wait. It does no IO.
 //!
 //! A mail can use the provider of its *family* (kind of mail) and, if configured, a fallback. It takes the first that
-//! is not blocked by a *pause*, a circuit breaker for all mail, one family or one provider. A *partial* pause follows
-//! refusals that a few bad addresses could explain. It blocks only bulk mail, and refused mails that are not urgent.
+//! is not blocked by a *pause*, a circuit breaker for all mail, one family or one provider.
 //!
-//! When a pause expires, one real mail, the *probe*, may test whether sending works again. `probe.rs` decides whether a
-//! mail should take that risk. A mail is *in doubt* if a provider may have accepted it, as after a timeout.
+//! A *full* pause blocks every mail in its scope. A *partial* pause follows refusals that a few bad addresses could
+//! explain, which is too little evidence for that. It blocks only bulk mail, and refused mails that are not urgent.
+//!
+//! When a pause expires, a *health check* (a call that sends no mail) or one real mail, the *probe*, tests whether
+//! sending works again.
+//!
+//! A mail's request to its provider is *stored* before the call, so that a retry can repeat it exactly. The mail is *in
+//! doubt* if the provider may have accepted that request, as after a timeout.
 
 mod probe;
 
@@ -26,7 +31,8 @@ use super::wait::{Wait, Waiting};
 const PROBE_POLL: Duration = Duration::from_secs(2);
 /// The polling interval of a mail that waits for a health check's result.
 const HEALTH_CHECK_POLL: Duration = Duration::from_secs(15);
-/// The longest time for which a refused mail lets other mails probe first, in multiples of `PAUSE_MS`.
+/// The longest time for which a refused mail lets other mails probe first, in multiples of `settings.pause`, the length
+/// of a first pause.
 const YIELDED_PAUSES_MAX: u32 = 2;
 
 /// Whether a mail goes through one particular provider.
@@ -110,8 +116,8 @@ impl<'a> Route<'_, 'a> {
                 Verdict::Wait(waiting) => waits.push(waiting),
             }
         }
+        // The safest candidate is never passed over, so `waits` is empty only if there was no candidate at all.
         let shortest_wait = waits.into_iter().min_by_key(|waiting| waiting.until);
-        // A provider is only passed over for a safer one, so there is a wait unless there was no candidate at all.
         shortest_wait.map_or(Ok(current_provider), Err)
     }
 
@@ -163,8 +169,9 @@ impl<'a> Route<'_, 'a> {
         let reuses_stored_request = settings.keeps_request_of(mail);
         let is_on_hold = match settings.mode_of(&mail.family) {
             Some(mode) => mode != Mode::Live,
-            // This version lacks the family, so its quiet hours and rate limit are unknown. A mail in doubt is retried
-            // anyway: that cannot create a duplicate, and must happen before the provider forgets the idempotency key.
+            // The running Worker does not know the family, as after a rollback. Sending a stored request could break
+            // the family's quiet hours or rate limit, so the mail is held. A mail in doubt is retried anyway, because
+            // its retry is safe only until the provider forgets the idempotency key.
             None => reuses_stored_request && !mail.may_have_been_accepted(),
         };
         if is_on_hold {
@@ -174,8 +181,16 @@ impl<'a> Route<'_, 'a> {
         (reuses_stored_request && !settings.has_account_of(mail)).then_some(Waiting::open_ended(Wait::OtherAccount))
     }
 
-    /// Returns the wait caused by one pause, or `None` if the mail is exempt from the pause or may be its probe.
-    fn pause_wait(&self, wait_if_full: Wait, pause: &'a Pause, provider: &str) -> Option<Waiting<'a>> {
+    /// Returns the wait caused by one pause. The first case that applies decides:
+    ///
+    /// 1. The pause is partial, and does not block this sort of mail: no wait.
+    /// 2. The pause is in force, or is being tested: the mail waits. The reason given is `ProviderRefuses` for a
+    ///    partial pause, and `reason_if_full` for a full one.
+    /// 3. The pause has expired, but this mail was refused and may have a bad address. As the probe, it would renew the
+    ///    pause although the provider works. So it lets others probe first, for one `settings.pause` per refusal,
+    ///    unless an operator has lifted the pause.
+    /// 4. Otherwise the mail may be the probe: no wait.
+    fn pause_wait(&self, reason_if_full: Wait, pause: &'a Pause, provider: &str) -> Option<Waiting<'a>> {
         let (mail, settings) = (self.mail, &self.conditions.settings);
         if pause.is_partial() && settings.passes_partial_pause(mail, provider) {
             return None;
@@ -184,15 +199,14 @@ impl<'a> Route<'_, 'a> {
             let wait = if pause.is_partial() {
                 Wait::ProviderRefuses
             } else {
-                wait_if_full
+                reason_if_full
             };
             return Some(Waiting::for_pause(wait, pause, until));
         }
-        // The pause has expired, but a mail that may have a bad address is a poor probe: it would renew the pause
-        // although the provider works. Such a mail lets others probe first, for one `PAUSE_MS` per refusal. A
-        // deferral, such as greylisting, casts no doubt on the address.
+        // Cases 3 and 4. `is_partial_pause` is true of the errors that a bad address could explain.
         let may_have_bad_address =
             pause.is_partial() || mail.last_error.as_deref().is_some_and(ProviderCode::is_partial_pause);
+        // This is 0 if the provider last said only "try later", as in greylisting, which is no sign of a bad address.
         let refusals = mail.refusals_unless_deferred_by(provider).min(YIELDED_PAUSES_MAX);
         let may_probe_at = Millis::new(pause.until).plus(settings.pause.saturating_mul(refusals));
         let lets_others_probe = may_have_bad_address && !pause.is_lifted() && may_probe_at > self.now;

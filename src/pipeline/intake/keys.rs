@@ -16,6 +16,8 @@
 //! | `stored`      | those named after its tokens, which survive renaming it   | looked up and stored |
 //! | `lookup_only` | if it uses the shared space: private ones it may have had | only looked up       |
 //! | `shared`      | if it has a private space: the shared one it may have had | only looked up       |
+//!
+//! All spaces but `current` are called *former*, because the app may have used them under earlier settings.
 
 use std::sync::Arc;
 
@@ -32,11 +34,13 @@ use crate::mail::proof::keys::{Secret, business_keys, fingerprint, revisionless_
 pub(crate) struct Hashes {
     /// Hashes of the key and revision. All are looked up, and those without `is_lookup_only` are also stored.
     pub(crate) keys: Vec<NewKey>,
-    /// Hashes of the key without its revision, by which revisions of a mail share their one-time codes and links.
+    /// Hashes of the key without its revision. By these a corrected mail finds the one-time codes and links of an
+    /// earlier revision, in order to repeat them.
     pub(crate) revisionless_keys: Vec<String>,
     /// The hash of the app's optional label for the mail. While it waits, intents with that label create no other mail.
     pub(crate) send_id: Option<String>,
-    /// The corresponding hashes in the app's earlier key spaces.
+    /// Hashes that find mails in former spaces: the key in the `shared` space, and the revisionless key and the label
+    /// in every former space.
     pub(crate) former: Former,
 }
 
@@ -48,14 +52,17 @@ impl Hashes {
         let mut hashes = Self::of_key(config, owners, &spaces, &intent.identity, intent.revision, &|secret| {
             fingerprint(secret, intent)
         });
+        // A key can have several fields, whose order affects the hash. If a deployment has changed the family's fields
+        // since the first request, the order used then is unknown, so every order is looked up.
         for identity in possible_field_orders(&intent.identity, family) {
-            // These keys are only looked up, and `also_look_up` drops their fingerprints.
+            // The keys above already carry the hash of the content (the fingerprint), so it is not computed again.
             let no_fingerprint = |_: &Secret| String::new();
             let reordered = Self::of_key(config, owners, &spaces, &identity, intent.revision, &no_fingerprint);
             hashes.also_look_up(reordered);
         }
         // Only mails from templates can share one-time codes and links among their revisions.
-        if family.is_some_and(|family| family.template.is_some()) && intent.emails_request_hash.is_none() {
+        let is_from_emails_api = intent.emails_request_hash.is_some();
+        if family.is_some_and(|family| family.template.is_some()) && !is_from_emails_api {
             hashes.add_revisionless_keys(config, &spaces, intent);
         }
         if let Some(label) = &intent.send_id {
@@ -80,7 +87,9 @@ impl Hashes {
         hashes.former.owners = Arc::clone(owners);
         let mut add_keys_in = |space: &str, is_lookup_only| {
             for secret in config.keys.accepted() {
+                // A fingerprint does not depend on the space, so one for each secret is enough.
                 let fingerprint = (space == spaces.current).then(|| fingerprint(secret));
+                // One hash of the normalised key, and a second if the app spelled it differently.
                 for key in business_keys(secret, space, identity, revision) {
                     hashes.keys.push(NewKey {
                         key,
@@ -98,7 +107,8 @@ impl Hashes {
         for space in spaces_to_store_in(spaces) {
             add_keys_in(space, false);
         }
-        // An app with private keys may previously have used the space that all apps share.
+        // These are kept apart from `keys`, because a match in the shared space may be another app's mail. The database
+        // checks whose it is.
         if let Some(space) = &spaces.shared {
             let hash = |secret| business_keys(secret, space, identity, revision);
             hashes.former.shared_keys = config.keys.accepted().flat_map(hash).collect();
@@ -109,9 +119,10 @@ impl Hashes {
     fn add_revisionless_keys(&mut self, config: &Config, spaces: &KeySpaces, intent: &Intent) {
         let hash_in = |space| revisionless_keys(&config.keys, space, &intent.identity);
         self.revisionless_keys = spaces_to_store_in(spaces).flat_map(hash_in).collect();
+        // A mail has codes or links only if it inherits them from an earlier revision, or brings its own. In the fields
+        // `secret` and `former_secret_lookup_keys`, "secret" means those codes and links, and not a hashing secret.
         let may_have_codes = intent.revision > 0 || !intent.content.secret.is_empty();
         if may_have_codes {
-            // These are revisionless keys too. The secrets that they find are the codes and links.
             self.former.former_secret_lookup_keys = spaces.former().flat_map(hash_in).collect();
         }
     }
@@ -156,8 +167,7 @@ fn spaces_to_store_in(spaces: &KeySpaces) -> impl Iterator<Item = &str> {
     [&spaces.current].into_iter().chain(&spaces.stored).map(String::as_str)
 }
 
-/// A key of several fields is hashed in the order that its family declares. If the family no longer declares these
-/// fields, that order is unknown, and this returns the permutations to try.
+/// Returns every order of the key's fields if the family no longer declares these fields, and otherwise nothing.
 fn possible_field_orders(identity: &Identity, family: Option<&Family>) -> Vec<Identity> {
     if let Identity::Tuple(fields) = identity
         && family.is_none_or(|family| fields.iter().map(|(name, _)| name).ne(family.key_fields))

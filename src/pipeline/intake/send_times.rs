@@ -28,6 +28,8 @@ pub(super) struct SendTimes {
 ///
 /// Suppose a mail is requested at 22:00 with a delay of an hour. Its family is quiet from 21:00 to 07:00, and lets
 /// mails expire after two hours. The mail is then `due` at 23:00, and is sent not before 07:00 and not after 09:00.
+///
+/// `requested_at` is earlier than `now` if the app wrote its request into a database table, where it waited to be read.
 pub(super) fn send_times(
     zones: &impl Zones,
     config: &Config,
@@ -39,14 +41,12 @@ pub(super) fn send_times(
     let zone = intent.content.time_zone.as_deref();
     let after_quiet_hours = |at| family.map_or(at, |family| outside_quiet_hours(zones, family, zone, at));
 
+    // The later of the window's start and the delay's end. `None` is less than any time, so it results only if the app
+    // gave neither.
     let asked_start = intent.window.opens.max(intent.delay.map(|delay| now.plus(delay)));
-    let possible_start = asked_start.unwrap_or(now).max(now);
-    let permitted_start = after_quiet_hours(possible_start);
-    let not_before = if permitted_start > possible_start {
-        Some(permitted_start)
-    } else {
-        asked_start
-    };
+    let start_from_now = asked_start.unwrap_or(now).max(now);
+    let actual_start = after_quiet_hours(start_from_now);
+    let waits_for_quiet_hours = actual_start > start_from_now;
 
     // Recording a mail late must not extend its deadline, so this counts from `requested_at` instead of `now`.
     let due = asked_start.unwrap_or(requested_at).max(requested_at);
@@ -54,11 +54,18 @@ pub(super) fn send_times(
         .window
         .closes
         .or_else(|| family?.default_deadline(after_quiet_hours(due)));
-    let expires_first = not_after.is_some_and(|end| permitted_start >= end);
+    let expires_first = not_after.is_some_and(|end| actual_start >= end);
+    let not_before = if expires_first {
+        // The mail is never sent, but it is still recorded, and the database requires `not_before < not_after`.
+        intent.window.opens
+    } else if waits_for_quiet_hours {
+        Some(actual_start)
+    } else {
+        asked_start
+    };
     SendTimes {
         due,
-        // The database requires `not_before < not_after`, so a mail that is never sent keeps its window's start.
-        not_before: if expires_first { intent.window.opens } else { not_before },
+        not_before,
         expires_first,
         not_after,
     }

@@ -1,4 +1,7 @@
-//! Checks that each JSON member that SQL reads was really sent or stored while the Worker was exercised.
+//! Catches misspelt JSON members in SQL. SQLite reports no error for `value ->> 'mesage_id'`, and just returns NULL.
+//!
+//! The `Tour` has exercised the Worker's routes, and collected the JSON that was passed to each statement or stored in
+//! each column. Every member that SQL reads must occur in at least one of those samples.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,7 +10,8 @@ use sealpost_testkit::{internals::statements, text};
 use super::Tour;
 use crate::json_reads::{has_path, json_paths_read};
 
-/// The one read that is not checked here, because the Durable Object writes this member when it compresses content.
+/// The one read that is exempt: a GLOB pattern that recognises compressed mail content by its start, `{"bytes":`. Only
+/// the Durable Object writes that member, so the tour has no sample of it.
 const UNCHECKED_READ: &str = r#"'?"bytes":*'"#;
 
 /// Asserts that the tour has seen each member that a statement reads in that statement's parameter, or in that column.
@@ -17,14 +21,15 @@ pub async fn assert_every_member_read_exists(tour: &Tour) {
     for (sql, name) in &names_by_sql(tour).await {
         let paths = json_paths_read(&sql.replace(UNCHECKED_READ, "''"));
         for path in paths.unwrap_or_else(|read| panic!("{name}: json_reads cannot trace `{read}`")) {
-            // The first step is a stored column or one of this statement's parameters.
+            // A path names the column or parameter that holds the JSON, and then the members that lead into it.
             let steps = Vec::from_iter(path.split('/'));
-            let texts = tour
+            let (source, members) = (steps[0], &steps[1..]);
+            let samples = tour
                 .stored_json
-                .get(steps[0])
-                .or_else(|| tour.arguments_by_statement.get(sql)?.get(steps[0]));
-            let mut values = texts.into_iter().flatten().filter_map(|text| text.parse().ok());
-            if !values.any(|json| has_path(&json, &steps[1..])) {
+                .get(source)
+                .or_else(|| tour.arguments_by_statement.get(sql)?.get(source));
+            let mut values = samples.into_iter().flatten().filter_map(|text| text.parse().ok());
+            if !values.any(|json| has_path(&json, members)) {
                 unmatched.insert(format!("{name} {path}"));
             }
             count += 1;

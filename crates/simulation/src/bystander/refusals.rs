@@ -1,6 +1,8 @@
-//! The errors with which simulated providers refuse an undeliverable ("junk") address, or report an exhausted hourly
-//! quota in wording that the Worker does not recognise. The bystander runs use them to check that such refusals do not
-//! delay legitimate mail.
+//! The refusals of simulated providers in *bystander* runs, which check that refused mails do not delay other mail.
+//!
+//! A provider refuses either one undeliverable (*junk*) address, or every mail because the account's hourly quota is
+//! exhausted. The quota errors use wording that the Worker does not recognise, so that it cannot tell the two apart by
+//! their text.
 
 use std::cell::Cell;
 
@@ -13,13 +15,13 @@ use crate::plan::MARKER;
 
 /// The domain of all junk addresses.
 pub(super) const JUNK_DOMAIN: &str = "@junk.example.org";
-/// The only reply for which an address may be suppressed.
+/// The only reply after which the Worker may block further mail to the address.
 pub const USER_UNKNOWN: &str = "550 5.1.1 User unknown";
 /// Resend's message for a request that it will never accept.
 pub const MALFORMED: &str = "Invalid `to` field.";
 
-/// A provider, a status, an error name, and a message in which `TO` stands for the address. For SMTP it is the reply to
-/// RCPT.
+/// `(provider, status, error name, message)`. In the message, `TO` stands for the refused address. SMTP has no error
+/// names, and its message is the whole reply to the RCPT command.
 type ErrorReply = (&'static str, u16, &'static str, &'static str);
 
 #[rustfmt::skip]
@@ -54,9 +56,9 @@ const QUOTA_REPLIES: [ErrorReply; 4] = [
 #[derive(Clone, Debug, Default)]
 pub struct Refusals {
     /// How the primary provider and the fallback refuse junk. With `None`, that provider accepts it.
-    of_junk: Cell<[Option<ErrorReply>; 2]>,
-    /// The provider whose account is at its limit.
-    full: Cell<Option<&'static str>>,
+    replies: Cell<[Option<ErrorReply>; 2]>,
+    /// The provider whose quota is exhausted.
+    exhausted: Cell<Option<&'static str>>,
 }
 
 /// One refusal.
@@ -69,37 +71,37 @@ pub struct Refusal {
 impl Refusals {
     /// Picks one reply to junk addresses for the primary provider and one for the fallback, where they are given.
     pub(super) fn draw(choices: &Choices, providers: [Option<&str>; 2]) -> Self {
-        let replies_of = |provider| Vec::from_iter(JUNK_REPLIES.into_iter().filter(|(of, ..)| *of == provider));
+        let replies_of = |provider| Vec::from_iter(JUNK_REPLIES.into_iter().filter(|(name, ..)| *name == provider));
         Self {
-            of_junk: Cell::new(providers.map(|provider| Some(choices.one(STREAM, &replies_of(provider?))))),
-            full: Cell::new(None),
+            replies: Cell::new(providers.map(|provider| Some(choices.one(STREAM, &replies_of(provider?))))),
+            exhausted: Cell::new(None),
         }
     }
 
     pub(super) fn exhaust_quota(&self, provider: &'static str) {
-        self.full.set(Some(provider));
+        self.exhausted.set(Some(provider));
     }
 
     pub(super) fn restore_quota(&self) {
-        self.full.set(None);
+        self.exhausted.set(None);
     }
 
     pub(super) fn accept_junk(&self) {
-        self.of_junk.take();
+        self.replies.set([None, None]);
     }
 
     /// Returns the provider's refusal, if any, of this request body or SMTP recipient.
     pub fn refusal_for(&self, provider: &str, text: &str) -> Option<Refusal> {
-        if self.full.get() == Some(provider) {
-            let reply = QUOTA_REPLIES.into_iter().find(|(of, ..)| *of == provider)?;
+        if self.exhausted.get() == Some(provider) {
+            let reply = QUOTA_REPLIES.into_iter().find(|(name, ..)| *name == provider)?;
             return Some(Refusal { reply, junk: None });
         }
         let reply = self
-            .of_junk
+            .replies
             .get()
             .into_iter()
             .flatten()
-            .find(|(of, ..)| *of == provider)?;
+            .find(|(name, ..)| *name == provider)?;
         let junk = Some(junk_address_in(text)?);
         Some(Refusal { reply, junk })
     }
@@ -121,8 +123,8 @@ impl Refusal {
 
     /// Formats the refusal as the response of the provider's API.
     pub fn respond(&self) -> CallResult {
-        let (provider, status, name, words) = self.reply;
-        let message = words.replace("TO", self.junk.as_deref().unwrap_or_default());
+        let (provider, status, name, template) = self.reply;
+        let message = template.replace("TO", self.junk.as_deref().unwrap_or_default());
         let body = match provider {
             "ses" => json!({ "__type": name, "message": message }),
             "cloudflare" => json!({ "code": name, "message": message }),

@@ -1,16 +1,22 @@
 -- Reads what is needed to search the provider's list of sent mails for the mails :ids, whose outcome is unknown, for
 -- example after a timeout. That search is called a look-up. For each mail it needs:
 --
--- - What to look for: the stored request, and any `message_ids` that attempts returned.
+-- - What to look for: any `message_ids` that attempts returned, and the recipient and subject in `request_body`.
 -- - When the mail may have been accepted: from `first_at` to `last_at`.
 -- - Where to start: the list is read backwards in time, so `cursor` is the message id of a slightly later mail.
 --
--- The view `possible_attempts` has the attempts that the provider accepted or may have accepted.
+-- The names used below:
+--
+-- - {mails_to_look_up} joins each item `listed` of :ids to its mail `o`, and keeps those that still need a look-up.
+-- - {look_up_columns} supplies `id`, `family`, `template`, `template_version`, `revision`, `left_out` and `content`. If
+--   a mail was sent twice on purpose, its first request is deleted, and recipient and subject are rebuilt from these.
+-- - {look_up_provider} is the provider to ask. `provider_scope` is our account there, and `look_ups` counts the
+--   searches so far.
+-- - The view `possible_attempts` has the attempts that the provider accepted or may have accepted.
 WITH mail AS MATERIALIZED (
   SELECT
-    -- {look_up_columns} is the mail's id and template columns, plus its `content` if it was sent twice, because the
-    -- first copy's request is then gone. {look_up_provider} is the name of the provider to query about the mail `o`.
     {look_up_columns}, {look_up_provider} AS provider, o.provider_scope, o.look_ups, o.request_id, o.request_position,
+    -- The mail's index in :ids, so that the result has the same order.
     listed.key AS place,
     -- An attempt without a recorded end may have lasted for as long as a Worker may hold a mail (:lease_ms).
     (
@@ -18,7 +24,6 @@ WITH mail AS MATERIALIZED (
       FROM possible_attempts a
       WHERE a.outbox_id = o.id
     ) AS last_at
-  -- {mails_to_look_up} joins :ids (`listed`) to their mails `o`, and keeps those that still need a look-up.
   FROM {mails_to_look_up}
 )
 SELECT

@@ -1,14 +1,19 @@
--- Marks a mail as `sent` when a new provider event proves that it was accepted. For example, the call timed out and the
--- mail waits for a retry, but then 'delivered' arrives. This applies in any state, even while a Worker is sending it.
+-- Marks a mail as `sent` when a new provider event, such as 'delivered', proves that the provider accepted it. The mail
+-- may be in any state. There are three cases:
+--
+-- 1. The event overtakes the response to a call that is still running. Nothing went wrong, so the mail ends as that
+--    response would have ended it, with the cause 'accepted'.
+-- 2. No response told us of the acceptance, for example because the call timed out. The mail must not be tried again,
+--    and ends with the cause 'proved_by_receipt'.
+-- 3. An operator has declared the mail sent, but entered a wrong message id. It ends as in case 2, with the event's id.
 WITH proof AS (
   SELECT
     r.outbox_id AS id,
-    -- min() picks one value if a mail has several new events. `provider_scope` is the provider account.
+    -- min() picks one value if a mail has several new events.
     min(r.message_id) AS message_id,
     min(r.provider) AS provider,
     min(r.provider_scope) AS provider_scope,
-    -- An event often arrives before the response is recorded. If the running attempt is the only one that can have been
-    -- accepted, the mail ends exactly as that response would have ended it.
+    -- Case 1: a Worker holds the mail's lock (claim), and only its attempt can have caused the event.
     EXISTS (
       SELECT 1
       FROM outbox o
@@ -18,7 +23,7 @@ WITH proof AS (
         AND a.outcome IS NULL
         AND a.ruled_out_at IS NULL
         AND o.claim_expires_at > :now
-        -- Exactly one attempt has an unknown outcome.
+        -- `doubts` counts the attempts that may have been accepted, including the running one. So there is no other.
         AND o.doubts = 1
     ) AS is_of_running_attempt
   -- The new provider events, which this transaction is processing.
@@ -31,11 +36,12 @@ UPDATE OR IGNORE outbox
 SET
   status = 'sent',
   cause = iif(proof.is_of_running_attempt, 'accepted', 'proved_by_receipt'),
-  -- A running attempt has not been counted yet.
+  -- An attempt is counted when it ends, so case 1 adds 1 here.
   attempt_count = attempt_count + proof.is_of_running_attempt, provider_message_id = proof.message_id,
-  -- Keep the stored provider. But a mail that was sent twice on purpose (`first_copy_provider` is set) may have used
-  -- two, so the event's provider wins.
+  -- After an unknown outcome, a mail may be sent again on purpose through another provider (`first_copy_provider` is
+  -- then set). The event may be about either copy, so such a mail takes the provider that issued this message id.
   provider = iif(first_copy_provider IS NULL, coalesce(outbox.provider, proof.provider), proof.provider),
+  -- The scope is our name for the account. One setting gives it for all providers, so it need not follow `provider`.
   provider_scope = coalesce(outbox.provider_scope, proof.provider_scope),
   settled_at = coalesce(settled_at, :now),
   -- Clear the mail's errors, its lock and schedule ({stop_sending}), and its count of Worker crashes (`lone_deaths`).
@@ -44,8 +50,7 @@ FROM proof
 WHERE outbox.id = proof.id
   AND (
     outbox.provider_message_id IS NULL
-    -- An operator may have declared the mail sent ('verdict_sent') and entered a message id by hand. The event's id
-    -- replaces that one, unless an earlier event has confirmed it by setting `delivery`.
+    -- Case 3. If `delivery` is set, an earlier event has confirmed the operator's id, which therefore stays.
     OR (
       outbox.cause = 'verdict_sent' AND outbox.delivery IS NULL AND outbox.provider_message_id <> proof.message_id
     )

@@ -1,8 +1,12 @@
--- An SMTP server can refuse some recipients and accept the mail for the rest. When the results of sends (:changes) are
--- saved, this statement stores each refusal in `receipts`, as if a provider had reported a bounce.
+-- Stores a bounce for each recipient whom an SMTP server refused while it took the mail for the others. The bounce goes
+-- into `receipts`, the table of provider events, so that it is processed like one that a provider reported.
 --
--- Example: the server accepts Ann and refuses Bob. The mail's result has Bob and the server's `reply` in `bounces`.
--- If the server's final response was lost, his bounce has no message id, and so proves no acceptance.
+-- It runs when a Worker saves the results of its attempts to send (:changes). Suppose a mail is for Ann and Bob, and
+-- the server refuses Bob. The `result` then has:
+--
+-- - `bounces`: one item, with the `hash` of Bob's address and the server's `reply`.
+-- - `unreached_recipients`: [1], Bob's position among the recipients.
+-- - `message_id`: the id under which the mail was accepted, or none if the server's final response was lost.
 INSERT INTO receipts (
   event_id, news, detail, at, received_at, provider, provider_scope, message_id, tagged_id, recipient_hash,
   is_exact, is_refusal, outbox_id, details
@@ -19,7 +23,7 @@ SELECT
   o.provider, o.provider_scope, o.provider_message_id,
   o.id AS tagged_id,
   bounce.value ->> 'hash',
-  -- The event is certainly about this recipient, and is no out-of-office reply.
+  -- The bounce is certainly about this recipient (`is_exact`), and is no out-of-office reply (`is_refusal`).
   1 AS is_exact, 1 AS is_refusal,
   o.id AS outbox_id,
   -- The server's text is personal data, so it is stored only while the mail's content (in `letters`) exists.
@@ -27,7 +31,9 @@ SELECT
 FROM json_each(:changes) result
 CROSS JOIN outbox o ON o.id = result.value ->> 'id'
 CROSS JOIN json_each(result.value -> 'bounces') bounce
--- Only if this result was applied to the mail: its row has the same excluded recipients and message id.
+-- Earlier in this transaction, the result's message id and unreached recipients (as `left_out`) were copied to the
+-- mail, unless another attempt was already recorded as the accepted one. That attempt may have reached Bob, so his
+-- bounce is stored only if the mail agrees with this result.
 WHERE result.value ->> 'unreached_recipients' = o.left_out
   AND o.provider_message_id IS result.value ->> 'message_id'
   AND o.provider IS NOT NULL
