@@ -14,7 +14,15 @@ const NOT_IGNORED = 1;
 /** Escapes a name for a Git ignore pattern. A line break cannot be escaped, so it becomes the wildcard `?`. */
 const escapePattern = (name: string): string => name.replace(/[\\*?[ ]/g, '\\$&').replace(/[\r\n]/g, '?');
 
-/** Has Git ignore a file that is yet to be written. `pattern` must match its name. */
+/**
+ * Has Git ignore a file that is yet to be written. `pattern` must match its name. The cases are:
+ *
+ * - Git tracks a file of this name: the name is refused.
+ * - Git ignores it already: nothing changes.
+ * - Git does not ignore it: a rule goes into `info/exclude`. If a rule such as `!*.db` in a .gitignore overrides that,
+ *   another goes into the folder's own .gitignore. If even that does not help, the name is refused.
+ * - There is no Git or no repository: the folder's .gitignore gets the rule, but only inside a project.
+ */
 export function ignore(path: string, pattern = escapePattern(basename(path))): void {
   const folder = realpathSync(dirname(path));
   const git = (...words: string[]) => spawnSync('git', words, { cwd: folder, encoding: 'utf8' });

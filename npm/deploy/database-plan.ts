@@ -32,7 +32,13 @@ export interface DatabasePlan {
   lossEvidence?: string;
 }
 
-/** Compares the database of the deployed version (`running`) with the one in wrangler.toml (`environment`). */
+/**
+ * Compares two databases: that of `running`, and the one in wrangler.toml (`environment`), which is the target. `turso`
+ * describes the target if that is at Turso; otherwise the target is a Durable Object.
+ *
+ * `running` is normally the deployed version of the Worker. But if somebody moved the mails and then rolled the Worker
+ * back, it is the newer version, whose database has the mails, and `isRolledBack` is set.
+ */
 export function planDatabase(facts: Facts): DatabasePlan {
   const { environment, running, abandonFlag, turso } = facts;
   checkFollowsMove(facts);
@@ -54,7 +60,8 @@ export function planDatabase(facts: Facts): DatabasePlan {
 
 /** After a move, wrangler.toml must name the new database: it may be open, and only a version using it can close it. */
 function checkFollowsMove({ environment, running }: Facts): void {
-  // After a rollback, rollback.ts has put the newer version, whose database has the mails, in place of `running`.
+  // After a rollback, `running` is the version with the new database. After an interrupted deployment, it still has the
+  // old database, which reports where the mails went.
   const movedTo = running?.isRolledBack ? running.database : running?.databaseReport?.move?.to;
   if (movedTo && movedTo !== environment.database)
     throw new Failure(`The mails were moved to ${movedTo}, and the Worker has an earlier database: it was rolled back, or a deployment was stopped. Nothing was uploaded.

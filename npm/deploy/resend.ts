@@ -1,5 +1,5 @@
 // Connects Resend's delivery events to the Worker during `deploy`, through a webhook. Where the API key does not allow
-// that, the user gets instructions instead.
+// that, the user gets instructions instead. `connectResend` runs before the Worker is uploaded, and `moveResend` after.
 //
 // `secrets.upload` goes to the Worker, and `secrets.nextFile` is saved on this machine for later deployments.
 // `secrets.has` is true if the Worker has a secret already, or gets it with this upload.
@@ -43,22 +43,22 @@ const webhooksApiUrl = (environment: Environment): string =>
 export async function connectResend({ environment, secrets, running, url: workerUrl }: Deploying): Promise<void> {
   // With a signing secret, a webhook exists already. If its URL was not saved, as when the user added it by hand,
   // assume the running Worker's URL. `moveResend` compares the saved URL with the new one.
-  const previousUrl = trimUrl(running?.vars.PUBLIC_URL);
+  const previousWorkerUrl = trimUrl(running?.vars.PUBLIC_URL);
   if (secrets.has('WEBHOOK_SECRETS')) {
-    if (previousUrl) secrets.nextFile.webhookEndpoint ??= resendEndpoint(previousUrl);
+    if (previousWorkerUrl) secrets.nextFile.webhookEndpoint ??= resendEndpoint(previousWorkerUrl);
     return;
   }
-  const url = webhooksApiUrl(environment);
+  const apiUrl = webhooksApiUrl(environment);
   const endpoint = resendEndpoint(workerUrl);
   for (const key of [secrets.nextFile.RESEND_API_KEY, secrets.nextFile.RESEND_ACCOUNT_KEY]) {
     if (!key) continue;
-    const listed = await requestJson<{ data: Webhook[] }>(`${url}?limit=100`, key);
+    const listed = await requestJson<{ data: Webhook[] }>(`${apiUrl}?limit=100`, key);
     if (listed.status !== 200) continue;
     // An interrupted deployment may have created the webhook already.
     const existingWebhook = listed.body.data?.find(
       (webhook) => webhook.endpoint === endpoint && webhook.status !== 'disabled',
     );
-    return setUpWebhook(secrets, { url, key }, endpoint, existingWebhook);
+    return setUpWebhook(secrets, { apiUrl, key }, endpoint, existingWebhook);
   }
 }
 
@@ -68,18 +68,18 @@ export async function connectResend({ environment, secrets, running, url: worker
  */
 async function setUpWebhook(
   secrets: SecretPlan,
-  { url, key }: { url: string; key: string },
+  { apiUrl, key }: { apiUrl: string; key: string },
   endpoint: string,
   existingWebhook?: Webhook,
 ): Promise<void> {
   const { body } = await (existingWebhook
-    ? requestJson<Webhook>(`${url}/${existingWebhook.id}`, key)
-    : requestJson<Webhook>(url, key, { endpoint, events: RESEND_EVENTS }));
+    ? requestJson<Webhook>(`${apiUrl}/${existingWebhook.id}`, key)
+    : requestJson<Webhook>(apiUrl, key, { endpoint, events: RESEND_EVENTS }));
   if (!body.signing_secret) return;
   const missingEvents = existingWebhook ? RESEND_EVENTS.filter((event) => !body.events?.includes(event)) : [];
   if (missingEvents.length > 0) {
     const events = [...(body.events ?? []), ...missingEvents];
-    const { status } = await requestJson(`${url}/${existingWebhook?.id}`, key, { events }, 'PATCH');
+    const { status } = await requestJson(`${apiUrl}/${existingWebhook?.id}`, key, { events }, 'PATCH');
     if (status !== 200) return;
   }
   // An existing webhook may be another deployment's, if PUBLIC_URL is wrong. Omitting its id keeps us from moving it.
@@ -93,7 +93,14 @@ async function setUpWebhook(
   sayPart('events', `Resend's webhook to ${endpoint} ${existingWebhook ? 'is there' : 'was made'}${added}`);
 }
 
-/** Points Resend's webhook at the Worker's new address. Returns instructions if the user must move or create it. */
+/**
+ * Makes sure that the webhook leads to the uploaded Worker, and returns instructions for whatever the user must do:
+ *
+ * - Without a signing secret, `connectResend` could not set up a webhook, so the user must create it.
+ * - If the Worker's address is not known to have changed, there is nothing to do.
+ * - If it has changed, a webhook that `deploy` created is moved. The user must move any other, or one that the API keys
+ *   fail to move.
+ */
 export async function moveResend({ environment, secrets, url: workerUrl }: Deploying): Promise<string | undefined> {
   if (!secrets.has('WEBHOOK_SECRETS')) return resendSteps(environment, workerUrl);
   const { webhookId: id, webhookEndpoint: previousEndpoint, RESEND_API_KEY, RESEND_ACCOUNT_KEY } = secrets.nextFile;

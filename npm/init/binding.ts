@@ -15,17 +15,24 @@ export interface Project {
 }
 
 /**
- * Plans the binding for one environment of the app; `env` is '' for the top level. If anything is left to decide, the
- * user gets instructions in place of an edit.
+ * Plans the binding for one environment of the app; `env` is '' for the top level. The first case that applies decides:
+ *
+ * - The app has the binding already: nothing is planned.
+ * - The project has no Worker for this environment: the user is told how to add one.
+ * - The app has a wrangler file without SEALPOST, and the project's same environment allows exactly one app: that file
+ *   is edited.
+ * - The project allows some app, but something is left to decide: the user is shown the binding to add.
+ * - The project allows no app: the user is told to set BINDING_APPS first, and then to add the binding.
  */
 export function addBinding(app: WorkerApp, env: string, project: Project, changes: Changes): void {
-  const oldBinding = bindingIn(tableOf(app.config, env), 'SEALPOST');
+  const existingBinding = bindingIn(tableOf(app.config, env), 'SEALPOST');
   // A binding with an entrypoint is complete. One without it calls Sealpost's HTTP API, with a token.
-  if (oldBinding?.entrypoint) return;
+  if (existingBinding?.entrypoint) return;
 
-  // If the project lacks this environment, its top level stands in, but only for production or an old binding.
+  // If the project lacks this environment, its top level stands in, in two cases: for production, which is what the top
+  // level then is, and for an existing binding, which already names the Worker to use.
   const projectEnv = tableOf(project.config, env) ? env : '';
-  if (projectEnv !== env && env !== 'production' && !oldBinding) {
+  if (projectEnv !== env && env !== 'production' && !existingBinding) {
     changes.addManualStep(
       `The app's env.${env} has no binding SEALPOST. If it sends mail, give it a Sealpost of its own:`,
       `npx sealpost init --env ${env}`,
@@ -34,11 +41,11 @@ export function addBinding(app: WorkerApp, env: string, project: Project, change
   }
 
   const allowedApps = bindingAppsOf(project.config, projectEnv);
-  const binding = bindingTo(oldBinding?.service ?? workerOf(project.config, projectEnv), allowedApps);
+  const binding = bindingTo(existingBinding?.service ?? workerOf(project.config, projectEnv), allowedApps);
   const path = app.wranglerConfig;
   const keys = keysOf(env, 'services');
   const lines = formatList(path, keys, binding);
-  const isUnambiguous = !oldBinding && projectEnv === env && allowedApps.length === 1;
+  const isUnambiguous = !existingBinding && projectEnv === env && allowedApps.length === 1;
   if (path && isUnambiguous) {
     changes.add(path, `the binding SEALPOST${inEnv(env)} to ${binding.service}`, lines, (text) =>
       withItem(path, text, keys, binding),
@@ -49,7 +56,7 @@ export function addBinding(app: WorkerApp, env: string, project: Project, change
   const file = path ? relative('', path) : "the app's wrangler file";
   if (allowedApps.length > 0) {
     changes.addManualStep(
-      `To send through ${binding.service} without a token, ${file} needs this binding${inEnv(env)}${oldBinding ? ', in place of its SEALPOST' : ''}:`,
+      `To send through ${binding.service} without a token, ${file} needs this binding${inEnv(env)}${existingBinding ? ', in place of its SEALPOST' : ''}:`,
       lines,
     );
     return;
@@ -61,7 +68,7 @@ export function addBinding(app: WorkerApp, env: string, project: Project, change
     `# under [${keysOf(projectEnv, 'vars').join('.')}]\nBINDING_APPS = "app"`,
   );
   changes.addManualStep(
-    `Deploy Sealpost. Then give ${file} this binding${inEnv(env)}${oldBinding ? ' in place of its SEALPOST' : ''}, and use createClient({ fetcher: env.SEALPOST }). A webhook keeps working:`,
+    `Deploy Sealpost. Then give ${file} this binding${inEnv(env)}${existingBinding ? ' in place of its SEALPOST' : ''}, and use createClient({ fetcher: env.SEALPOST }). A webhook keeps working:`,
     lines,
   );
 }

@@ -1,4 +1,7 @@
 // Creates the folder of a new Sealpost project for `sealpost init`, either on its own or inside an app.
+//
+// A project's "home" is the folder with its secrets: normally its .sealpost/, unless SEALPOST_HOME names another. If an
+// app's dev server would serve that folder, the project gets an "outer home" under ~/.local/state/sealpost/.
 import { appendFileSync, cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { giveOuterHome, hasOuterHome, homeOf } from '../lib/home.mjs';
@@ -24,7 +27,7 @@ import { textOf } from './text.ts';
 /** The project's .gitignore: generated files, secrets, and backups with the files that SQLite keeps beside them. */
 const IGNORED = ['/build', '/.sealpost', '/.wrangler', '/node_modules', '/.dev.vars', '.env*', '*.db', '*.db-*'];
 
-/** `env` is the environment that `--env` asks for. */
+/** `env` is the environment that `--env` asks for. `flagChoices` has the questions that flags have answered. */
 export async function createStandalone(folder: string, env: string | undefined, flagChoices: Choices): Promise<void> {
   checkFolder(folder);
   const choices = await promptForChoices(flagChoices);
@@ -56,13 +59,14 @@ export async function createInApp(
   const path = join(folder, 'wrangler.toml');
   mkdirSync(folder, { recursive: true });
   connect(app, { folder, config: parseConfig(path, text) as RawConfig }, changes);
+  // Unless the app's wrangler file names its Worker, the name is a guess.
   if (!app.isNamed)
     changes.addManualStep(
       `Check that the app's Worker is called ${app.config.name}. If not, change that name in ${relative('', path)}.`,
     );
 
-  // This must follow `connect`, which plans whether the app gets the Vite plugin.
-  // An outer home is a folder for the secrets under ~/.local/state/sealpost/.
+  // `connect` has planned the edits of the app. Only now is it known whether the app gets the Vite plugin that hides
+  // the secrets.
   if (!hidesSecrets(app, changes)) giveOuterHome(folder);
   writeProject(folder, text, choices);
   sayPart('wrote', `${relative('', folder)}/: wrangler.toml for the Worker ${worker}, families.toml and templates/`);
@@ -108,16 +112,16 @@ function writeProject(folder: string, toml: string, choices: Choices): void {
 }
 
 function printJurisdiction({ jurisdiction, database, provider }: Choices): void {
-  const hasObject = database === 'cloudflare';
+  const usesDurableObject = database === 'cloudflare';
   const covered = [
-    hasObject ? 'the database' : [],
+    usesDurableObject ? 'the database' : [],
     'the bucket of large files',
     provider === 'cloudflare' ? "the queue of Cloudflare's mail events" : [],
   ];
   say(
     `The jurisdiction ${jurisdiction} holds for ${new Intl.ListFormat('en-GB').format(covered.flat())}, also in staging. It does not cover:`,
   );
-  if (!hasObject) say('  the database with your mails: choose its location when you create it at Turso');
+  if (!usesDurableObject) say('  the database with your mails: choose its location when you create it at Turso');
   say(`  the provider, which gets every mail
   the Worker, which handles mails wherever Cloudflare runs it
   the log and the outbox's queues, which hold ids and codes

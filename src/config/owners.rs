@@ -17,7 +17,8 @@ use serde::Serialize;
 
 use super::{App, Config};
 
-/// The app names under which mails may be recorded, divided into the caller's and those of other apps.
+/// The app names under which mails may be recorded, divided into the caller's and those of other apps. The caller's key
+/// spaces are derived from them, and SQL queries get them as JSON, to tell whose a stored mail is.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Owners {
     /// The caller's name and token ids; see [`App::names`].
@@ -33,7 +34,8 @@ pub struct Owners {
 pub struct KeySpaces {
     /// The space in which a new mail gets its key.
     pub current: String,
-    /// The private spaces under the app's token ids. Keys are stored there too, so that they survive renaming the app.
+    /// If `current` is private, the same space under each of the app's token ids. A new key is stored there too, so
+    /// that it is still found after the app is renamed.
     pub stored: Vec<String>,
     /// For an app without `mails=own`, the private spaces that it would have had with that rule. They are only
     /// searched, and a match there takes precedence.
@@ -103,7 +105,7 @@ fn private_spaces(app: &App, scope: &str) -> KeySpaces {
 }
 
 impl KeySpaces {
-    /// All spaces but the current one.
+    /// All spaces but `current`: those in which the app may have stored a key under a former name or rule.
     pub fn former(&self) -> impl Iterator<Item = &str> {
         let own = self.stored.iter().chain(&self.lookup_only);
         own.chain(&self.shared).map(String::as_str)

@@ -62,18 +62,24 @@ pub(super) fn holdup_card(visit: &Visit<'_>, group: &[Holdup]) -> Markup {
     trouble_card(&badge(label, tone), first.title, &mails, first.text, &actions)
 }
 
-/// Shows one holdup: how many mails, why, since when, and of which family.
+/// Shows one holdup: what is held up, why, and since when. The line begins in one of four ways:
+///
+/// - "3 requests of the app shop" (or "3 mails"), if Sealpost refused what an app submitted.
+/// - "Provider resend", if one provider is paused.
+/// - "No waiting mails", as for a pause that holds nothing back yet.
+/// - "12 mails" otherwise, as a link to their list.
 fn holdup_line(visit: &Visit<'_>, holdup: &Holdup) -> Markup {
     let (mails, family) = (holdup.mails, or_empty(&holdup.family));
     let more = if mails >= CAUSE_ROWS_MAX { " or more" } else { "" };
     let why = holdup.pause_reason.as_deref().unwrap_or(&holdup.cause);
     let refused_app = holdup.app.as_ref();
+    let paused_provider = or_empty(&holdup.paused_for).strip_prefix(PROVIDER_SCOPE_PREFIX);
     html! {
         // Refused requests left no mails to link to.
         @if let Some(app) = refused_app {
             (holdup.requests.map_or_else(|| counted(mails, "mail"), |count| counted(count, "request"))) " of the app "
             (app)
-        } @else if let Some(provider) = or_empty(&holdup.paused_for).strip_prefix(PROVIDER_SCOPE_PREFIX) {
+        } @else if let Some(provider) = paused_provider {
             "Provider " (provider)
         } @else if mails == 0 {
             "No waiting mails"
@@ -123,8 +129,8 @@ fn mail_list_url(holdup: &Holdup) -> String {
 fn remedy_button(visit: &Visit<'_>, remedy: Remedy, group: &[Holdup]) -> Option<Markup> {
     let first = group.first()?;
     let is_single_mail = group.len() == 1 && first.mails == 1;
-    // A retry cannot help if the cause allows no action, the family is missing (`outbox_id_unclaimed`), or the template
-    // is missing or broken. In the last two cases, the mails resume once a deployed version can render them.
+    // Besides the holdups that allow no action, a retry cannot help mails that the deployed version is unable to
+    // render. They resume once a version can. `outbox_id_unclaimed` means that the mail's family is missing.
     let cannot_be_retried = |holdup: &Holdup| {
         holdup.may.is_empty()
             || matches!(

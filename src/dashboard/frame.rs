@@ -26,8 +26,8 @@ use crate::ports::World;
 /// The form field that holds the CSRF token.
 pub(super) const CSRF_FIELD: &str = "formWord";
 
-/// The content security policy: nothing loads from other origins, only our script runs, and forms post only to us. The frame
-/// that shows a mail inherits it, and mails need their inline styles.
+/// The content security policy: nothing loads from other origins, only our script runs, and forms post only to us. The
+/// iframe that shows a mail inherits it, and mails need their inline styles.
 const POLICY: &str = "default-src 'none'; style-src 'self' 'unsafe-inline'; script-src 'self'; connect-src 'self'; \
     img-src data:; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
@@ -86,6 +86,7 @@ impl<W: World> PageContext<'_, W> {
 
     /// Uses a dry run to check whether an operation would succeed and change something.
     pub(super) async fn would_work(&self, name: &str, fields: &Fields) -> bool {
+        // Some operations require the operator's note even in a dry run, so pass a placeholder.
         let response = self.run(name, &fields.with("note", DRY_RUN_NOTE)).await;
         response.is_ok_and(|response| has_effect(&response))
     }
@@ -112,7 +113,7 @@ impl Visit<'_> {
         self.session.operator.role >= role_for_url(url)
     }
 
-    /// A link that leads to an action, or to a page, and looks like a button. It is left out if the role does not allow it.
+    /// A link that looks like a button. It is left out if the operator's role does not allow its page.
     pub(super) fn button(&self, url: &str, text: &str) -> Markup {
         if !self.may_open(url) {
             self.has_omitted_buttons.set(true);
@@ -137,8 +138,9 @@ impl Visit<'_> {
 
     /// Wraps `body` in a whole page. `menu_path` is the page's path in the menu, or that of the list it belongs to.
     pub(super) fn page(&self, status: u16, menu_path: &str, title: &dyn Render, body: &Markup) -> Response {
-        // The menu has sections, and a section has tabs. The pages in `SET_UP` form a third level: they share the tab
-        // of the first of them, and get an extra row of links.
+        // `MENU` lists sections as (name, tabs), and each tab as (path, name). The tab "Check the set-up" alone has
+        // several pages, `SET_UP`, which get a third row of links. For example, `/parking` is shown under Attention >
+        // Check the set-up > Unreadable input.
         let is_in_set_up_tab = SET_UP.iter().any(|(path, _)| *path == menu_path);
         let current_tab = if is_in_set_up_tab { SET_UP_TAB } else { menu_path };
         let current = MENU
@@ -166,7 +168,8 @@ impl Visit<'_> {
                 p { small { "Some actions are not offered here, because they need a higher role than yours." } }
             }
         };
-        // The window's title goes into the browser's history, so it never holds a subject.
+        // `title` may be a mail's subject, which must stay out of the browser's history. So the window is named after
+        // the tab, or after the section if that has only one tab, whose name is then empty.
         let named_tab = tabs
             .iter()
             .find(|(path, name)| *path == current_tab && !name.is_empty());

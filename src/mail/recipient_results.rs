@@ -22,13 +22,14 @@ pub struct RecipientResults {
     pub delivery: Option<EventKind>,
     /// The hashes of the recipients' addresses, in order.
     pub hashes: Vec<String>,
-    /// The positions of the recipients that were omitted from the provider request, or that the mail server refused.
+    /// The positions in `hashes` of those whom the mail went without. Either Sealpost omitted them from its request to
+    /// the provider, or an SMTP server refused their address. Only the latter have a bounce among their events.
     pub left_out: Vec<usize>,
     /// The hashes of the recipients that were omitted because they had already had too many mails
     /// (`max_per_recipient`).
     pub limited: Vec<String>,
-    /// Whether any bounce is known to belong to the recipients in `left_out`. That holds for SMTP, where a bounce is
-    /// the server's refusal of an address. It is `None` if the query did not load it.
+    /// Whether a bounce can concern only the recipients in `left_out`. That holds for SMTP, where a bounce is the
+    /// server's refusal of an address. `None` means that the query did not load it, and counts as false.
     pub left_out_has_all_bounces: Option<bool>,
     /// The newest event of each kind for each recipient. A mail with one recipient needs none.
     pub provider_events: Vec<RecipientEvent>,
@@ -142,7 +143,8 @@ impl RecipientResults {
             return None;
         }
         // An opened or clicked mail is reported as delivered.
-        EventKind::of(kind.delivery())
+        let delivery_name = kind.delivery();
+        EventKind::of(delivery_name)
     }
 
     /// Whether this is a non-permanent bounce, and other events show that the mail arrived after all.

@@ -49,8 +49,8 @@ pub(super) async fn handle(
 
     // A second handle to the context, which the background tasks below can own.
     let context_handle: JsContext = JsValue::from(AsRef::<JsContext>::as_ref(&context)).unchecked_into();
-    // The Worker calls itself at an internal URL to deliver events to the app's webhook in a separate invocation. An
-    // app's request through a service binding never counts as such a call.
+    // The Worker delivers events to the app's webhook by calling itself at an internal URL, so that a slow app cannot
+    // use up the time of an invocation that sends mail. A request through a service binding is never such a call.
     if bound_app.is_none()
         && let Some(run_state) = webhook::run_state(&url)
     {
@@ -67,6 +67,8 @@ pub(super) async fn handle(
         None => {} // Not a file transfer.
     }
 
+    // An ordinary request: `with_body` reads the body, extracts its attachments into `uploads`, and passes the result
+    // to `respond_to_body`.
     let body_chunks = RequestBody(request.inner().body().map(|body| Chunks::new(&body)));
     let respond_to_body = async |Body { text, uploads }| {
         let body = text.map(|body| in_utf8(core_request.content_type, body));
@@ -77,7 +79,6 @@ pub(super) async fn handle(
         };
         respond(&world, &config, &request_with_body).await
     };
-    // Read the body, extracting attachments into `uploads`, and then respond.
     let mut response = with_body(&world, &config, &core_request, body_chunks, respond_to_body).await;
 
     // The response is the download of an attachment in R2: stream it from there.
@@ -93,14 +94,16 @@ pub(super) async fn handle(
         return Ok(download.into());
     }
 
-    // The work after the response: queue or send the new mails, deliver events to the app, and queue the existing mails
-    // that this request made due.
+    // The work after the response. To publish a mail is to put it on the queue.
+    // - `new_mails` are published, or sent at once.
+    // - `starts_webhook`: events are delivered to the app.
+    // - `publishes_due`: this request has made existing mails due, so they are published too.
     let (starts_webhook, publishes_due) = (response.starts_webhook(&method), response.publishes_due);
-    let to_publish = core::mem::take(&mut response.to_publish);
-    if publishes_due || starts_webhook || !to_publish.is_empty() {
+    let new_mails = core::mem::take(&mut response.to_publish);
+    if publishes_due || starts_webhook || !new_mails.is_empty() {
         context.wait_until(async move {
             let broker = QueueBroker::new(&env);
-            publish_and_send(&world, &broker, &config, &to_publish).await;
+            publish_and_send(&world, &broker, &config, &new_mails).await;
             if starts_webhook {
                 webhook::start(&config, &env, &context_handle).await;
             }

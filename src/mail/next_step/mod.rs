@@ -54,7 +54,8 @@ pub fn next_step<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -
         return NextStep::NotDue(Why::BeingSent, Some(end));
     }
     if let Some((state_if_unsent, cause)) = reason_to_stop(mail, conditions, now) {
-        // `first_copy_provider` is set if a request that a `SecondCopy` replaced may have been accepted.
+        // After a `SecondCopy`, the mail's first request may have been accepted even if its current one was not.
+        // `first_copy_provider` records that.
         let state = if mail.may_have_been_accepted() || mail.first_copy_provider.is_some() {
             Status::Unknown
         } else {
@@ -109,8 +110,8 @@ fn reason_to_stop(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> Opti
 
     // A mail in a batch that may have been accepted must stay in it, so that the batch can be retried unchanged.
     let can_be_stopped = !mail.must_be_repeated_for_others();
-    // `copied_recipients` counts the recipients to whom an operator has resent this mail. `recipients` is empty if
-    // there is only one, so any copy then covers them all.
+    // An operator's resend is a separate mail, and `copied_recipients` counts the recipients of this mail who got one.
+    // The list `recipients` is empty for a mail to one person, so any resend of such a mail is a resend to all.
     let was_resent = mail.copied_recipients > 0 && !mail.may_have_been_accepted();
     let was_resent_to_all = was_resent && mail.copied_recipients >= mail.recipients.len();
     let has_key_expired = settings.deduplicated_until(mail).is_some_and(|end| end <= now);
@@ -122,6 +123,7 @@ fn reason_to_stop(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> Opti
         // The mail is an operator's resend, and the original turned out to have been sent.
         Some((Status::Canceled, Cause::FirstWasSent))
     } else if was_resent_to_all {
+        // The mail is the original, and an operator's resend has taken its place.
         Some((Status::Canceled, Cause::ReplacedByCopy))
     } else if can_be_stopped && mail.called_off_at.is_some() {
         // The app canceled the mail while a consumer was processing it.
@@ -131,7 +133,8 @@ fn reason_to_stop(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> Opti
     } else if mail.not_after.is_some_and(|end| end <= now.get()) {
         Some((Status::Expired, Cause::WindowMissed))
     } else if was_resent {
-        // Some of its recipients would get it twice.
+        // An operator has resent it to only some recipients. Sending it would mail them twice, and canceling it would
+        // leave the others without it. As a dead letter, it waits for an operator's decision.
         Some((Status::DeadLetter, Cause::PartlySentAgain))
     } else if mail.isolated_crashes >= settings.isolated_crashes_max {
         // The Worker crashed too often while processing only this mail, so the mail is probably the cause.

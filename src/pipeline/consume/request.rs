@@ -2,6 +2,8 @@
 //!
 //! Before its first call a request is *frozen*: its exact bytes are stored, so that every retry sends the same body
 //! with the same idempotency key. The mails of a frozen request therefore stay together.
+//!
+//! A *claim* is one round of the consumer: it leases some mails, sends their requests, and records the results.
 
 use core::time::Duration;
 use std::collections::BTreeMap;
@@ -44,7 +46,7 @@ pub(super) struct ProviderRequest {
     /// The number of mails in a batch request; `None` for a single mail. It may exceed `mails.len()`, since mails of a
     /// batch that was frozen earlier may have ended.
     pub(super) batch_size: Option<usize>,
-    /// The stored record, if an earlier claim froze the request; otherwise the default.
+    /// The database's row of the request, if an earlier claim froze it. For a new request, all its fields are empty.
     pub(super) earlier: FrozenRequest,
 }
 
@@ -87,11 +89,16 @@ pub(super) struct ClaimedMail {
     pub(super) quota_position: Option<QuotaPosition>,
 }
 
-/// Groups the claimed mails by their frozen requests. A mail without one gets a request of its own. The order of
-/// `read.mails`, the most urgent first, is kept.
+/// Groups the claimed mails by their frozen requests, and keeps the order of `read.mails`, the most urgent first.
+///
+/// A mail has a `request_sha256` once its request is frozen. The cases are:
+///
+/// - It has none. The mail gets a request of its own, which is still to be rendered from its content.
+/// - It has one, and the frozen body matches that hash. The request is ready to be sent again.
+/// - The content or the frozen body (the "seal" in the causes' names) is missing or corrupt. The request is unusable.
 pub(super) fn group_by_request(read: &mut Claimed<'_>, world: &impl World, config: &Config) -> Vec<ProviderRequest> {
     let mut contents: BTreeMap<_, _> = read.contents.drain(..).map(|row| (row.id.clone(), row)).gather();
-    let mut frozen: BTreeMap<_, _> = read.requests.drain(..).map(|row| (row.id.clone(), row)).gather();
+    let mut frozen_rows: BTreeMap<_, _> = read.requests.drain(..).map(|row| (row.id.clone(), row)).gather();
     let mut requests: Vec<ProviderRequest> = Vec::new();
     for mail in read.mails.drain(..) {
         let id = mail.request_id.as_ref().unwrap_or(&mail.idempotency_key).clone();
@@ -120,16 +127,15 @@ pub(super) fn group_by_request(read: &mut Claimed<'_>, world: &impl World, confi
             existing_request.mails.push(claimed);
             continue;
         }
-        // A mail has a `request_sha256` once its request is frozen.
         let sha256 = &claimed.mail.request_sha256;
-        let mut stored = frozen.remove(&id).filter(|_| sha256.is_some());
-        let body = match (sha256, &mut stored) {
+        let mut frozen_row = frozen_rows.remove(&id).filter(|_| sha256.is_some());
+        let body = match (sha256, &mut frozen_row) {
             (None, _) => content.map_or(RequestBody::Unusable(Cause::ContentMissing), RequestBody::Unrendered),
             (Some(_), None) => RequestBody::Unusable(Cause::SealMissing),
-            (Some(sha256), Some(stored)) => FrozenBody::verify(core::mem::take(&mut stored.body), sha256)
+            (Some(sha256), Some(row)) => FrozenBody::verify(core::mem::take(&mut row.body), sha256)
                 .map_or(RequestBody::Unusable(Cause::SealCorrupt), RequestBody::Ready),
         };
-        let earlier = stored.unwrap_or_default();
+        let earlier = frozen_row.unwrap_or_default();
         requests.push(ProviderRequest {
             id,
             provider,
@@ -236,7 +242,8 @@ impl ProviderRequest {
 }
 
 impl PlannedCall<'_> {
-    /// The arguments for the transaction that freezes the request and records its attempts; `None` if it has no body.
+    /// The arguments for the transaction that *opens* the call: before the provider is contacted, it freezes the
+    /// request and records an attempt for each mail. `None` if the request has no body.
     pub(super) fn opening(&self) -> Option<CallToRecord<'_>> {
         let request = self.request;
         let frozen = request.ready()?;

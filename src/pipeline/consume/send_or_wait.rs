@@ -45,8 +45,8 @@ pub(super) fn check_may_send(
     let now = world.now();
     let mails = request.mails.iter();
     let steps = Vec::from_iter(mails.map(|claimed| next_step(&claimed.mail, conditions, now)));
-    // A single mail in doubt whose settings (`at_least_once`) prefer a duplicate to a loss gets a new request, so the
-    // old one's problems do not matter.
+    // A single mail in doubt may be sent a second time if its settings (`at_least_once`) prefer a duplicate to a loss.
+    // That takes a new request, so this one is withheld and discarded, and needs no further checks.
     if steps == [NextStep::Send(Payload::SecondCopy)] {
         return Err(Withheld::All(NotCalled::SecondCopy));
     }
@@ -73,14 +73,15 @@ fn check_stops(
     if has_key_expired && request.is_in_doubt() {
         return Err(stop_request(request, &stops, Cause::ProviderWindowClosed));
     }
-    // The stored batch may also hold mails that have already ended unsent.
+    // The frozen batch may also hold mails that have already ended unsent.
     if stops.iter().any(Option::is_some) || request.earlier.has_ended_mails {
         return Err(stop_request(request, &stops, Cause::BatchStopped));
     }
     Ok(())
 }
 
-/// Fails with the longest wait of any mail, such as for a pause.
+/// Fails with the longest wait of any mail, such as for a pause. Two rare waits have no reason code of their own, and
+/// are reported as `RateLimited`: for a clock that has gone back, and for a new day's quota.
 fn check_waits(request: &ProviderRequest, steps: &[NextStep<'_>], now: Millis) -> Result<(), NotCalled> {
     let waits = steps.iter().filter_map(|step| match step {
         NextStep::Wait(waiting) => Some((waiting.wait, due_after(waiting, request, now))),
@@ -103,6 +104,7 @@ fn check_waits(request: &ProviderRequest, steps: &[NextStep<'_>], now: Millis) -
 fn check_body(request: &ProviderRequest, steps: &[NextStep<'_>], config: &Config) -> Result<(), NotCalled> {
     if request.is_frozen() {
         let is_forbidden = has_forbidden_recipient(request, config);
+        // `next_step` asks for a new request if, for example, the account at the provider has changed since freezing.
         let is_outdated = steps.contains(&NextStep::Send(Payload::New));
         if request.is_in_doubt() {
             // The provider deduplicates only identical requests, so even an outdated one is sent unchanged.
@@ -119,7 +121,7 @@ fn check_body(request: &ProviderRequest, steps: &[NextStep<'_>], config: &Config
     Ok(())
 }
 
-/// Whether a stored request has a recipient outside `ALLOWED_RECIPIENTS`. The request may be older than the setting, or
+/// Whether a frozen request has a recipient outside `ALLOWED_RECIPIENTS`. The request may be older than the setting, or
 /// come from a copy of the production database.
 fn has_forbidden_recipient(request: &ProviderRequest, config: &Config) -> bool {
     let (Some(allowed), Some(provider)) = (&config.allowed_recipients, provider::named(request.provider)) else {
@@ -152,7 +154,8 @@ fn check_quiet_hours(request: &ProviderRequest, world: &impl World, now: Millis)
         Some(hours) => hours.earliest_call_at(world.zones(), now),
         None => Some(now),
     }));
-    if earliest_times.contains(&None) {
+    let has_unknown_time_zone = earliest_times.contains(&None);
+    if has_unknown_time_zone {
         let unknown_zone = (Status::DeadLetter, Cause::TimeZoneUnknown);
         let stops = Vec::from_iter(earliest_times.iter().map(|at| at.is_none().then_some(unknown_zone)));
         return Err(stop_request(request, &stops, Cause::BatchStopped));

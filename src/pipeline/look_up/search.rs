@@ -1,8 +1,11 @@
 //! Searches the provider's sent mails for one of ours whose outcome is unknown (a *look-up*).
 //!
-//! It first checks any message ids stored for the mail. Then it pages backwards through the provider's list, and
-//! fetches each *candidate* with a matching time, recipient and subject. Calls are spaced out to fit the rate-limit
-//! *slots* that were reserved for them.
+//! The provider keeps a *record* of each mail that it has accepted, under a message id of its own. The search first
+//! fetches the records of any such ids that are stored for our mail. Then it pages backwards through the provider's
+//! list, and fetches each *candidate*: a record with a matching time, recipient and subject. A fetched record is our
+//! mail if its tags or its Message-ID header name our id.
+//!
+//! These calls share the provider's rate limit with sending, so each waits for a *slot*: a time reserved for it.
 
 use core::time::Duration;
 
@@ -15,15 +18,14 @@ use crate::ports::{CallResult, Clock as _, LookUp, Mailer as _, World};
 use crate::provider::look_up::{IsOurs, LookUpResult, Page, ProviderRecord};
 use crate::provider::{self, Provider, ProviderSettings};
 
-/// The most pages of one look-up: 500 mails back from where it starts.
+/// The most pages that are read for one mail: 500 records back from where the search starts.
 const PAGES_MAX: usize = 5;
 /// Calls that must be left for a page to be read: one for it, and one for a mail that it shows.
 const PAGE_CALLS_MIN: u32 = 2;
-/// The most records of one look-up that are read in full. With more of the same recipient and subject, a person has to
-/// decide.
+/// The most candidates that are fetched for one mail. If there are more, a person has to decide.
 const CANDIDATES_MAX: usize = 10;
-/// The most known message ids of a mail that are checked: an attempt seldom has one, and no mail has had more than two.
-const KNOWN_IDS_MAX: usize = 3;
+/// The most stored message ids of a mail that are checked. An attempt without a clear result seldom leaves one.
+const STORED_IDS_MAX: usize = 3;
 
 /// Why a search stopped before it had a result.
 #[derive(Clone, Copy)]
@@ -149,8 +151,8 @@ impl<'a, W: World> Search<'a, W> {
         let provider = plan.mails.first().and_then(|mail| mail.provider.as_deref());
         UnusedSlots {
             provider: provider.unwrap_or_default(),
-            // The database frees the slots only if the rate limit is still booked until exactly this time. If none
-            // were reserved, `i64::MIN` matches nothing.
+            // The database frees the slots only if its last reservation still ends at `taken_until`, which shows that
+            // nobody has reserved later ones. If this search got no slots, `i64::MIN` makes it free nothing.
             taken_until: if plan.has_slots {
                 plan.slot_after(self.calls_granted)
             } else {
@@ -163,7 +165,7 @@ impl<'a, W: World> Search<'a, W> {
     /// Searches for one mail, with `calls_max` calls plus those that earlier mails left unused.
     pub(super) async fn search_for(&mut self, mail: &'a UnknownMail, calls_max: u32) -> SearchResult<'a> {
         self.calls_granted = self.calls_granted.saturating_add(calls_max);
-        let mut searched = SearchResult {
+        let mut progress = SearchResult {
             mail,
             end: SearchEnd::NotFound,
             pages: 0,
@@ -172,46 +174,52 @@ impl<'a, W: World> Search<'a, W> {
             has_unchecked_records: false,
         };
         let calls_before = self.calls;
-        searched.end = self.search(&mut searched).await.unwrap_or_else(SearchEnd::Stopped);
-        searched.calls = self.calls.saturating_sub(calls_before);
-        searched
+        let end = self.search_ids_then_list(&mut progress).await;
+        progress.end = end.unwrap_or_else(SearchEnd::Stopped);
+        progress.calls = self.calls.saturating_sub(calls_before);
+        progress
     }
 
     /// Checks the mail's stored message ids, and then the provider's list.
     ///
     /// A record that cannot be read makes the result incomplete, but does not end the search: otherwise it would hide
     /// our mail for ever.
-    async fn search(&mut self, searched: &mut SearchResult<'_>) -> Result<SearchEnd, SearchStop> {
-        let name = searched.mail.provider.as_deref().unwrap_or(self.config.providers.usual);
+    async fn search_ids_then_list(&mut self, progress: &mut SearchResult<'_>) -> Result<SearchEnd, SearchStop> {
+        let name = progress.mail.provider.as_deref().unwrap_or(self.config.providers.usual);
         let provider = provider_with_look_ups(name).ok_or(SearchStop::NotOffered)?;
-        let stored_ids: Vec<String> = serde_json::from_str(&searched.mail.message_ids).unwrap_or_default();
+        let stored_ids: Vec<String> = serde_json::from_str(&progress.mail.message_ids).unwrap_or_default();
         for id in stored_ids
             .iter()
             .filter(|id| is_provider_message_id(id))
-            .take(KNOWN_IDS_MAX)
+            .take(STORED_IDS_MAX)
         {
-            if self.is_our_mail(provider, id, searched).await? {
+            if self.is_our_mail(provider, id, progress).await? {
                 return Ok(SearchEnd::Found(id.clone()));
             }
         }
-        self.search_list(provider, &stored_ids, searched).await
+        self.search_list(provider, &stored_ids, progress).await
     }
 
-    /// Pages backwards through the provider's list until the mail's first attempt. It skips `stored_ids`.
+    /// Pages backwards through the provider's list, skipping `stored_ids`, which have been checked. The result is:
+    ///
+    /// - `Found` as soon as a candidate proves to be our mail.
+    /// - `NotFound` if every candidate was ruled out, back to the mail's first attempt or to the end of the list.
+    /// - `Incomplete` if the mail may have been missed: too little is known to recognise it, a record was unreadable,
+    ///   or the limit on pages, candidates or calls was reached.
     async fn search_list(
         &mut self,
         provider: &'static dyn Provider,
         stored_ids: &[String],
-        searched: &mut SearchResult<'_>,
+        progress: &mut SearchResult<'_>,
     ) -> Result<SearchEnd, SearchStop> {
-        let Some(criteria) = SearchCriteria::of(searched.mail, provider, self.config) else {
+        let Some(criteria) = SearchCriteria::of(progress.mail, provider, self.config) else {
             return Ok(SearchEnd::Incomplete);
         };
         let mut candidates: Vec<String> = Vec::new();
         // The cursor is the id of a mail that we sent soon after this one, and lets the search skip all newer mails.
-        let mut after = searched.mail.cursor.clone().filter(|id| is_provider_message_id(id));
-        while searched.pages < PAGES_MAX && self.calls_left() >= PAGE_CALLS_MIN {
-            let starts_at_cursor = searched.pages == 0 && after.is_some();
+        let mut after = progress.mail.cursor.clone().filter(|id| is_provider_message_id(id));
+        while progress.pages < PAGES_MAX && self.calls_left() >= PAGE_CALLS_MIN {
+            let starts_at_cursor = progress.pages == 0 && after.is_some();
             let query = LookUp::Page {
                 after: after.as_deref(),
             };
@@ -222,19 +230,19 @@ impl<'a, W: World> Search<'a, W> {
                 continue;
             }
             let page = page.ok_or(SearchStop::NoResponse)?;
-            searched.pages += 1;
-            searched.has_unchecked_records |= page.unreadable > 0;
+            progress.pages += 1;
+            progress.has_unchecked_records |= page.unreadable > 0;
 
             for id in criteria.candidates_in(&page) {
                 if stored_ids.iter().chain(&candidates).any(|seen| seen == id) {
                     continue;
                 }
                 if candidates.len() >= CANDIDATES_MAX || self.calls_left() == 0 {
-                    searched.has_unchecked_records = true;
+                    progress.has_unchecked_records = true;
                     break;
                 }
                 candidates.push(id.to_owned());
-                if self.is_our_mail(provider, id, searched).await? {
+                if self.is_our_mail(provider, id, progress).await? {
                     return Ok(SearchEnd::Found(id.to_owned()));
                 }
             }
@@ -244,7 +252,7 @@ impl<'a, W: World> Search<'a, W> {
                 .and_then(|mail| mail.created_at)
                 .is_some_and(|at| at < criteria.from);
             if has_covered_period || !page.has_more {
-                return Ok(if searched.has_unchecked_records {
+                return Ok(if progress.has_unchecked_records {
                     SearchEnd::Incomplete
                 } else {
                     SearchEnd::NotFound
@@ -261,14 +269,14 @@ impl<'a, W: World> Search<'a, W> {
         &mut self,
         provider: &'static dyn Provider,
         id: &str,
-        searched: &mut SearchResult<'_>,
+        progress: &mut SearchResult<'_>,
     ) -> Result<bool, SearchStop> {
-        searched.candidates += 1;
+        progress.candidates += 1;
         let is_ours = match self.call(provider, LookUp::Mail(id), Provider::parse_record).await? {
-            Some(record) if record.id == id => record.is_of(&searched.mail.id, &self.config.sender.environment),
+            Some(record) if record.id == id => record.is_of(&progress.mail.id, &self.config.sender.environment),
             _ => IsOurs::CannotSay,
         };
-        searched.has_unchecked_records |= is_ours == IsOurs::CannotSay;
+        progress.has_unchecked_records |= is_ours == IsOurs::CannotSay;
         Ok(is_ours == IsOurs::Yes)
     }
 

@@ -23,15 +23,15 @@ use crate::ports::{Clock as _, Field, Level, Log as _, World};
 const LOOK_UP_CALLS_MAX: usize = 6;
 /// A look-up needs at least one call to list mails and one to fetch a match.
 const LOOK_UP_CALLS_MIN: usize = 2;
-/// How many mails a tick should be able to prune. Each transaction costs a subrequest, so this number divided by the
-/// subrequest budget is the smallest transaction size that achieves it.
-const TICK_MAILS: i64 = 25_000;
+/// How many mails a tick should be able to prune. Each transaction costs a subrequest, of which Cloudflare allows an
+/// invocation only so many. With a budget of 50, for example, a transaction may therefore cover 500 mails.
+const MAILS_PER_TICK: i64 = 25_000;
 /// After each transaction the clean-up sleeps this many times as long as the transaction took. Otherwise every write
 /// for an urgent mail would wait behind a clean-up transaction.
 const REST_FACTOR: u32 = 2;
 /// How long content is kept when space is short. It equals the minimum `RETENTION_MS`: most events arrive within this
 /// time, and need the content.
-const EARLY_AGE: Duration = Duration::from_secs(3_600);
+const SHORT_RETENTION: Duration = Duration::from_secs(3_600);
 /// Above this share of its size limit, the Durable Object is about to refuse new mails, so finished mails are pruned at
 /// once.
 const PRESSING_PERCENT: u64 = 85;
@@ -52,6 +52,7 @@ pub(super) async fn look_up_unknown_mail(
         return;
     }
     let look_up_request = LookUpRequest {
+        // No operator has asked for this look-up.
         attribution: None,
         calls_max: az::saturating_cast(calls_max),
         ends_at,
@@ -83,10 +84,10 @@ pub(super) async fn clean_up(
     mut pending_work: Cleanup,
     ends_at: Millis,
 ) {
-    // Reserve a subrequest for starting the webhook after the tick.
+    // After the tick, the Worker calls itself to deliver events to the apps. Keep a subrequest for that call.
     subrequests.take(usize::from(!config.app_endpoints.is_empty()));
     let budget = i64::from(config.timing.subrequest_budget);
-    let mails_per_transaction = TICK_MAILS.checked_div(budget).unwrap_or(0).max(FEW_MAILS);
+    let mails_per_transaction = MAILS_PER_TICK.checked_div(budget).unwrap_or(0).max(FEW_MAILS);
     let mut last_turn_at = world.now();
     // Sleeps before the next transaction and returns its start time, or `None` if time or subrequests are used up.
     let mut wait_for_turn = async || {
@@ -102,6 +103,7 @@ pub(super) async fn clean_up(
     };
 
     let warn = |error: &DatabaseError| world.log().warn(LogCode::PruneFailed, error.code());
+    // Deleting is optional. If no age is set for it, nothing in the loop would clear `deletes`, and it would never end.
     pending_work.deletes &= config.timing.delete_after.is_some();
     while pending_work.deletes || pending_work.mails_to_prune.is_some() {
         if pending_work.deletes
@@ -155,5 +157,5 @@ fn shortened_retention(space: SpaceReport) -> Option<Duration> {
     let is_pressing = space.bytes.saturating_mul(100) > space.limit_bytes.saturating_mul(PRESSING_PERCENT);
     space
         .is_short
-        .then_some(if is_pressing { Duration::ZERO } else { EARLY_AGE })
+        .then_some(if is_pressing { Duration::ZERO } else { SHORT_RETENTION })
 }

@@ -46,7 +46,7 @@ impl Oracle {
 }
 
 impl State {
-    /// Finds the fact of a backfilled row, which has no content, by its recipient, family and revision.
+    /// Finds the fact of a backfilled row, which has no content, by its recipient, family (kind of mail) and revision.
     pub(super) fn fact_without_content(&self, row: &OutboxRow) -> Option<String> {
         if row.status != "external" {
             return None;
@@ -60,8 +60,13 @@ impl State {
         found.map(|(fact, _)| fact.clone())
     }
 
-    /// Whether a caller got the id of another fact's row. That is a violation unless both facts have the same send
-    /// name, and no caller had received an id for this fact by `asked_at`, the time of the request.
+    /// Returns whether `id`, which a request for `fact` received, is the mail of another fact. The cases are:
+    ///
+    /// - It is no other fact's mail: false, and nothing is checked.
+    /// - The two facts do not share a send name: true, and a violation, because only that name lets them share a mail.
+    /// - `fact` had received an id of its own by `asked_at`, the time of the request: true, and a violation, because a
+    ///   repeated request must get the same id.
+    /// - Otherwise `fact` was rightly absorbed: true.
     pub(super) fn check_if_absorbed(&mut self, fact: &str, id: &str, asked_at: i64) -> bool {
         let Some(owner) = self.fact_of.get(id).cloned().filter(|owner| owner != fact) else {
             return false;

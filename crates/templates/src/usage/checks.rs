@@ -2,11 +2,11 @@
 //! value when a mail is rendered. From the filter's argument, the Worker finds out which value of the mail's data was
 //! missing or invalid (`sealpost::render::blame`).
 //!
-//! For example, `price * 2` becomes `price|_number("price #120 cents") * 2`:
+//! For example, after `{% set price = order.cents %}`, `price * 2` becomes `price|_number("price #120 cents") * 2`:
 //!
 //! - `price` is the value's name in the template.
-//! - `#` is the sign of the expected type, and `120` is the check's byte offset in the file.
-//! - `cents` is the value's name in the data, as after `{% set price = order.cents %}`.
+//! - `#` says that a number is expected, and `120` is the check's byte offset in the file.
+//! - `cents` is the value's name in the data.
 
 use std::collections::BTreeMap;
 
@@ -26,7 +26,7 @@ pub(crate) struct Check {
     filter: &'static str,
     name_in_template: String,
     type_sign: char,
-    /// Text to insert directly behind the filter, such as `)`.
+    /// Text to insert directly behind the filter, such as the `)` when `-a` becomes `-(a|check)`.
     pub(super) suffix: &'static str,
 }
 
@@ -42,6 +42,7 @@ impl Check {
                 Kind::Amount => '$',
                 // The filter that formats the value also validates it.
                 Kind::Time | Kind::Currency | Kind::Link => '!',
+                // No particular type is checked.
                 _ => '?',
             },
             suffix: "",
@@ -68,6 +69,8 @@ impl Analyser<'_, '_> {
             && let Some(name) = path.last()
         {
             let is_listed = names_in_data.contains(name) || check.name_in_template.split('.').any(|step| step == name);
+            // The argument is a quoted list with spaces between the names, so a quote or a space in a name would break
+            // it. `ITEM` is `[]`, which stands for any item of a list.
             let is_safe_in_argument = name == ITEM || name.chars().all(|c| c.is_alphanumeric() || c == '_');
             if is_safe_in_argument && !is_listed {
                 names_in_data.push(name.clone());

@@ -10,10 +10,12 @@ INSERT INTO intent_keys (key, secret_id, outbox_id)
 SELECT mail.value ->> 'key', mail.value ->> 'secret_id', known.outbox_id
 FROM json_each(:mails) mail
 JOIN json_each(mail.value, '$.other_route_keys') other_key
+-- `known` is the row that points X at its mail.
 CROSS JOIN intent_keys known ON known.key = other_key.value
 CROSS JOIN outbox existing ON existing.id = known.outbox_id
--- Normally the stored submission shows that this is a repetition.
+-- X alone proves no repetition, because an unrelated form may have the same id. The stored submission proves it.
 WHERE EXISTS (SELECT 1 FROM form_submissions WHERE id = :id)
-  -- If the person's data was erased, the submission is gone, and its mails have to show that.
+  -- If Ann's data was erased, the submission is gone. This condition then checks that `existing` is not another app's
+  -- mail, and that the same person filled in its form.
   OR ({is_mail_of_same_form})
 ON CONFLICT (key) DO NOTHING

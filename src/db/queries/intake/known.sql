@@ -3,9 +3,10 @@
 --
 -- Each item of the JSON list :intents is one `requested` mail, and `existing` is the stored mail that it repeats.
 SELECT
+  -- This `key` is the index in the JSON list, and not a deduplication key.
   requested.key AS position,
-  -- `is_own`: the calling app may see the stored mail, because it submitted that mail or is submitting an identical
-  -- one.
+  -- `is_own`: the calling app submitted the stored mail, or is submitting an identical one. Otherwise an app that is
+  -- not allowed to send this mail stays refused, and learns nothing about another app's mail.
   {belongs_to_caller} IS TRUE
   OR EXISTS (
     SELECT 1
@@ -14,5 +15,6 @@ SELECT
     WHERE hashed.value ->> 'fingerprint' = existing.fingerprint
   ) AS is_own
 FROM json_each(:intents) requested
--- Find the mail by its deduplication key, or else by the hash that the key had while the app shared keys with others.
+-- Find the mail by its deduplication key, such as `order-7`. Apps share these keys unless they are given private ones.
+-- {mail_by_shared_key} finds a mail that the app submitted before it got private keys.
 CROSS JOIN outbox existing ON existing.id = coalesce({mail_by_key}, {mail_by_shared_key})

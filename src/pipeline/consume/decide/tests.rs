@@ -1,10 +1,14 @@
 //! A table test of `decide`: for each provider response and situation, the mail's next state and the signal to the
-//! circuit breaker.
+//! circuit breaker, which pauses sending while a provider fails.
 //!
 //! Each row is `(situation, expected)`. The situation is a list of keywords, explained in `decide_in`. Without
 //! any, it is the first attempt of a single mail at Resend, with no fallback provider.
 //!
-//! The expected text is `attempt's outcome: next state, cause and flags; signal`. The flags are:
+//! The expected text is `attempt's outcome: next state, cause and flags; signal`. For example,
+//! `("batch", "refused: Waits(1s) bad_request discard=Refused; MailRefused")` says that a mail of a refused batch is
+//! retried after 1 s, with the cause `bad_request`. Its batch is split up, and the provider counts as healthy.
+//!
+//! The flags are:
 //!
 //! - `counted`: the attempt counts towards the retry limit.
 //! - `discard=`: why the stored request is discarded and rendered again. It is `Outdated`, or a `Refused` batch is
@@ -153,6 +157,7 @@ fn each_response_has_one_decision() {
             // A provider that is no longer configured neither starts nor ends pauses.
             ("former_provider", "accepted: Ends(Sent) accepted counted; NoEvidence"),
         ]),
+        // `Refused` is permanent: the same request would be refused again.
         (ProviderResponse::Refused { code: Code::BadRequest }, &[
             ("primary other_free copies", "refused: Ends(Failed) bad_request counted; MailRefused"),
             // Another mail of the batch may be at fault, or the primary provider may still accept this one.
@@ -170,6 +175,7 @@ fn each_response_has_one_decision() {
             ("copies", "refused: Waits(1s) copies_left_out discard=Copies; MailRefused"),
             ("several", "refused: Ends(DeadLetter) suppressed_recipient_unclear counted discard=Outdated; MailRefused"),
         ]),
+        // `Malformed` is permanent too, and says that the request itself is invalid.
         (ProviderResponse::Malformed { code: Code::BadRequest }, &[
             ("", "refused: Ends(Failed) bad_request counted; MailRefused"),
             // Earlier calls sent the same malformed bytes, which removes the doubt.
@@ -177,6 +183,7 @@ fn each_response_has_one_decision() {
             ("former_provider in_doubt", "refused: Waits(1s) frozen_anew discard=Outdated proven_unsent; NoEvidence"),
             ("batch in_doubt shows_acceptance", "refused: Ends(Failed) bad_request counted; MailRefused"),
         ]),
+        // `Declined` may be temporary, and concerns only this mail.
         (ProviderResponse::Declined { code: Code::SecurityError }, &[
             ("", "refused: Waits(5s) security_error counted refusal=ForNow; MailRefused"),
             ("8_counted", "refused: Waits(1280s) security_error counted refusal=ForNow; MailRefused"),
@@ -197,6 +204,7 @@ fn each_response_has_one_decision() {
             ("refused_before primary other_paused",
              "refused: Waits(3s) deferred_by_server discard=Outdated refusal=Deferral; MailRefused"),
         ]),
+        // `Unexplained` leaves open whether the mail or our account is at fault.
         (ProviderResponse::Unexplained { code: Code::RefusalUnexplained }, &[
             // The mail is blamed only once other mails have been accepted.
             ("last_attempt",
@@ -272,6 +280,7 @@ fn each_response_has_one_decision() {
         (ProviderResponse::InProgress { wait: seconds(86_400) }, &[
             ("", "in_progress: Waits(3600s) provider_in_progress; NoEvidence"),
         ]),
+        // `Ambiguous` leaves open whether the provider has accepted the mail.
         (ProviderResponse::Ambiguous { code: Code::UnclearDelivery, wait: None }, &[
             // One recipient may be the cause, so only a series of these starts a pause.
             ("no_idempotency", "ambiguous: Ends(Unknown) unclear_delivery counted; Unexplained 60s..60s"),

@@ -3,10 +3,8 @@
 //!
 //! A fact is a business event that should cause one mail. In each path, `prepare` brings the mails into a state, and
 //! `start` starts the handler under test, which `role` names. Arguments such as `&[0, 2]` are indexes into the path's
-//! `facts`. `invocations` is how many runs of the handler belong to the path.
-//!
-//! The intake records an app's new mails. The relay is the periodic job that queues the due ones, and a tick is one run
-//! of it. A mail is "in doubt" if the provider may have accepted it.
+//! `facts`. `invocations` is how many runs of the handler belong to the path. `io_steps_min` is the least I/O that they
+//! must do, so that a path cannot pass by doing nothing.
 
 mod consumer;
 
@@ -40,7 +38,7 @@ fn three_families() -> Vec<Fact> {
     ]
 }
 
-/// One fact for each state in which the relay can find a mail.
+/// One fact for each state in which the relay, the periodic job that queues due mails, can find a mail.
 fn for_the_relay() -> Vec<Fact> {
     let mut facts = notices(5);
     facts.push(Fact::new(5, HELD_FAMILY));
@@ -70,6 +68,7 @@ pub fn all() -> impl Iterator<Item = &'static Path> {
     INTAKE.iter().chain(consumer::ALL).chain(OTHERS)
 }
 
+/// The paths of the intake, which records an app's new mails.
 const INTAKE: &[Path] = &[
     Path {
         name: "intake, one fact",
@@ -104,6 +103,14 @@ const INTAKE: &[Path] = &[
     },
 ];
 
+/// The paths of the remaining handlers, in this order:
+///
+/// - The relay. A tick is one run of it.
+/// - The consumer of the dead-letter queue.
+/// - The receiver of the provider's events. A mail is "in doubt" if the provider may have accepted it.
+/// - The requests of operators and recipients.
+///
+/// A `profile` is a preset of provider and settings. `Profile::Short` has short leases, timeouts and waits.
 const OTHERS: &[Path] = &[
     Path {
         name: "relay, a row that is still pending",
