@@ -25,26 +25,38 @@ export function printNextSteps(deploying: Deploying, troubles: string[]): void {
     );
   printTokenLocation(deploying, troubles);
   for (const steps of manualSteps) say(`\nLeft to do at the provider. ${steps}`);
-  if (troubles.includes('database_closed') && awaitsBackup(databasePlan.startCondition)) printRestoreSteps(deploying);
+  if (troubles.includes('database_closed') && awaitsBackup(databasePlan.startCondition))
+    printRestoreStepsOrFail(deploying);
   else printAppSteps(deploying);
 }
 
-/** App tokens from an environment variable take precedence over those that this machine has saved. */
+/**
+ * Whether this machine's file of secrets (`nextFile`) has the tokens to use: the app's (the producer's) and the
+ * operator's. App tokens from an environment variable take precedence over the file's.
+ */
 const savedTokensApply = ({ nextFile, origins }: Deploying['secrets']) =>
   nextFile.producerToken && nextFile.operatorToken && origins.PRODUCER_TOKENS !== 'shell';
 
 /** Lists the apps that send over a service binding, and so need no token. */
 const boundAppsOf = ({ config }: Environment) => parseSettings(config.vars).boundApps.join(', ');
 
+/**
+ * Tells the user where the tokens are. The cases, in order:
+ *
+ * - This machine has saved tokens, but nothing shows that the Worker has them. A first deployment that failed here and
+ *   was finished elsewhere leaves such a file, so the other machine's secrets must be kept too.
+ * - This machine has saved the Worker's tokens.
+ * - The Worker has no app token (`producer_door_closed`), so the user must add one.
+ * - Somebody else has the tokens. This is not printed in CI.
+ */
 function printTokenLocation({ environment, secrets, running, shell }: Deploying, troubles: string[]): void {
   const tokens = boundAppsOf(environment)
     ? "Sealpost's own secrets and tokens"
     : 'The tokens of your app and of its operators';
-  // Only a version that accepts this machine's admin token gives a report.
+  // `running` is the version before this deployment. It gave a report only if it accepted this machine's admin token.
   const isUnconfirmed = running && !running.databaseReport;
-  const uploadedKeys = 'KEY_SECRETS' in secrets.upload;
-  // A first deployment that failed here and was finished elsewhere leaves secrets that the Worker never got.
-  if (savedTokensApply(secrets) && isUnconfirmed && !uploadedKeys)
+  const hasJustUploadedSecrets = 'KEY_SECRETS' in secrets.upload;
+  if (savedTokensApply(secrets) && isUnconfirmed && !hasJustUploadedSecrets)
     say(
       `\nThe Worker has not confirmed the secrets in ${deployedFilePath(environment)}. Keep that file, and if another machine or CI has deployed this project, its secrets too.`,
     );
@@ -52,7 +64,6 @@ function printTokenLocation({ environment, secrets, running, shell }: Deploying,
     say(
       `\n${tokens} are in ${deployedFilePath(environment)}. Keep a copy in a safe place: Cloudflare does not show them again.`,
     );
-  // `producer_door_closed` means that the Worker has no app token.
   else if (troubles.includes('producer_door_closed'))
     say(
       `\nNo app has a token yet. On any machine, run:\n  npx sealpost token add app --app --env ${environment.title}\n  npx sealpost token add admin --role admin --env ${environment.title}`,
@@ -63,14 +74,19 @@ function printTokenLocation({ environment, secrets, running, shell }: Deploying,
     );
 }
 
-/** The new version refuses mail until a backup is restored. */
-function printRestoreSteps({ environment, running, databasePlan: { startCondition, lossEvidence } }: Deploying): void {
+/**
+ * Explains how to restore the backup without which the new version refuses mail. `startCondition` says which backup:
+ *
+ * - During a move to another database, it is the one that closed the former database. Restoring it is the next step.
+ * - After the loss of the database, any backup will do. `deploy` then fails if it has discovered the loss by itself, or
+ *   if the previous version was already waiting. This keeps CI from passing with a Worker that refuses mail.
+ */
+function printRestoreStepsOrFail({ environment, running, databasePlan }: Deploying): void {
+  const { startCondition, lossEvidence } = databasePlan;
   const wasAlreadyWaiting = startCondition === running?.vars.AWAITED_BACKUP;
   const which = awaitsAnyBackup(startCondition) ? 'your newest backup' : 'the backup that closed the former database';
   const restore = `It takes no mail until ${which} is restored. With the name of that file, run:\n  npx sealpost restore --file mail.db --env ${environment.title}`;
   const leave = `To start empty, run \`${environment.deployCommand} --leave-mails\`: earlier suppressions are lost then, and repeated requests are second mails.`;
-  // Fail if this run has discovered that mails were lost, or if the previous version already waited
-  // for the same restore. Otherwise CI would report success for a Worker that refuses mail.
   if (awaitsAnyBackup(startCondition) && (lossEvidence || wasAlreadyWaiting))
     throw new Failure(`The Worker was uploaded, but lacks its earlier mails. ${restore}\n${leave}`);
   say(`\n${restore}`);

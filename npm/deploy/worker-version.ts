@@ -22,20 +22,22 @@ export interface WorkerVersion {
   webhookNames: string[];
   /** Set by rollback.ts if this version's database has the mails, although an older version is deployed. */
   isRolledBack?: true;
-  /** Whether no version has been uploaded after this one. */
-  isNewest?: boolean;
   /** The last of wrangler.toml's `[[migrations]]` that Cloudflare has applied. */
   migrationTag?: string;
-  /** This and the next two members are set only if this exact version has responded to an admin's token. */
+  /** Where this exact version has responded to an admin's token. If it has not, this and all below are unset. */
   url?: string;
   databaseReport?: State;
   /** The Worker's list of its tokens. */
   listing?: Listing;
+  /** Whether no version has been uploaded after this one. */
+  isNewest?: boolean;
 }
 
 /**
- * Returns the deployed version. The Worker may have been renamed in wrangler.toml, so the first Sealpost among these
- * is taken: the consumers of the project's queues, the configured name, and the name that this machine last deployed.
+ * Returns the deployed version. The Worker may have been renamed in wrangler.toml, so the first Sealpost among these is
+ * taken: the consumers of the project's queues, the configured name, and the name that this machine last deployed.
+ *
+ * `saved` is deployed.json, this machine's record of that deployment. `bindings` were fetched for the configured name.
  */
 export async function findRunning(
   api: Api,
@@ -51,8 +53,10 @@ export async function findRunning(
   let running: WorkerVersion | undefined;
   for (const name of new Set(candidates)) {
     const workerBindings = name === environment.workerName ? bindings : await api.bindings(name);
-    if (workerBindings && isSealpost(workerBindings))
-      running ??= await withAdminReports(describeVersion(name, workerBindings), environment, api, saved);
+    if (workerBindings && isSealpost(workerBindings) && !running) {
+      const version = { ...describeVersion(name, workerBindings), migrationTag: await api.migrationTag(name) };
+      running = await withAdminReports(version, environment, api, saved);
+    }
   }
   return running;
 }
@@ -73,7 +77,10 @@ export function describeVersion(name: string, bindings: Binding[]): WorkerVersio
   };
 }
 
-/** Adds the state of the database and the list of tokens, if the Worker accepts an admin token of this machine. */
+/**
+ * Returns `running` with its `url`, `databaseReport`, `listing` and `isNewest`, if it accepts an admin token of this
+ * machine. It is asked at the URL with which it was deployed, and then at the one that is configured now.
+ */
 async function withAdminReports(
   running: WorkerVersion,
   environment: Environment,
@@ -81,7 +88,6 @@ async function withAdminReports(
   saved: DeployedFile,
 ): Promise<WorkerVersion> {
   const tokens = adminTokens(saved);
-  running.migrationTag = await api.migrationTag(running.name);
   if (tokens.length === 0) return running;
   const urls = [running.vars.PUBLIC_URL ?? saved.workerUrl, environment.variable('PUBLIC_URL')].flatMap(
     (url) => trimUrl(url) || [],

@@ -28,15 +28,20 @@ const READY = 'sealpost ready';
 /** Which of these a dev server reads depends on its tool and version. */
 const REGISTRY_VARIABLES = ['CLOUDFLARE_DEV_REGISTRY_PATH', 'WRANGLER_REGISTRY_PATH', 'MINIFLARE_REGISTRY_PATH'];
 
-/** Keeps the stack of `sealpost dev` connected until this process ends. Returns its `readiness`. */
+/**
+ * Keeps the stack of `sealpost dev` linked until this process ends, and returns the final message of the start-up. A
+ * *conflict* is a warning that a binding misses its target, as when another checkout's stack holds the Worker's name.
+ *
+ * - If the project lies in an app's folder, it is linked, and the final message reports the conflicts.
+ * - If it stands alone, it is linked only if `BINDING_APPS` lets some app call it through a service binding. That app's
+ *   folder is unknown, so the project's stands in for it, and conflicts are printed as separate warnings.
+ */
 export function linkStack(project: string, dataFolder: string): string {
   const enclosingApp = appAround(dirname(project));
   const app = enclosingApp ?? project;
-  // Outside an app's folder, linking is needed only if `BINDING_APPS` lets some app call through a service binding.
   const needsLinking = enclosingApp || configIn(project).vars?.BINDING_APPS;
   const registries = needsLinking ? registriesOf(app) : [];
   const conflicts = syncAll(registries, dataFolder);
-  // Inside an app, `readiness` reports the conflicts instead.
   if (!enclosingApp) for (const warning of new Set(conflicts)) sayPart('warning', warning);
   keepInSync(registries, dataFolder, conflicts[0]);
   return readiness(project, app, conflicts);
@@ -55,6 +60,7 @@ function keepInSync(registries: RegistryLink[], dataFolder: string, reportedConf
   });
 }
 
+/** The wrangler.toml that was read last, so that a poll need not parse it again. `stamp` changes with the file. */
 let lastRead = { stamp: '', config: {} as RawConfig };
 
 /** Reads the wrangler.toml in `folder`: the project's own, or the copy with which the stack runs its Worker. */
@@ -96,7 +102,7 @@ export function registriesOf(app: string): RegistryLink[] {
   return [...new Set(paths.map((path) => resolve(path)))].map((path) => new RegistryLink(path));
 }
 
-/** Links the stack with each registry. Returns the conflicts: a warning for each binding that misses its target. */
+/** Copies the files between the stack's registry and each of `registries` once. Returns the conflicts. */
 export function syncAll(registries: RegistryLink[], dataFolder: string): string[] {
   return registries.flatMap((each) => each.sync(registryOf(dataFolder), configIn(dataFolder)));
 }

@@ -24,7 +24,7 @@ const TOKENS_MAX: usize = 16;
 /// The maximum length of a token's name.
 const NAME_CHARS_MAX: usize = 32;
 
-/// The tokens of the apps, or those of the operators. Without any, their endpoints are closed.
+/// The tokens of the apps, or those of the operators. The apps' list also names the apps that need no token.
 #[derive(Clone, Default)]
 pub struct TokenList {
     tokens: Vec<Token>,
@@ -72,19 +72,19 @@ impl core::fmt::Debug for TokenList {
 }
 
 impl TokenList {
-    /// Reads the list `name`, such as `OPERATOR_TOKENS`, and then the single-token secrets, such as
+    /// Reads the list `setting`, such as `OPERATOR_TOKENS`, and then the single-token secrets, such as
     /// `OPERATOR_TOKEN_BO`.
     ///
     /// A deployment cannot read single-token secrets to validate them. An invalid one is therefore listed in `broken`
     /// and ignored, instead of stopping all mail.
     pub(super) fn read(
         lookup: &dyn Lookup,
-        name: &'static str,
+        setting: &'static str,
         are_valid_rules: fn(&str) -> bool,
     ) -> Result<Self, SettingError> {
-        let mut list = Self::parse(name, read::list(lookup, name))?;
+        let mut list = Self::parse(setting, read::list(lookup, setting))?;
         // `OPERATOR_TOKENS` becomes `OPERATOR_TOKEN_`.
-        let prefix = format!("{}_", name.trim_end_matches('S'));
+        let prefix = format!("{}_", setting.trim_end_matches('S'));
         let mut secret_names = lookup.names();
         secret_names.retain(|secret_name| secret_name.starts_with(&prefix));
         secret_names.order_by_key(String::clone);
@@ -100,11 +100,11 @@ impl TokenList {
         Ok(list)
     }
 
-    fn parse(name: &'static str, text: Option<String>) -> Result<Self, SettingError> {
+    fn parse(setting: &'static str, text: Option<String>) -> Result<Self, SettingError> {
         let entries = text.iter().flat_map(|text| text.split(','));
-        let tokens: Option<Vec<Token>> = entries.map(|entry| token(entry, name)).collect();
+        let tokens: Option<Vec<Token>> = entries.map(|entry| token(entry, setting)).collect();
         let tokens = tokens.filter(|tokens| tokens.len() <= TOKENS_MAX).ok_or(SettingError::invalid(
-            name,
+            setting,
             "must be up to 16 SHA-256 hashes in hex, comma separated, each with or without a name (letters, digits, - and _) and a colon before it",
         ))?;
         Ok(Self {
@@ -127,19 +127,21 @@ impl TokenList {
             .map(String::as_str)
     }
 
-    /// The ids of the tokens with this name, except ids that are themselves in use as a name.
+    /// The ids of the tokens with this name, by which an app's mails are still recognised after it is named or renamed.
+    /// An id that is in use as a name, like that of an unnamed token, is left out: it stands for that name's holder.
     pub fn token_ids_of(&self, name: &str) -> Vec<String> {
         let named_tokens = self.tokens.iter().filter(|token| token.name == name);
         let ids = named_tokens.map(|token| token_id(&token.hash));
         ids.filter(|id| !self.has_name(id)).collect()
     }
 
-    /// This name, followed by the ids of its tokens. An app's mails may be stored under any of them.
+    /// Everything under which one app's mails may be stored: its name, then the ids of its tokens. For the entry
+    /// `shop:9f86d081…`, that is `shop` and `9f86d081`.
     pub fn names_of(&self, name: &str) -> Vec<String> {
         [name.to_owned()].into_iter().chain(self.token_ids_of(name)).collect()
     }
 
-    /// The names and ids of all usable tokens and bound apps.
+    /// The names and token ids of everybody who can still authenticate, by a token or by a binding.
     ///
     /// `sealpost token remove` may leave a placeholder that preserves a token's name, id and rules under a made-up
     /// hash. Nobody can authenticate with a placeholder, so it is skipped.

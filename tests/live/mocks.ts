@@ -41,8 +41,9 @@ async function forward(origin: string, request: IncomingMessage): Promise<Reply>
 }
 
 /**
- * Starts the mocks. `account` imitates Cloudflare's API, `edge` runs the Workers uploaded to it, and `hosts` maps
- * public host names to local servers.
+ * Starts the mocks. `account` imitates Cloudflare's API, and `edge` runs the Workers uploaded to it. The live test
+ * talks to four local servers: one in front of `account`, one each for the app's and Sealpost's Worker, and Resend's
+ * API for webhooks. `hosts` maps the public host names of the last three to their local URLs.
  */
 export async function startMocks(context: TestContext, provider: string, resendUrl?: string) {
   const name = `sealpost-live-fixed-${provider}`;
@@ -54,7 +55,7 @@ export async function startMocks(context: TestContext, provider: string, resendU
   const isDirect = provider === 'smtp';
   const edge = await startEdge({ account, name, app: `${name}-app`, home, resendUrl, hosts, isDirect });
   context.after(() => Promise.all([edge.stop(), account.stop()]));
-  // The buckets whose file has been deleted.
+  // Each bucket pretends to hold one file. These are the buckets whose file has been deleted.
   const emptiedBuckets = new Set<string>();
   const mocks = {
     name,
@@ -88,6 +89,7 @@ export async function startMocks(context: TestContext, provider: string, resendU
       await edge.tick();
     return forward(edge.url, request);
   });
+  // Deletes, lists or creates webhooks. The mock that accepts mail, at `resendUrl`, posts its events to a new one.
   hosts['api.resend.com'] = await startServer(async (request) => {
     if (request.method === 'DELETE')
       mocks.webhooks = mocks.webhooks.filter(({ id }) => request.url !== `/webhooks/${id}`);
@@ -125,13 +127,16 @@ export async function startMocks(context: TestContext, provider: string, resendU
 }
 
 /**
- * Responds to the requests of the clean-up. As Cloudflare is reported to do, it refuses to delete a resource in use.
+ * Responds to the requests with which the live test deletes its resources, and returns `undefined` for all others. As
+ * Cloudflare is reported to do, it refuses to delete a resource in use, so a clean-up in the wrong order fails.
  */
 function respondToCleanUp(
   account: Account,
   emptiedBuckets: Set<string>,
   { method, url = '' }: IncomingMessage,
 ): Reply | undefined {
+  // For example, `…/queues/id-outbox/consumers/consumer` splits into `queues`, `outbox` and `/consumers/consumer`. In
+  // the mock API, a queue's id is `id-` and its name, and every consumer has the id `consumer`.
   const [, kind, id = '', pathSuffix] =
     /\/(scripts|queues|buckets|subscriptions)\/(?:id-)?([\w-]+)(.*)/.exec(url) ?? [];
   // Pretend that each bucket holds one file.
@@ -139,6 +144,7 @@ function respondToCleanUp(
   if (method !== 'DELETE') return undefined;
   const bindings = Object.values(account.workers).flatMap(({ metadata }) => metadata.bindings);
   const consumers = Object.values(account.queues).flatMap((queue) => queue.consumers);
+  // Each case is a path without the resource's id.
   switch (`${kind}${pathSuffix}`) {
     case 'subscriptions':
       account.subscriptions = account.subscriptions.filter((subscription) => subscription.id !== id);

@@ -13,9 +13,13 @@ const MODULE_TYPES = { 'application/javascript+module': 'ESModule', 'application
 const TIMEOUT_MS = 60_000;
 
 /**
- * The source of a helper Worker, "cloudflare", whose every call fails. Bindings to a missing entrypoint are pointed at
- * it, because Cloudflare accepts such a binding and fails its calls, whereas workerd would refuse to start.
+ * A helper Worker runs beside the uploaded ones, and plays Cloudflare's part in two cases:
+ *
+ * - A binding names a missing entrypoint. Cloudflare accepts that and fails its calls, whereas workerd would refuse to
+ *   start. Such a binding is pointed at the helper, whose every call fails.
+ * - Cloudflare Email Service publishes a delivery event. The helper is a producer of the queues for that purpose.
  */
+const HELPER_NAME = 'cloudflare';
 const HELPER_SOURCE = `import { WorkerEntrypoint } from 'cloudflare:workers';
 export default class extends WorkerEntrypoint {
   constructor() { throw new TypeError('The entrypoint was not found in this worker.'); }
@@ -25,17 +29,25 @@ export default class extends WorkerEntrypoint {
 const HELPER_DATE = '2025-01-01';
 
 /**
- * Gives the Worker `name` a URL, which responds with 404 until the upload to `account`, the mock API. It then runs the
- * deployed version, or `lateVersion` if a test sets that. The Worker `app` runs beside it, at `appUrl`.
+ * Gives Sealpost's Worker, `name`, a URL. It responds with 404 until the Worker is uploaded to `account`, the mock API.
  *
- * Requests to Resend go to `resendUrl`, and their bodies into `toResend`. `hosts` maps the account's workers.dev hosts
- * to local URLs. `isDirect` turns both redirections off so that sockets work; all hosts must then be local.
- *
- * All state is stored in the folder `home`. Miniflare's `send_email` writes below `sentFolder`.
+ * - `app` names an app's Worker, which runs beside it.
+ * - `home` is the folder for all state.
+ * - `resendUrl` receives the requests to Resend, and `hosts` maps the account's workers.dev hosts to local URLs.
+ * - `isDirect` turns both redirections off for Sealpost, because SMTP needs real sockets. All hosts must then be local.
  */
 export async function startEdge({ account, name, app, home, resendUrl, hosts, isDirect }) {
-  const edge = { toResend: [], logs: [], lateVersion: undefined, sentFolder: mkdtempSync(join(home, 'sent-')) };
+  const edge = {
+    /** The bodies of the requests to Resend. */
+    toResend: [],
+    logs: [],
+    /** A test sets this to an old version of the Worker, which then keeps responding after a deployment. */
+    lateVersion: undefined,
+    /** Miniflare's `send_email` writes its mails below this folder. */
+    sentFolder: mkdtempSync(join(home, 'sent-')),
+  };
   const outbound = (request) => forwardOutbound(request, { account, name, hosts, resendUrl, edge });
+  // The versions of both Workers that are running, and `started`, the promise of their runtime (a Miniflare).
   let running;
 
   async function start(worker, appWorker) {
@@ -50,10 +62,9 @@ export async function startEdge({ account, name, app, home, resendUrl, hosts, is
       ...(await workerOptions(account, name, worker)),
       outboundService: isDirect ? undefined : outbound,
     };
-    // The helper Worker may write to every queue, so that `tellDelivered` can publish events through it.
     const queueProducers = Object.keys(options.queueConsumers);
-    const cloudflare = {
-      name: 'cloudflare',
+    const helper = {
+      name: HELPER_NAME,
       modules: true,
       script: HELPER_SOURCE,
       compatibilityDate: HELPER_DATE,
@@ -71,7 +82,7 @@ export async function startEdge({ account, name, app, home, resendUrl, hosts, is
       convertV4MiniflareOptions({
         ...shared,
         resourcePersistencePath: join(home, `state-${name}`),
-        workers: [options, ...apps, cloudflare],
+        workers: [options, ...apps, helper],
       }),
     );
   }
@@ -80,8 +91,10 @@ export async function startEdge({ account, name, app, home, resendUrl, hosts, is
   function runtime() {
     const worker = edge.lateVersion ?? account.workers[name]?.rolledBackTo ?? account.workers[name];
     const appWorker = account.workers[app];
-    if (worker && (running?.worker !== worker || running.appWorker !== appWorker))
-      running = { worker, appWorker, started: stopRuntime().then(() => start(worker, appWorker)) };
+    if (worker && (running?.worker !== worker || running.appWorker !== appWorker)) {
+      const previousStopped = stopRuntime();
+      running = { worker, appWorker, started: previousStopped.then(() => start(worker, appWorker)) };
+    }
     return running?.started;
   }
 
@@ -116,11 +129,12 @@ export async function startEdge({ account, name, app, home, resendUrl, hosts, is
         metadata: { eventTimestamp: new Date().toISOString() },
       };
       for (const { destination, events } of account.subscriptions) {
-        const queue = await (await runtime()).getQueueProducer(destination.queue_id.replace('id-', ''), 'cloudflare');
+        // In the mock API, a queue's id is `id-` and its name.
+        const queue = await (await runtime()).getQueueProducer(destination.queue_id.replace('id-', ''), HELPER_NAME);
         if (events.includes('message.delivered')) await queue.send(event);
       }
     },
-    /** Deletes the Worker with its secrets and its object. Its queues stay. */
+    /** Deletes the Worker with its secrets and its Durable Object. Its queues stay. */
     async delete() {
       await stopRuntime();
       running = undefined;
@@ -187,7 +201,7 @@ async function workerOptions(account, name, { metadata, modules, secrets }) {
     serviceBindings: byName('service', ({ service, entrypoint, props }) =>
       !entrypoint || account.workers[service].entrypoints.includes(entrypoint)
         ? { name: service, entrypoint, props }
-        : 'cloudflare',
+        : HELPER_NAME,
     ),
     ratelimits: byName('ratelimit', ({ namespace_id, simple }) => ({ namespace_id, simple })),
     durableObjects: byName('durable_object_namespace', ({ class_name: className }) => ({ className, useSQLite: true })),

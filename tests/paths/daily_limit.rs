@@ -1,11 +1,9 @@
-//! Tests of `per_day`, the rule that limits how many recipients an app may send to each day, and of purging the mails
-//! that a leaked token submitted. Mails over the limit are held, with the cause `app_limit`. The simulation tests the
-//! limit under crashes and other faults.
+//! Tests of `per_day`, the rule that limits how many recipients an app may send to each day, and of purging (canceling
+//! in bulk) the mails that a leaked token submitted. Mails over the limit are *held*: they have the status `retry` and
+//! the cause `app_limit`, until there is quota to *release* them.
 //!
-//! To purge is to cancel waiting mails in bulk. A shared call is one provider call with several mails. A call is "in
-//! doubt" if the provider may have accepted it (the fault `accept_then_drop`); it must then be repeated unchanged. The
-//! relay is the cron job that queues due mails, and a tick is one run of it. The clock starts at midnight UTC, when a
-//! day's count begins.
+//! The app "shop" has a limit, and "blog" has none. The relay is the cron job that queues due mails, and a tick is one
+//! run of it. The clock starts at midnight UTC, when a day's count begins.
 
 use std::ops::Range;
 use std::time::Duration;
@@ -17,7 +15,7 @@ use sealpost_testkit::{
 };
 use serde_json::{Value as Json, json};
 
-/// The blog has no limit. Tests send one mail of it beside the shop's, which the totals include.
+/// The number of mails that the blog sends beside the shop's. The provider's totals include them.
 const BLOG_MAILS: usize = 1;
 
 pub fn config(rules: &str) -> Config {
@@ -28,7 +26,7 @@ fn with_tokens(tokens: &str, rules: &str) -> Config {
     config_with(&[("PRODUCER_TOKENS", tokens), ("PRODUCER_RULES", rules)])
 }
 
-async fn record(world: &TestWorld, app: &str, intents: &[Json]) -> Vec<String> {
+async fn submit_mails(world: &TestWorld, app: &str, intents: &[Json]) -> Vec<String> {
     let response = world.submit(&format!("Bearer {app}"), intents).await.body;
     let mails = response["intents"].as_array().unwrap_or_else(|| panic!("{response}"));
     Vec::from_iter(mails.iter().map(|entry| entry["id"].as_str().unwrap().to_owned()))
@@ -36,7 +34,7 @@ async fn record(world: &TestWorld, app: &str, intents: &[Json]) -> Vec<String> {
 
 /// Submits one notice as `app` for each number in `keys`. Returns the mails' ids.
 pub async fn submit(world: &TestWorld, app: &str, keys: Range<u32>) -> Vec<String> {
-    record(
+    submit_mails(
         world,
         app,
         &Vec::from_iter(keys.map(|key| notice_with_key(&format!("{app}{key}")))),
@@ -44,11 +42,11 @@ pub async fn submit(world: &TestWorld, app: &str, keys: Range<u32>) -> Vec<Strin
     .await
 }
 
-/// Records a mail of the shop whose `field` (`notBefore` or `notAfter`) is `time` from now.
-async fn record_with_time(world: &TestWorld, field: &str, time: Duration) -> String {
+/// Submits a mail of the shop whose `field` (`notBefore` or `notAfter`) is `time` from now.
+async fn submit_with_time(world: &TestWorld, field: &str, time: Duration) -> String {
     let mut mail = notice_with_key(field);
     mail[field] = json!(world.clock.now().plus(time).to_string());
-    record(world, "shop", &[mail]).await.remove(0)
+    submit_mails(world, "shop", &[mail]).await.remove(0)
 }
 
 /// Advances the clock, runs the relay and the queue once, and returns the total that the provider has accepted.
@@ -61,16 +59,19 @@ async fn total_sent_after(world: &TestWorld, time: Duration) -> usize {
 async fn mails_over_the_limit_wait_outside_the_queue_and_are_reported() {
     let mut world = TestWorld::with(config("shop: per_day=5")).await;
     four_mails_raise_a_warning(&world).await;
+    // The first of these eleven mails uses up the quota, and ten are held.
     let ids = submit(&world, "shop", 4..15).await;
     submit(&world, "blog", 0..1).await;
     assert_eq!(total_sent_after(&world, MINUTE).await, 5 + BLOG_MAILS);
     mails_over_the_limit_stay_held(&world, &ids).await;
     held_mails_are_reported(&world).await;
     a_higher_limit_releases_held_mails(&mut world, &ids).await;
+    // Held mails wait on purpose, so they must not raise the alarm for overdue mails.
     assert!(!world.logs.text().contains("rows_late"));
 }
 
 async fn four_mails_raise_a_warning(world: &TestWorld) {
+    // The warning comes at 80% of the limit of five.
     submit(world, "shop", 0..4).await;
     // The transaction that counts the mails is repeated, and must not count them twice.
     world
@@ -80,11 +81,11 @@ async fn four_mails_raise_a_warning(world: &TestWorld) {
     assert_eq!(list_items(world, "/v1/alarms").await[0]["alarm"], "app_limit_near");
 }
 
-/// The first of `ids` was sent, and the others are over the limit of five.
+/// Of `ids`, all but the first are held. Submits two more mails, of which one stays held and one expires.
 async fn mails_over_the_limit_stay_held(world: &TestWorld, ids: &[String]) {
     let late_entry = &world.submit("Bearer shop", &[notice_with_key("late")]).await.body["intents"][0];
     assert_eq!([&late_entry["status"], &late_entry["cause"]], ["retry", "app_limit"]);
-    let expiring = record_with_time(world, "notAfter", HOUR).await;
+    let expiring = submit_with_time(world, "notAfter", HOUR).await;
     let explained = ok(operator_get(world, &format!("/v1/explain/{}", ids[1])).await);
     assert_eq!(
         json!([explained["why"], explained["may"]]),
@@ -109,12 +110,13 @@ async fn held_mails_are_reported(world: &TestWorld) {
     for alarm in list_items(world, "/v1/alarms").await {
         assert!(alarm["text"].as_str().unwrap().ends_with(": shop."), "{alarm}");
     }
-    // The shop submitted 17 mails, of which five were sent and one expired.
+    // Ten mails were held at first, and the mail "late" has joined them.
     assert_eq!(list_items(world, "/v1/causes").await[0]["mails"], 11);
 }
 
 async fn a_higher_limit_releases_held_mails(world: &mut TestWorld, ids: &[String]) {
-    // The new limit releases two more mails today and seven tomorrow. Removing it releases the last two.
+    // Five mails were sent today, and eleven are held. A limit of seven releases two of them today and seven tomorrow.
+    // Removing the limit releases the last two.
     world.config = config("shop: per_day=7");
     world.run_with_redelivery_for(2 * MINUTE, MINUTE).await;
     assert_eq!(world.statuses(&ids[..4]).await, ["sent", "sent", "sent", "retry"]);
@@ -145,7 +147,7 @@ async fn quota_reserved_by_a_claimed_or_released_mail_is_not_granted_twice() {
 #[tokio::test]
 async fn each_recipient_counts_on_the_day_of_sending_and_a_suppressed_one_never() {
     let world = TestWorld::with(config("shop: per_day=3")).await;
-    let scheduled = record_with_time(&world, "notBefore", DAY + HOUR).await;
+    let scheduled = submit_with_time(&world, "notBefore", DAY + HOUR).await;
     world.clock.advance(DAY);
     world.suppress("x@example.com").await;
     let mails = [
@@ -154,13 +156,16 @@ async fn each_recipient_counts_on_the_day_of_sending_and_a_suppressed_one_never(
         notice_to("last", json!(["a@example.com", "b@example.com"])),
         notice_to("over", "a@example.com"),
     ];
-    let ids = record(&world, "shop", &mails).await;
+    let ids = submit_mails(&world, "shop", &mails).await;
     world.run_with_redelivery_for(2 * HOUR, 30 * MINUTE).await;
     // The third mail starts below the limit, so it is sent whole although it exceeds it.
     assert_eq!(world.statuses(&ids).await, ["suppressed", "sent", "sent", "retry"]);
     assert_eq!(world.state(&scheduled).await, state("retry", "app_limit"));
 }
 
+/// Three mails of the shop and one of the blog share one provider call, which fails. After `rate_limit` it was
+/// certainly not accepted, so a new limit can take mails out of it. After `accept_then_drop` it is *in doubt*: the
+/// provider may have accepted it, so it must be repeated unchanged.
 #[tokio::test]
 async fn a_retry_counts_once_and_a_new_limit_splits_a_shared_call_unless_that_is_in_doubt() {
     struct Case {
@@ -272,11 +277,14 @@ async fn the_count_and_the_held_mails_follow_a_new_name_and_a_new_token() {
     }
 }
 
-/// Returns the placeholder for an app's withdrawn token. It keeps 8 digits of the token's hash, but matches no token.
+/// Returns the placeholder that `sealpost token remove` leaves of an app's token. No token has its made-up hash.
 fn withdrawn_token(app: &str) -> String {
     let entry = tokens_of(&[app]);
     let (_, hash) = entry.split_once(':').unwrap();
-    format!("{app}:{}{}{}", &hash[..8], "0".repeat(32), "a".repeat(24))
+    let token_id = &hash[..8];
+    let placeholder_mark = "0".repeat(32);
+    let padding = "a".repeat(24);
+    format!("{app}:{token_id}{placeholder_mark}{padding}")
 }
 
 async fn purge(world: &TestWorld, app: &str) -> Json {
@@ -289,7 +297,7 @@ async fn purge(world: &TestWorld, app: &str) -> Json {
 async fn the_mails_of_a_removed_token_stay_until_they_are_purged() {
     let mut world = TestWorld::with(config("shop: per_day=1")).await;
     submit(&world, "shop", 0..3).await;
-    record_with_time(&world, "notBefore", DAY).await;
+    submit_with_time(&world, "notBefore", DAY).await;
     assert_eq!(total_sent_after(&world, MINUTE).await, 1);
     let blog = tokens_of(&["blog"]);
     let withdrawn = withdrawn_token("shop");

@@ -64,7 +64,8 @@ impl Scenes {
     }
 }
 
-/// Runs one random scenario among those whose invariant applies under the run's settings.
+/// Plays one of the timed scenarios and then, in 300 of 1,000 runs, the operators' race. Nothing is played if something
+/// else, such as a pause of sending, would delay the mails. `STREAM` names the source of the random choices.
 pub fn play(sim: &Rc<Sim>) {
     if sim.plan.urgency == Urgency::None || recovery::has_other_delays(sim) {
         return;
@@ -79,13 +80,18 @@ pub fn play(sim: &Rc<Sim>) {
     }
 }
 
-/// Plays the backlog or the flood one time in four each, if the settings allow it, and otherwise the batch.
+/// Plays at most one scenario, and only under settings with which a correct Sealpost would pass it:
+///
+/// - The backlog, one time in four. Nothing may keep an urgent mail from being sent at once.
+/// - The flood, one time in four. It needs the `Tight` rate limit of three calls a second, for which it is sized.
+/// - Otherwise the batch.
 fn play_timed_scenario(sim: &Rc<Sim>) {
     let plan = &sim.plan;
     // These profiles allow too few subrequests to send a mail right after the response.
     let sends_at_once = ![Profile::Short, Profile::NoIdempotencyKeys].contains(&plan.profile);
-    // One call a second leaves no share for urgent mails, and a family's rate limit applies to urgent mails too.
-    let has_a_slot = ![
+    // `Provider` allows one call a second, which leaves no share for urgent mails. `Family` limits each family, even an
+    // urgent one. `Each` combines the kinds of limit.
+    let has_urgent_slot = ![
         RateLimitPreset::Provider,
         RateLimitPreset::Family,
         RateLimitPreset::Each,
@@ -93,7 +99,7 @@ fn play_timed_scenario(sim: &Rc<Sim>) {
     .contains(&plan.rate_limit);
     // Even a pause that has run out makes all mails wait for one trial call.
     let has_no_pause = sim.store.pauses().is_empty();
-    let allows_backlog = has_no_pause && sends_at_once && has_a_slot;
+    let allows_backlog = has_no_pause && sends_at_once && has_urgent_slot;
     let allows_flood = has_no_pause && plan.rate_limit == RateLimitPreset::Tight;
     // With a fallback, a paused provider's mails would not share a call, and the arranged fault could hit a call that
     // is never retried.
@@ -146,7 +152,7 @@ pub fn wait(sim: &Rc<Sim>, ms: i64) {
 /// Checks that two urgent mails each go out at once, although 30 ordinary mails were submitted too.
 fn check_urgent_passes_backlog(sim: &Rc<Sim>) {
     sim.note(|| "a backlog, and urgent mails".to_owned());
-    // Enough requests to keep every consumer busy.
+    // Enough mails to keep every consumer busy.
     submit(sim, 1_000..1_015, PLAIN_FAMILY);
     // The first urgent mail shares its request with ordinary ones, so that one consumer may get them together.
     check_sent_at_once(sim, 1_100, Fact::numbered(1_015..1_030, PLAIN_FAMILY));
@@ -201,13 +207,18 @@ fn check_flood_starves_nobody(sim: &Rc<Sim>) {
 /// Submits four mails for one batched call, and checks that three are sent whatever happens to the fourth.
 fn check_batch_survives_one_mail(sim: &Rc<Sim>) {
     sim.note(|| "a shared call, and one of its mails is stopped".to_owned());
+    // Three times in four somebody stops the mail, for example by canceling it. Otherwise the provider refuses it.
     let stop = sim.choices.chance(STREAM, 750).then(|| sim.choices.one(STREAM, &STOPS));
     let first_fault = draw_first_fault(sim);
     let mut others = submit(sim, 1_000..1_004, sim.plan.urgency.main_batched_family());
     let target = others.remove(sim.choices.below(STREAM, 4) as usize);
     match stop {
         Some(stop) => check_stopped_member(sim, &target, &others, first_fault, stop),
-        None => check_refused_member(sim, &target, &others, first_fault),
+        None => {
+            // Here the drawn fault only decides whether a call with an unclear result precedes the refusal.
+            let fails_first = first_fault != FaultKind::RateLimit;
+            check_refused_member(sim, &target, &others, fails_first);
+        }
     }
 }
 
@@ -232,7 +243,7 @@ fn check_stopped_member(sim: &Rc<Sim>, target: &Fact, others: &[Fact], first_fau
     sim.kernel.spawn(async move { stop.apply_to(&world, &stopped).await });
     finish_and_check_sent(sim, others);
     if !is_retried {
-        // Either outcome is valid.
+        // The mail was not waiting in a batch when it was stopped, so it may end as sent or as stopped.
         return;
     }
     if first_fault == FaultKind::RateLimit {
@@ -246,15 +257,15 @@ fn check_stopped_member(sim: &Rc<Sim>, target: &Fact, others: &[Fact], first_fau
     }
 }
 
-/// The provider refuses `target`: at once if `first_fault` is throttling, and otherwise in the retry after a 500.
-fn check_refused_member(sim: &Rc<Sim>, target: &Fact, others: &[Fact], first_fault: FaultKind) {
-    let fails_first = first_fault != FaultKind::RateLimit;
+/// The provider refuses `target`: in the retry after a 500 if `fails_first`, and otherwise in the first call.
+fn check_refused_member(sim: &Rc<Sim>, target: &Fact, others: &[Fact], fails_first: bool) {
     sim.scenes.next.set(fails_first.then_some(FaultKind::InternalError));
     sim.scenes.refused.replace(Some(target.to.clone()));
     wait(sim, STOPPED_AFTER_MS);
     let is_retried = awaits_batch_retry(sim, target);
     finish_and_check_sent(sim, others);
-    let (expected_state, situation) = if sim.oracle.has_a_first_copy(&target.name) {
+    let was_sent_anew = sim.oracle.has_a_first_copy(&target.name);
+    let (expected_state, situation) = if was_sent_anew {
         // A family with `at_least_once` sends a second copy after an unclear response. That copy was refused, but the
         // first may have been accepted.
         ("unknown", "shared: a second copy was refused")

@@ -41,7 +41,7 @@ pub(super) const BODY_BYTES_MAX: usize = 10 * 1024 * 1024;
 /// The path for attachments in R2. The Worker's entry point transfers their bytes; this module only checks access.
 const FILE_PATH: &str = "/v1/backup/file";
 
-/// Runs one step.
+/// Runs the step `name`.
 pub(super) async fn respond<W: World>(
     world: &W,
     config: &Config,
@@ -50,13 +50,13 @@ pub(super) async fn respond<W: World>(
     name: &str,
 ) -> Result<Response, Failure> {
     let arguments: Arguments = serde_json::from_slice(request.body.unwrap_or_default()).map_err(|_| invalid())?;
-    // All steps but those listed need a backup's id, which has the same format as a mail's id.
-    if !is_outbox_id(&arguments.backup)
-        && !matches!(
-            name,
-            "state" | "mails" | "canceled" | "erasures" | "reopen" | "retire" | "unretire"
-        )
-    {
+    let needs_backup_id = !matches!(
+        name,
+        "state" | "mails" | "canceled" | "erasures" | "reopen" | "retire" | "unretire"
+    );
+    // A backup's id has the same format as a mail's.
+    let has_backup_id = is_outbox_id(&arguments.backup);
+    if needs_backup_id && !has_backup_id {
         return Err(invalid());
     }
     let by = operator.attribution(None, world.now());
@@ -91,11 +91,13 @@ pub(super) async fn respond<W: World>(
     if matches!(&result, Err(Failure::Database(error)) if error.refused_by() == Some(REPLACED)) {
         // `REPLACED` means that another command changed the database's state during this step. If that was a move,
         // return the more helpful error about the move.
-        step.unmoved_view().await?;
+        let view = step.view().await?;
+        require_unmoved(&view)?;
     }
     let mut response = Response::json(200, ()).uncached();
     response.body = result.map_err(explain_guard)?;
-    // If the step has opened the database, queue the mails that became due while it was closed.
+    // A step that has opened the database says so with `isOpen` in its result. `publishes_due` then has the Worker
+    // queue the mails that became due while it was closed.
     response.publishes_due = response.body.get("isOpen") == Some(&Json::Bool(true));
     Ok(response)
 }
@@ -241,8 +243,8 @@ pub fn secret_proof(secret: &Secret) -> String {
     emails_fingerprint(secret, fixed_text)
 }
 
-/// The step `state`: reports on the database. `phase` sums up the flags, which commands of earlier releases read
-/// instead.
+/// The step `state`: reports on the database. Flags such as `isClosed` overlap with `phase`, because the commands of
+/// earlier releases read only the flags.
 async fn describe(step: &StepContext<'_, impl Database>, has_file_store: bool) -> Result<Json, Failure> {
     let view = step.view().await?;
     let DatabaseView { state, config } = &view;

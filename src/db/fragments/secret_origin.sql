@@ -1,7 +1,13 @@
--- Expression: where the secret (a one-time code or link) in the stored mail `o` comes from. It is 'stored' if it is
--- that of the `requested` mail, 'reused' if it is an earlier request's, and NULL if `o` has none.
+-- Expression: tells an app whether its mail carries the secret (a one-time code or link) that it has just submitted. A
+-- repeated or corrected request may bring a new code while the mail keeps the old one, which the recipient then gets.
+--
+-- `requested.value` is the submitted mail as JSON, and `o` is the mail that was stored for it or that it duplicates.
+--
+-- - 'stored': `o` has the submitted secret.
+-- - 'reused': `o` has the secret of an earlier request.
+-- - NULL: `o` has no secret, or its content (in `letters`) has been deleted.
 CASE
-  -- `letter_secrets` lists the mails that have a secret, under the hashes of their deduplication keys.
+  -- Does `o` have a secret? `letter_secrets` lists such mails, each under `fact`, a hash of its deduplication key.
   WHEN EXISTS (
     SELECT 1
     FROM json_each(requested.value, '$.secret_lookup_keys') key_hash

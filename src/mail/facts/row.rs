@@ -3,12 +3,6 @@
 //! Before the first attempt, the provider request is *frozen*: its exact bytes are stored, so that the provider can
 //! deduplicate a retry. A *batch* is one such request that carries several mails.
 //!
-//! Three fields of `Mail` track different ways in which a recipient could get a mail twice:
-//!
-//! - `first_copy_provider`: Sealpost itself sends again after an ambiguous attempt, because the family allows that.
-//! - `earlier_was_sent`: this mail is an operator's resend, and an earlier one turns out to have been sent.
-//! - `copied_recipients`: this mail is the original, and an operator has sent a copy of it.
-//!
 //! A *family* is a kind of mail with its sending rules, and a *claim* is a queue consumer's lease on a mail.
 
 use std::collections::BTreeSet;
@@ -73,9 +67,10 @@ pub struct Mail {
     pub claim_count: u32,
     /// The number of ambiguous attempts with its present request: those that the provider may have accepted.
     pub ambiguous_attempts: u32,
-    /// The provider that may have accepted an earlier, discarded request. See `SendSettings::may_go_twice`.
+    /// The provider that may have sent this mail already. It is set when Sealpost discards an ambiguous request and
+    /// sends the mail anew, because its family prefers a duplicate to a lost mail (`at_least_once`).
     pub first_copy_provider: Option<String>,
-    /// How often each provider has refused it.
+    /// One tally for each provider that has refused it. The provider that did so most recently comes last.
     pub refusals: Vec<Refusals>,
     /// The time from which the lifetime of the provider's idempotency key is counted.
     pub key_first_seen_at: Option<i64>,
@@ -86,7 +81,7 @@ pub struct Mail {
     /// The hash of its frozen request, once it has one.
     pub request_sha256: Option<String>,
     pub provider: Option<String>,
-    /// The provider account that its frozen request is for. This is unrelated to the scope of a pause.
+    /// The provider account that its frozen request is for.
     pub provider_scope: Option<String>,
     /// Whether this mail has become needless: it is an operator's resend of a mail with an unknown outcome, and the
     /// original or an earlier resend has since proved to be sent.
@@ -132,19 +127,24 @@ impl Mail {
     /// Returns the mail's refusals with one added. The refusing provider moves to the end of the list, so that routing
     /// prefers the other provider next time.
     pub fn refusals_with(&self, refusal: Refusal, provider: &str, now: Millis) -> Vec<Refusals> {
-        let mut entry = self.refusals_by(provider).cloned().unwrap_or_default();
-        provider.clone_into(&mut entry.provider);
+        let mut tally = self.refusals_by(provider).cloned().unwrap_or_default();
+        provider.clone_into(&mut tally.provider);
         if refusal == Refusal::RateLimit {
-            entry.rate_limits = entry.rate_limits.saturating_add(1);
+            tally.rate_limits = tally.rate_limits.saturating_add(1);
         } else {
-            entry.count = entry.count.saturating_add(1);
-            let (in_a_row, first_at) = entry.deferrals.unwrap_or((0, now.get()));
-            entry.deferrals = (refusal == Refusal::Deferral).then_some((in_a_row.saturating_add(1), first_at));
-            entry.last_at = Some(now.get());
-            entry.for_good = refusal == Refusal::ForGood;
+            tally.count = tally.count.saturating_add(1);
+            // A deferral begins or extends a streak of deferrals, and another refusal ends it.
+            tally.deferrals = if refusal == Refusal::Deferral {
+                let (streak_length, streak_began_at) = tally.deferrals.unwrap_or((0, now.get()));
+                Some((streak_length.saturating_add(1), streak_began_at))
+            } else {
+                None
+            };
+            tally.last_at = Some(now.get());
+            tally.for_good = refusal == Refusal::ForGood;
         }
         let others = self.refusals.iter().filter(|other| other.provider != provider);
-        others.cloned().chain([entry]).collect()
+        others.cloned().chain([tally]).collect()
     }
 
     /// The hashes of its recipients' domains, each once.

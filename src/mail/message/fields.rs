@@ -43,14 +43,18 @@ pub(crate) const TIME_OUT_OF_RANGE: Fault = Fault::new(
     "Send a time between the years 1970 and 9999.",
 );
 
-/// An unvalidated field of a request, which may be absent.
+/// An unvalidated value in a request: a member (field) of an object, an entry of a list, or the whole document. The
+/// cases are:
+///
+/// - It was sent as JSON, which is in `value`.
+/// - It is already parsed into a `T`, which is in `ready`. The Resend-compatible API builds such members when it
+///   translates its own format into ours, so that both formats get the same validation.
+/// - It is absent, and has neither.
 #[derive(Clone, Default)]
 pub(crate) struct Member<'a, T = ()> {
-    /// The field's path, for error messages.
+    /// Its path in the request, for error messages.
     pub(crate) path: Pointer,
     pub(crate) value: Option<Cow<'a, Value>>,
-    /// The field's parsed value, if it needs no parsing here. The Resend-compatible API sets this when it translates
-    /// its own format into ours.
     pub(crate) ready: Option<T>,
 }
 
@@ -96,7 +100,7 @@ impl<'a, T> Member<'a, T> {
         problems.ok_or_record(&self.path, check(self.get()?))
     }
 
-    /// Like `optional`, but an absent member is an error too.
+    /// Like `optional`, but an absent member is an error too, and null is passed to `check` like any other value.
     pub(crate) fn required<'s, V>(
         &'s self,
         problems: &mut Problems,
@@ -119,7 +123,8 @@ impl<'a, T> Member<'a, T> {
         entries.map(|(index, entry)| Member::new(self.path.index(index), Some(entry)))
     }
 
-    /// Reads this value as an object, using `take`. Every member that `take` does not read is reported as unknown.
+    /// Reads this JSON object into a struct, whose function `take` picks the members that it knows. All others are
+    /// reported as unknown. Returns `None` if the value is absent or not an object.
     pub(crate) fn open<'s, R>(&'s self, problems: &mut Problems, take: impl FnOnce(&mut Object<'s>) -> R) -> Option<R> {
         // Report a value that is not an object, and stop.
         problems.ok_or_record(&self.path, object(self.value.as_deref()?))?;
@@ -129,7 +134,7 @@ impl<'a, T> Member<'a, T> {
         Some(taken)
     }
 
-    /// Returns this object's fields: those that were supplied already parsed, or else those that `open` reads.
+    /// Like `open`, for an object that may be parsed already: returns the struct in `ready` if there is one.
     pub(crate) fn fields(&'a self, problems: &mut Problems, take: fn(&mut Object<'a>) -> T) -> Option<Cow<'a, T>>
     where
         T: Clone,
@@ -140,7 +145,8 @@ impl<'a, T> Member<'a, T> {
         }
     }
 
-    /// Returns a reader for this object's members. A value that is not an object has none.
+    /// Returns the reader that `open` uses, without reporting any errors. A value that is not an object has no members.
+    /// `counts_as_absent` picks values to ignore, such as the empty strings that SDKs send for omitted members.
     pub(crate) fn members(&self, counts_as_absent: fn(&Value) -> bool) -> Object<'_> {
         Object {
             members: self.get().and_then(Value::as_object),

@@ -22,7 +22,12 @@ use crate::provider::outline::Outline;
 use crate::provider::{self, build_request};
 use crate::render::{Draft, RenderError};
 
-/// Sets the request's provider, and renders its body unless an earlier attempt has stored one.
+/// Sets the request's provider, and renders its body unless an earlier attempt has stored one. The cases:
+///
+/// - A body is stored for the chosen provider. It is sent unchanged.
+/// - A body is stored for another provider. `RequestOutdated` discards it, and the next attempt renders a new one.
+/// - No body is stored. It is rendered for the chosen provider. If that is the fallback, and rendering shows that it
+///   cannot take this mail, the mail returns to its primary provider.
 ///
 /// # Errors
 /// The reason for making no call: sending is paused, the stored body is for another provider, rendering failed, or no
@@ -48,10 +53,10 @@ pub(super) fn route_and_render(
     // An unrendered request starts with its primary provider, so a switch leads to the fallback.
     if is_switching {
         match render(request, content.clone(), provider, breaker.conditions, config, now) {
-            // The fallback does not support this mail, so return to the primary provider.
+            // The fallback cannot take this mail. Choose again, so that it waits if its primary provider is paused.
             Err(Cause::NotCarried | Cause::ContentTooLarge) => {
-                let may_switch = false;
-                provider = choose_provider(request, may_switch, breaker, now)?;
+                let may_use_fallback = false;
+                provider = choose_provider(request, may_use_fallback, breaker, now)?;
             }
             result => return result.map_err(end_unrendered),
         }
@@ -72,7 +77,7 @@ fn choose_provider(
     chosen.map_err(|waiting| NotCalled::Waits(waiting.wait, due_after(&waiting, request, now)))
 }
 
-/// The end of a mail that could not be rendered.
+/// The final state of a mail that could not be rendered. A dead letter waits for an operator.
 const fn end_unrendered(cause: Cause) -> NotCalled {
     if matches!(cause, Cause::RecipientSuppressed | Cause::RecipientNotAllowed) {
         NotCalled::Ends(Status::Suppressed, cause)
@@ -96,9 +101,11 @@ fn render(
     let claimed = request.mails.first_mut().ok_or(Cause::ContentMissing)?;
     let template = claimed.mail.template.as_deref();
     claimed.template_version = template.and_then(|name| config.policy.version_of(name));
-    // Only the unsubscribe links of older releases need a database row to identify their recipient.
+    // A body that an older release stored may have an unsubscribe link that needs a database row to find its recipient.
+    // A link that is rendered now identifies the recipient by itself.
     claimed.link_needs_row = false;
-    // Exclude the recipients who are suppressed (blocked), and those whom an earlier attempt has left out.
+    // Recipients are identified by their positions in the mail. `excluded` are those ruled out so far: suppressed
+    // (blocked), or left out by an earlier attempt. `left_out` adds those outside the setting `ALLOWED_RECIPIENTS`.
     let mut excluded = conditions.suppressed_positions(&claimed.mail, now);
     excluded.extend(&claimed.left_out);
     let (body, left_out) = build_body(claimed, stored, &excluded, provider, config, now)?;

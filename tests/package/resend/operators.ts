@@ -36,12 +36,13 @@ async function signIn(url: string, token: string) {
     const next = response.headers.get('location');
     // Follow a redirect, and include its URL in the result, because a secret could leak there too.
     if (next) return next + (await page(next.replace(/^\/dashboard/, ''), { mayRefuse }));
+    // A 404 for an unknown page is no refusal: the test would pass without having seen that page.
     const isRefusal = [403, 404, 409, 410, 422].includes(response.status) && !text.includes('There is no such page');
     assert.ok(response.status === 200 || (mayRefuse && isRefusal), `/dashboard${path}: ${response.status}`);
     return text;
   }
   await page('/sign-in', { form: { token } });
-  // `formWord` is the CSRF token, which is read from the start page.
+  // `/show` reveals personal data. Its form needs `formWord`, the CSRF token, which is read from the start page.
   await page('/show', { form: { formWord: /name="formWord" value="([^"]*)"/.exec(await page(''))?.[1] ?? '' } });
   return page;
 }
@@ -111,6 +112,8 @@ function sampleCall({ path, requestBody }: Operation & { path: string }, values:
     valuesWhere((parameter) => parameter in (requestBody.content['application/json']?.schema.properties ?? {}));
   // A path parameter without a sample value gets "account", the name of the kind of mail under test.
   const filledPath = path.replace(/\{(\w+)\}/, (_, parameter) => String(inPath[parameter] ?? 'account'));
+  // Only the HTTP API takes `dryRun`. An MCP tool and a dashboard page always begin with a dry run, and change nothing
+  // until they get its confirmation token back, which this file never sends.
   const { dryRun: _, ...args } = { ...inPath, ...body };
   const query = new URLSearchParams(
     Object.entries(args).map(([parameter, value]): [string, string] => [parameter, String(value)]),

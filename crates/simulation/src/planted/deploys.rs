@@ -1,24 +1,27 @@
-//! Planted bugs in recognising a request that an app repeats after a deployment has changed the settings.
+//! Bugs that are planted on purpose, to prove that the simulation detects them. These keep Sealpost from finding an
+//! app's earlier mail after a deployment has changed the settings.
 //!
-//! For example, an app submits a mail and loses the response, its token gets a name, and it retries. The retry must
-//! still find the first mail. Most bugs validate the request against the new settings first, or look for its
-//! deduplication key only under the app's current name. In the bugs' names, "the rule" is `mails=own`, which separates
-//! an app's keys from those of other apps.
+//! For example, an app submits a mail and loses the response, a deployment gives its API token a name, and the app
+//! retries. The retry must still find the first mail by its deduplication key, or the mail is sent twice.
 //!
-//! Each bug is introduced on purpose, to prove that the simulation detects it. `in_sql` takes the bug's name, the
-//! invariant that it must violate, and (old, new) replacements in the Worker's SQL.
+//! Apps share their keys, unless the setting `mails=own` ("the rule" in the bugs' names) keeps an app's keys under its
+//! own name. A mail is therefore looked up under several keys: the current one, and those that it would have had under
+//! earlier settings. Mails arrive through `/emails`, the Resend-compatible API, or through the intake, Sealpost's own.
+//!
+//! `in_sql` takes the bug's name, which describes its symptom, the invariant that it must violate, and (old, new)
+//! replacements in the Worker's SQL. A replacement with `$.none` empties a list, because no such JSON path exists.
 
 use super::{Planted, in_sql};
 use crate::invariant::Invariant::{
     CorrectionReplacesNotice, OneMailPerFact, RepeatGetsFirstResponse, SameBytesOnRetry,
 };
 
-/// The join condition that matches a submitted mail's key with a stored one. A request is looked up under several
-/// keys, to cover earlier settings.
+/// The join condition that matches `k`, one of the keys of a submitted mail, with the stored key `known`.
 const KEY_MATCHES: &str = "known.key = k.value ->> 'key'";
 
 pub static ALL: [Planted; 11] = [
-    // If new settings refuse one mail of a repeated batch, the others shift to new positions and keys.
+    // A mail's key depends on its position in its batch. If new settings refuse one mail of a repeated batch, the later
+    // ones move up and get other keys. Two guards keep them from being sent again, and this bug disables both.
     in_sql(
         "deploys: a batch is numbered by what is accepted today",
         OneMailPerFact,
@@ -37,7 +40,8 @@ pub static ALL: [Planted; 11] = [
         "deploys: /emails refuses before it looks for the key",
         RepeatGetsFirstResponse,
         &[
-            // Before `/emails` refuses a request, it looks for a recent mail with its key. This finds none.
+            // A retry must get its first response even if new settings would refuse it. So before `/emails` refuses a
+            // request, it looks for a recent mail with its key. This makes that search find nothing.
             (
                 "WHERE o.created_at > :recorded_until",
                 "WHERE false AND :recorded_until",
@@ -48,7 +52,7 @@ pub static ALL: [Planted; 11] = [
         "deploys: the intake refuses before it looks for the key",
         RepeatGetsFirstResponse,
         &[
-            // The intake looks for an earlier mail before it refuses, too. This finds none.
+            // Disables the same search in the intake.
             (
                 "AS is_own FROM json_each(:intents) requested CROSS JOIN outbox existing ON ",
                 "AS is_own FROM json_each(:intents) requested CROSS JOIN outbox existing ON false AND ",
@@ -60,7 +64,7 @@ pub static ALL: [Planted; 11] = [
         OneMailPerFact,
         &[
             // Empties the list of keys that a form's mails would have if another app or a web page had submitted the
-            // form. The JSON path `$.none` does not exist.
+            // form.
             ("'$.other_route_keys'", "'$.none'"),
         ],
     ),
@@ -68,7 +72,8 @@ pub static ALL: [Planted; 11] = [
         "deploys: a correction misses a notice from before the rule",
         CorrectionReplacesNotice,
         &[
-            // Skips the keys from the time when the app still shared its keys with other apps.
+            // A correction must find the earlier mail that it replaces. This skips the keys from the time when the app
+            // still shared its keys with other apps.
             (
                 "WHERE NOT j.value ->> 'is_shared' OR ",
                 "WHERE NOT j.value ->> 'is_shared' OR false AND ",
@@ -79,7 +84,8 @@ pub static ALL: [Planted; 11] = [
         "deploys: a revision misses a secret from before the rule",
         SameBytesOnRetry,
         &[
-            // Empties the list of earlier hashes of a mail's key, by which a revision finds the secret link to reuse.
+            // A revision (a corrected mail) reuses the one-time link of the earlier mail. This empties the list of keys
+            // by which it finds a link that was stored under earlier settings.
             ("'$.former_secret_lookup_keys'", "'$.none'"),
         ],
     ),
@@ -87,12 +93,14 @@ pub static ALL: [Planted; 11] = [
         "deploys: a token with a name disowns its earlier mails",
         OneMailPerFact,
         &[
-            // Of the names under which the app may have recorded mails, only the first is recognised.
+            // `own` lists the app's name and then the ids of its tokens, under which its mails were stored before it
+            // had a name. This keeps only the first entry (`key` is the index in the list).
             (
                 "json_each(:owners, '$.own')",
                 "json_each(:owners, '$.own') WHERE key = 0",
             ),
-            // Nor does the app recognise a mail under a name that no other app has. Only a mail without a name passes.
+            // Those mails would still count as the app's, because their name is no other app's. This limits that
+            // fallback to mails without any name.
             (
                 "coalesce(existing.app, '') NOT IN",
                 "existing.app IS NULL AND '' NOT IN",
@@ -103,8 +111,8 @@ pub static ALL: [Planted; 11] = [
         "deploys: a token with a name forgets its earlier keys",
         OneMailPerFact,
         &[
-            // Skips the keys that have no content hash, except those that are only looked up and never stored
-            // (`is_lookup_only`).
+            // Only the current key has a `fingerprint` (a hash of the content). This skips the other keys, except those
+            // with `is_lookup_only`, which are left to the next bug.
             (
                 KEY_MATCHES,
                 "known.key = k.value ->> 'key' AND \
@@ -116,7 +124,7 @@ pub static ALL: [Planted; 11] = [
         "deploys: an app that loses mails=own loses its keys",
         OneMailPerFact,
         &[
-            // Skips the keys that are only looked up.
+            // Skips the keys with `is_lookup_only`, which find earlier mails but are not stored for a new one.
             (
                 KEY_MATCHES,
                 "known.key = k.value ->> 'key' AND k.value ->> 'is_lookup_only' IS NULL",

@@ -9,13 +9,8 @@
 //! | `scheduled_at` | `notBefore` |
 //! | the tag `sealpost_locale` | `locale` |
 //!
-//! Each field is a `Member`: an optional JSON value, and its path in the request for error messages.
-//!
-//! | The field is | With a path | Without one |
-//! |---|---|---|
-//! | JSON, still to be validated | `Member::new` | `Member::root` |
-//! | already parsed | `Member::ready` | |
-//! | absent | `omitted` | `Member::default` |
+//! Each field is a `Member`: its path in the request for error messages, and its value, if it has one. That is either
+//! JSON (`Member::new`), or something that this file has already parsed (`Member::ready`).
 
 pub(in crate::api) mod bodies;
 pub(in crate::api) mod refused_mail;
@@ -54,8 +49,11 @@ const TAGS_INVALID: Fault = Fault::new(FieldCode::TagInvalid, "Send a list of ob
 const FILE_INVALID: &str = "Send the file as base64, as a Buffer, or as a list of bytes. Only a text file of up to 4 MiB may be sent as its text.";
 const FAMILY_UNKNOWN: &str = "Name a family of families.toml in template.id or in the tag sealpost_family. Templates that are stored at Resend are not used.";
 
-/// Translates and validates one mail. The intent has a placeholder as its idempotency key, which the caller must
-/// replace.
+/// Translates and validates one mail: reads Resend's fields, builds the parts of an intent from them (key, schedule,
+/// attachments and content), and validates the whole with `checks`.
+///
+/// Validation requires an idempotency key, but Resend's format has none in the mail itself. The intent therefore gets a
+/// placeholder, which the caller must replace.
 pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result<Intent, Problem> {
     let root = Member::root(mail);
     fields::object(mail).map_err(|fault| refused(fault, &root.path))?;
@@ -73,7 +71,8 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
 
     let family = Value::from(family_name(&template, tags.as_ref()));
     let placeholder_key = json!("-");
-    // This identifies the mail when duplicates are detected.
+    // This identifies the mail when duplicates are detected. `Member::default` leaves out a field that Resend's format
+    // lacks, and `Member::root` supplies a value that has no path in the request.
     let mail_key = MailKeyRequest {
         identity: IdentityRequest {
             key: Member::default(),
@@ -85,18 +84,20 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
     let schedule = ScheduleRequest {
         not_before: Member::ready(mail.scheduled_at.path, scheduled_at),
         not_after: Member::default(),
-        // A family with a sending window reports this field as missing.
+        // A family with a sending window reports this field as missing. `omitted` gives it a path for that error.
         business_at: omitted("businessAt"),
         delay: Member::default(),
         time_zone: Member::default(),
     };
 
-    // The validation at the end reports an invalid list of attachments.
+    // An invalid list of attachments yields no entries here. Its JSON is passed on beside the translated files, so that
+    // the validation at the end reports it.
     let ignored_problems = &mut Problems::default();
     let entries = Vec::from_iter(
         mail.attachments
             .entries(ATTACHMENTS_MAX, fields::REQUIRED, ignored_problems),
     );
+    // The HTML refers to inline images by `cid:` links, which must follow if an attachment gets a new content id.
     let mut html = mail.html;
     let files = Vec::from_iter(
         entries
@@ -154,7 +155,7 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
         attachments,
         locale: Member::new(mail.tags.path.clone(), locale),
     };
-    // Validate the assembled request as a single intent.
+    // `alone` validates an intent that is not part of a list.
     checks.alone(&Member::ready(Pointer::default(), Some(request)))
 }
 
@@ -260,7 +261,8 @@ fn map_member(member: Member<'_>, change: impl FnOnce(Value) -> Value) -> Member
     Member { value, ..member }
 }
 
-/// Translates one attachment. If its content id must be replaced, the references in `html` are updated too.
+/// Translates one attachment. A content id that is not valid in a header is replaced, also in the links in `html`. That
+/// happens with Laravel, for example, which uses the file's name as the id.
 fn translate_and_relink_attachment<'a>(entry: &'a Member<'_>, html: &mut Member<'_>) -> AttachmentRequest<'a> {
     let mut file = EmailAttachment::take(&mut non_empty_fields(entry));
     file.filename.value = Some(Cow::Owned(normalise::file_name(file.filename.get(), file.path.get())));

@@ -1,18 +1,22 @@
--- Reads the events that a Worker is about to post to an app's webhook (:endpoint). Each pending post is a row `d`.
--- lease.sql has just reserved (leased) them, by writing the Worker's :token and setting `next_try_at` to :until.
+-- Reads the events that a Worker is about to post to an app's webhook (:endpoint).
+--
+-- Each pending post is a row of `outbox_deliveries`, which no Worker takes before its `next_try_at`. After a failure,
+-- that is the time of the retry. While a Worker has reserved (leased) the post, it is the end of the lease. lease.sql
+-- has just leased the posts `d`, by writing this Worker's :token and setting `next_try_at` to :until.
 SELECT
   -- {app_event} is the columns reported to the app, from the event `e`, its mail `o`, the provider's event `r` and the
   -- mail's content `l`.
   {app_event}, d.tries, d.since,
-  -- `is_behind`: the endpoint is not keeping up. This post has failed before, or others wait for a retry or have been
-  -- running for a while.
+  -- `is_behind` means that the endpoint is not keeping up, so it yields to otherwise equal endpoints when they compete
+  -- for a connection. The signs are that this post has failed before, or that another waits for a retry or is slow.
   d.tries > 0
   OR EXISTS (
     SELECT 1
     FROM outbox_deliveries other
     WHERE other.endpoint = :endpoint
       AND other.next_try_at > :now
-      -- `next_try_at` is a retry's time or a lease's end. A lease that has only just begun is no sign of trouble.
+      -- Ignore the posts that were leased only a moment ago, including our own. All leases are equally long, so those
+      -- are the ones that end at :until or shortly before.
       AND other.next_try_at NOT BETWEEN :recent_lease_ends_from AND :until
   ) AS is_behind
 FROM outbox_deliveries d

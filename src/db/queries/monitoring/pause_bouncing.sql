@@ -38,7 +38,8 @@ WITH affected_families (family, lifted_at) AS MATERIALIZED (
     )
 ),
 periods AS MATERIALIZED (
-  -- Step 2: a period for each family and rule.
+  -- Step 2: a period for each family and rule, which begins no earlier than the last lift. The rule's `mails_min` is
+  -- called `people_min` here, because only one mail for each person counts towards it.
   SELECT
     family, lifted_at,
     max(lifted_at, rule.value ->> 'since') AS since,
@@ -48,8 +49,11 @@ periods AS MATERIALIZED (
   CROSS JOIN json_each(:rules) rule
 ),
 candidate_periods AS MATERIALIZED (
-  -- Step 3: drop the periods with too few affected mails in the daily statistics, `outbox_rates`. Those can only
-  -- overestimate the rate: they include transient bounces, and a partial first day adds bounces but no sent mails.
+  -- Step 3: drop the periods that stay below the rule's limits even by a cheap estimate from `outbox_rates`, which has
+  -- each family's totals for each day. That is safe, because it can only overestimate the period's rate:
+  --
+  -- - `affected`, the mails with a bounce or complaint, includes transient bounces, which step 4 ignores.
+  -- - If a period begins at noon on Monday, `affected` includes all of Monday, but `sent` begins with Tuesday.
   SELECT *
   FROM periods period
   WHERE (
@@ -69,8 +73,8 @@ INSERT INTO pauses (scope, reason, until, created_at)
 -- pause lasts until an operator lifts it.
 SELECT family, min(code), :until, :now
 FROM candidate_periods period
--- Step 4: apply the rule exactly. {mails_of_period} has a row for each of the period's newest mails, in which `person`
--- is the recipient who bounced or complained, or NULL if nobody did.
+-- Step 4: apply the rule exactly. {mails_of_period} reads the current row `period`, and lists the newest mails that its
+-- family sent in it. Its column `person` is the recipient who bounced or complained, or NULL if nobody did.
 WHERE (
   SELECT count(*) >= period.sent_min
     AND count(person) * 10000 >= count(*) * period.per_10000

@@ -26,6 +26,7 @@ dead_originals AS (
   WHERE cause = 'replaced_by_copy' OR status = 'dead_letter'
 ),
 new_recipients AS (
+  -- `outbox` has a mail's first recipient. Only a mail with several has rows in `outbox_recipients`.
   SELECT recipient_hash FROM outbox WHERE id = :new_id
   UNION ALL
   SELECT recipient_hash FROM outbox_recipients WHERE outbox_id = :new_id
@@ -36,7 +37,8 @@ WHERE EXISTS (
   SELECT 1
   -- {live_copies} lists the copies of `o` that were sent or still may be, with a row for each recipient.
   FROM ({live_copies}) AS live
-  -- Look for a copy outside the chain that shares a recipient with the new one.
+  -- Look for one that shares a recipient with the new copy. Skip the chain, or the new copy would be refused because of
+  -- itself or of a mail that it replaces.
   WHERE live.id NOT IN (SELECT id FROM unsent)
     AND live.recipient_hash IN new_recipients
 )

@@ -1,7 +1,9 @@
 //! Decides a mail's next state after its provider has refused it, permanently or for now.
 //!
-//! A request is *in doubt* if the provider may have accepted an earlier call. It may then only be retried unchanged.
-//! Any other request can be discarded, so that the mail is rendered again, possibly for its other provider.
+//! A mail is rendered into a provider *request*, which is stored for retries. The request is *in doubt* if the provider
+//! may have accepted an earlier call with it. It may then only be retried unchanged, under the same idempotency key.
+//! Any other request can be discarded, so that the mail is rendered again, possibly for its *other provider*: the
+//! fallback if the primary provider has refused it, and the reverse.
 
 use core::time::Duration;
 
@@ -23,7 +25,7 @@ pub(super) fn after_permanent_refusal(code: Code, case: &Case) -> Decision {
     let render_again = |reason, cause: Cause| Decision::with_new_request(reason, Outcome::Refused, cause.as_str());
     let failed = Decision::new(Next::Ends(Status::Failed), Outcome::Refused, code.as_str()).counting_as_attempt();
     if case.history.is_in_doubt {
-        // The database stores this as `unknown` (see `Next::Ends`).
+        // The earlier call may have sent the mail, so the database stores this failure as `unknown`.
         return failed;
     }
     if case.history.is_a_batch {
@@ -36,7 +38,8 @@ pub(super) fn after_permanent_refusal(code: Code, case: &Case) -> Decision {
         (_, Role::Fallback, _) => {
             render_again(DiscardReason::Outdated, Cause::FallbackRefused).with_refusal(Refusal::ForGood)
         }
-        // The family's current provider may accept the mail. `FrozenAnew` means that a new request is stored for it.
+        // The settings have replaced this provider since the request was stored, and the new one may accept the mail.
+        // `FrozenAnew` means that a new request is stored for it.
         (_, Role::Former, _) => render_again(DiscardReason::Outdated, Cause::FrozenAnew),
         // The provider does not report which recipient it suppresses. Retry without `cc` and `bcc`; if several `to`
         // recipients remain, an operator has to find out.
@@ -51,8 +54,13 @@ pub(super) fn after_permanent_refusal(code: Code, case: &Case) -> Decision {
     }
 }
 
-/// Decides after a refusal that may be temporary, or specific to this provider. It counts towards the retry limit only
-/// if the mail itself is at fault.
+/// Decides after a refusal that may be temporary, or specific to this provider. The first case that applies decides:
+///
+/// - The request is in doubt. It is retried unchanged, as long as the provider remembers its idempotency key.
+/// - The request is a batch. Any of its mails may be the cause, so each is retried alone.
+/// - The other provider may take the mail. It is retried when that one is available, or after the usual wait if sooner.
+/// - The mail is at fault, and this was its last attempt. It becomes a dead letter, which waits for an operator.
+/// - Otherwise it is retried after the usual wait.
 pub(super) fn after_temporary_refusal(code: Code, blame: Blame, case: &Case, timing: &Timing) -> Decision {
     let history = &case.history;
     if history.is_in_doubt {
@@ -66,6 +74,8 @@ pub(super) fn after_temporary_refusal(code: Code, blame: Blame, case: &Case, tim
     if history.is_a_batch {
         return Decision::with_new_request(DiscardReason::Refused, Outcome::Refused, code.as_str());
     }
+    // Only the mail's own faults count towards its retry limit, or an outage would use up the attempts of good mails.
+    // A refusal by the fallback does not count, because the primary provider may still accept the mail.
     let counts_against_mail = blame == Blame::Mail && !code.is_account_fault() && case.role != Role::Fallback;
     let usual_wait = if counts_against_mail {
         history.backoff(timing.backoff_base, history.attempt_count)
@@ -78,8 +88,8 @@ pub(super) fn after_temporary_refusal(code: Code, blame: Blame, case: &Case, tim
             .min(OUTAGE_WAIT_MAX)
     };
 
-    // A refused mail prefers its other provider. If it is back here although that one is available, then that one does
-    // not support it, and is not worth waiting for.
+    // `was_refused` means that this provider has refused the mail before, after which routing prefers the other one. If
+    // the mail came back although that one is available, it cannot be sent there, and an early retry is useless.
     let came_back_anyway = case.was_refused && case.is_other_provider_available();
     let (next, counts_as_attempt) = match case.other_provider_in {
         Some(available_in) if !came_back_anyway => {
@@ -92,7 +102,8 @@ pub(super) fn after_temporary_refusal(code: Code, blame: Blame, case: &Case, tim
         _ => (Next::Waits(usual_wait), counts_against_mail),
     };
 
-    // The next attempt may use another provider, or the fix may be to configure another sender.
+    // The stored request fixes the provider and the sender. Discard it if either may change: there is a fallback, or
+    // the fault is not the mail's, and an operator may cure it by configuring another sender.
     let renders_again = case.role.has_fallback() || !counts_against_mail;
     let refusal = if code == Code::DeferredByServer {
         Refusal::Deferral

@@ -70,7 +70,7 @@ struct AppMail {
     belongs_to_shop: bool,
 }
 
-/// When an event was recorded: by the true time, and by its writer's clock.
+/// When an event was recorded: by the simulation's true time, and by the clock of the Worker that wrote it.
 #[derive(Clone, Copy)]
 struct Record {
     committed_at: i64,
@@ -100,7 +100,7 @@ struct Posts {
 pub(super) struct Tracker {
     /// `None` in a run that does not check events for apps.
     routes: Option<Routes>,
-    /// The invocations that the shop has called.
+    /// The Worker invocations that serve a request of the shop.
     shop_invocations: BTreeSet<u64>,
     /// The mails by the id of their row in `outbox`.
     mails: BTreeMap<String, AppMail>,
@@ -172,6 +172,8 @@ impl Tracker {
 impl State {
     /// Adds the events that apps must receive because of a committed transaction.
     pub(super) fn expect_app_events(&mut self, who: Invocation, now: i64, changes: &[EventRow], store: &Store) {
+        // An app sees one state for each mail id, even if an original and its copies share that id. This check returns
+        // the changes that alter that state, and only those cause events. It also applies to runs without `routes`.
         let state_changes = self.check_id_states(changes, store);
         let tracker = &mut self.events;
         if tracker.routes.is_none() {
@@ -207,9 +209,10 @@ impl State {
             .insert(row_id.to_owned(), AppMail { id, belongs_to_shop });
     }
 
+    /// Checks that no provider event keeps its personal details after its mail's content has been deleted.
     fn check_no_orphaned_details(&mut self, store: &Store) {
-        // `receipts` holds provider events, and `letters` holds content. The helper always binds one argument, and with
-        // the empty string, `> ?1` means "is not empty".
+        // `receipts` holds provider events, and `letters` holds content. `one_number` requires a parameter, so the test
+        // for non-empty details, `> ''`, gets its empty string as `?1`.
         const ORPHANED_DETAILS: &str = "SELECT count(*) FROM receipts WHERE details > ?1
           AND NOT EXISTS (SELECT 1 FROM letters WHERE outbox_id = receipts.outbox_id)";
         self.report.checked(NoPersonalDataLeak);
@@ -239,8 +242,11 @@ impl State {
         }
     }
 
-    /// Matches an event from the webhook or the feed with an expected one. Returns its key, or `None` if nothing
-    /// matches.
+    /// Matches an event that an app has received with an expected one, and returns that one's key. The cases:
+    ///
+    /// - Its id was received before, as when a post is retried. It must still describe the same event.
+    /// - Its id is new, and a matching expected event has no id yet. That event gets this id.
+    /// - Its id is new, and there is no such event. It was made up or has two ids: a violation, which returns `None`.
     fn match_app_event(&mut self, event: &Json, now: i64) -> Option<Key> {
         self.report.checked(EventsAuthentic);
         let text = |value: &Json| value.as_str().unwrap_or_default().to_owned();
