@@ -3,6 +3,7 @@
 // Each upload creates a version of a Worker. The newest one is usually the deployed one, but not after a rollback.
 import { ApiClient, type Reply, throwUnreadable } from './api-client.ts';
 
+/** A variable, secret or resource of a Worker, as Cloudflare lists it. `type` decides which members are set. */
 export interface Binding {
   type: string;
   name: string;
@@ -56,7 +57,10 @@ const ADDRESS_PAGES_MAX = 20;
 /** The API's codes for a bucket that does not exist, an account without R2, and a token that may not use R2. */
 const NO_BUCKET = [10_006, 10_042, 10_000];
 
-/** If a request fails, the methods for essential facts throw. Those that return a `Reply` leave that to the caller. */
+/**
+ * A `Reply` has the `result`, or `isAbsent` if Cloudflare confirms that there is none, or the `fault` of a failed
+ * request. The methods for essential facts throw on a fault, so that `deploy` never takes a running Worker as new.
+ */
 export class Api extends ApiClient {
   async subdomain(): Promise<Reply<string>> {
     const { result, fault } = await this.accountRequest<{ subdomain?: string }>('workers/subdomain');
@@ -157,7 +161,7 @@ export class Api extends ApiClient {
     return service.result?.default_environment?.script?.migration_tag;
   }
 
-  /** The id of the account's zone that a domain is in. */
+  /** The id of the account's zone that a domain is in. For `news.acme.example`, that may be `acme.example`. */
   async zoneOf(domain: string): Promise<Reply<string>> {
     let zones: Reply<{ id: string }[]> = {};
     for (let name = domain; name.includes('.'); name = name.slice(name.indexOf('.') + 1)) {

@@ -39,12 +39,14 @@ pub(super) async fn recipients<W: World>(context: &PageContext<'_, W>, copy: &Ne
     {
         original_recipients = message.history.recipients;
     }
+    // A mail with a one-time code or other sensitive content must not be redirected to another address.
     let allows_other_address = can_send_again(context, &copy.resend_of).await == CanSendAgain::ToAnybody;
     let copy_recipients = copy.recipients.as_deref().unwrap_or_default();
     html! {
         ol.copies {
             @for (recipient, number) in original_recipients.iter().zip(1..) {
                 @let hash = recipient.recipient_hash.as_str();
+                // This is `None` if the copy is not addressed to them, as after "Send to them alone" for somebody else.
                 @let copy_recipient = copy_recipients.iter().find(|entry| entry.recipient_hash == hash);
                 li {
                     div {
@@ -62,8 +64,7 @@ pub(super) async fn recipients<W: World>(context: &PageContext<'_, W>, copy: &Ne
                         } }
                     }
                     div { small { "The first mail: " } (state_badge(recipient.state)) }
-                    // `suppressed_for` is the family (kind of mail) for which this recipient is blocked, or `*` for
-                    // all.
+                    // `suppressed_for` is the family (kind of mail) for which they are blocked, or `*` for all.
                     @if let Some(family) = copy_recipient.and_then(|entry| entry.suppressed_for.as_deref()) {
                         @let suppression = original_id_field.with("recipientHash", hash).with("family", family);
                         p.buttons {

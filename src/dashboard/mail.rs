@@ -48,7 +48,8 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
         return redirect("/dashboard/mails");
     }
     let fields = Fields::of(&[("id", id), ("note", visit.note())]);
-    // While personal data is shown, `message` returns the timeline with the content, and logs the view.
+    // Personal data is hidden until the operator chooses to see it. `reveal_note` then has their reason, and the
+    // operation `message` returns the timeline together with the content, and logs the view.
     let operation = if visit.reveal_note.is_some() {
         "message"
     } else {
@@ -78,8 +79,9 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     let can_send_again = can_send_again(context, id).await;
     let mut actions = Vec::new();
     for (operation, fields, text) in candidate_actions(visit, explained, record, can_send_again) {
-        // Only a dry run can show whether these two operations would work. "Mark as sent" cannot have one yet, because
-        // it needs the provider's id from its form.
+        // A button that would fail is not offered. For retrying a stuck mail and for resolving an unknown outcome, only
+        // a dry run can tell. The verdict "sent" cannot be tried, because the operator has yet to enter the provider's
+        // id.
         let needs_dry_run = operation == "retry_dead" || (operation == "resolve" && fields.get("verdict") != "sent");
         if !needs_dry_run || context.would_work(operation, &fields).await {
             actions.push(visit.button(&fields.url(operation), text));
@@ -102,6 +104,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
         "" => html! { "Mail " span.id { (explained.id) } },
         subject => untrusted(subject),
     };
+    // `state_of` is the id of a mail that was sent in this one's place.
     let has_ended_without_replacement = record.settled_at.is_some() && record.state_of.is_none();
     let body = html! {
         div.card {
@@ -218,6 +221,8 @@ fn state_summary(
     message: Option<&ShownMessage>,
 ) -> Markup {
     let recipient_states = &history.recipients;
+    // The timeline lists the recipients only if there are several.
+    let has_one_recipient = recipient_states.is_empty();
     let bounce_type = or_empty(&record.delivery_detail);
     // The most specific code wins: why the mail must not be sent any more (`stop`), why it is paused, or the reason for
     // its status.
@@ -225,7 +230,7 @@ fn state_summary(
         .stop
         .or(explained.pause_reason.as_deref())
         .unwrap_or(&explained.cause);
-    let reason = if history.state == "bounced" && recipient_states.is_empty() && !bounce_type.is_empty() {
+    let reason = if history.state == "bounced" && has_one_recipient && !bounce_type.is_empty() {
         format!("{} bounce", phrase(bounce_type))
     } else if explained.status == Status::Sent || matches!(code, "recorded" | "published" | "claimed") {
         // The normal steps of sending need no explanation.
@@ -240,13 +245,14 @@ fn state_summary(
     } else {
         "Next attempt"
     };
+    let message_to_one = message.filter(|message| has_one_recipient && !message.to.is_empty());
     html! {
         p.standing { (state_badge(&history.state)) " " (state_text(explained, recipient_states)) }
         // A family with `at_least_once` sends a mail a second time if the first outcome is unknown.
         @if let Some(copy) = &record.second_copy { p.note.warn { (copy.text) } }
         (recipients(visit, recipient_states))
         (facts(&[
-            ("Recipient", html! { @if let Some(message) = message.filter(|message| recipient_states.is_empty() && !message.to.is_empty()) {
+            ("Recipient", html! { @if let Some(message) = message_to_one {
                 (visit.link(&search_url(&explained.recipient_hash), &mailboxes(&message.to)))
             } }),
             ("Reason", plain(&reason)),
@@ -291,6 +297,7 @@ fn timeline_steps(history: &Timeline) -> Markup {
 
 fn details(visit: &Visit<'_>, explained: &Explained, record: &MailRecord, history: &Timeline) -> Markup {
     let (id, family) = (&explained.id, &explained.family);
+    let has_one_recipient = history.recipients.is_empty();
     facts(&[
         ("Id", html! { span.id { (id) } }),
         (
@@ -315,7 +322,7 @@ fn details(visit: &Visit<'_>, explained: &Explained, record: &MailRecord, histor
         ("App", plain(or_empty(&record.app))),
         (
             "Recipient",
-            html! { @if history.recipients.is_empty() && visit.may_open("/dashboard/search") {
+            html! { @if has_one_recipient && visit.may_open("/dashboard/search") {
                 (link(&search_url(&explained.recipient_hash), "All mails to this recipient"))
             } },
         ),

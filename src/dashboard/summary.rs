@@ -39,7 +39,8 @@ pub(super) fn tiles(
         ul.tiles {
             @if let Some(QueueStats { unknown, dead, unreached, .. }) = stats {
                 (task_tile("Decide", "unknown", "mails that may have gone out", &grouped(*unknown), Tone::Bad))
-                // Dead letters have two classes: a fault on our side (`pipeline`), or a refusal by the provider.
+                // A dead letter is a mail stuck on a fault of ours (`pipeline`) or on a provider's refusal
+                // (`recipient`).
                 (task_tile(
                     "Retry or cancel",
                     "dead_letters",
@@ -60,7 +61,11 @@ pub(super) fn tiles(
     }
 }
 
-/// Renders the tile that three lists share. It links to the first of them that has entries.
+/// Renders the tile "Check the set-up", which adds up three lists: unreadable input, `events` that the app's webhook
+/// has not accepted, and `undelivered` mails, whose provider has sent no final report.
+///
+/// The tile takes its link and colour from the first list that has entries. If all are empty, it links to the first
+/// that was read. If none was read, there is no tile.
 fn configuration_tile(
     stats: Option<&QueueStats>,
     undelivered: Option<Paged<UndeliveredMail>>,

@@ -208,8 +208,13 @@ fn result_at(position: usize, colleagues: &[Colleague], mails: &[FlowMail]) -> O
 
 /// Records the invitations, and returns their mails as submitted and as stored.
 ///
-/// A colleague who was invited under a former id gets that id back, because it is in their link and in the
-/// deduplication key of their mail.
+/// Usually one call of `invite` with the current ids is enough. In two cases the stored ids have to be looked up, and
+/// are written into `colleagues`:
+///
+/// - Somebody was invited under a former id. They must keep it, because it is in their link and in the deduplication
+///   key of their mail. `invite` detects this case, writes nothing and returns `None`.
+/// - The current settings refuse one of the mails. That fails the request unless the mail is a duplicate, which can
+///   only be told from its stored id.
 async fn record<W: World>(
     world: &W,
     config: &Config,
@@ -224,14 +229,12 @@ async fn record<W: World>(
         return Ok(Default::default());
     }
     let settings_allow_all = rows.intents.iter().all(|intent| intent.refusal.is_none());
-    // Try the current ids first. `invite` writes nothing and returns `None` if somebody has a former id.
     if settings_allow_all && let Some(recorded) = invite(database, programme, &rows.invited, &rows.mails, now).await? {
         return Ok((rows.mails, recorded));
     }
-    // Rebuild the rows with the stored ids. Only then is it known which mails are duplicates, and those are accepted
-    // even if the current settings would refuse them.
-    let ids = ids_in_use(database, programme, &rows.invited, &rows.mails).await?;
-    for (colleague, id) in colleagues.iter_mut().zip(ids) {
+
+    let stored_ids = ids_in_use(database, programme, &rows.invited, &rows.mails).await?;
+    for (colleague, id) in colleagues.iter_mut().zip(stored_ids) {
         colleague.invitation_id = id;
     }
     let rows = Rows::of(world, config, request, colleagues, now)?;
@@ -262,11 +265,11 @@ impl Rows {
         let drafts: Vec<Value> = colleagues.iter().map(|colleague| draft(request, colleague)).collect();
         let intents = parse_drafts(world, config, &drafts)?;
         let mails = new_intents(world, config, &intents, now);
-        let invited = colleagues.iter().zip(&mails).map(|(colleague, intent)| Invited {
+        let invited = colleagues.iter().zip(&mails).map(|(colleague, mail)| Invited {
             id: colleague.invitation_id.clone(),
             email: colleague.address.email.to_ascii_lowercase(),
             name: colleague.address.name.clone(),
-            key: intent.key().to_owned(),
+            key: mail.key().to_owned(),
             former: colleague.former.clone(),
         });
         Ok(Self {
@@ -285,7 +288,8 @@ fn former_invitations(
     request: &InvitationsRequest,
     address: &Address,
 ) -> Vec<FormerInvitation> {
-    // Each namespace of the app has one space for the programme's invitation ids, and one for the keys of their mails.
+    // A key space gives one scope to the programme's invitation ids, and another to the keys of their mails. Both lists
+    // come from `owners` in the same order, so they can be zipped.
     let id_spaces = owners.key_spaces(&request.programme_id);
     let mail_spaces = owners.key_spaces(FAMILY);
     let reminder = request.revision.filter(|number| *number > 0);

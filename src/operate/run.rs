@@ -1,8 +1,9 @@
 //! Runs an *operation*, one of the operator actions listed in `catalogue`: checks the role, calls the handler and
 //! converts errors.
 //!
-//! A request may have two *options*: `dryRun` rolls its changes back, and `orderId` is an idempotency key. They are
-//! removed from the body, and applied by `OperationWorld`, a wrapper around the handler's database and log.
+//! A request may have two *options*. `dryRun` (`options.dry`) rolls its changes back. `orderId` (`options.id`, and
+//! `operation_id` to a handler) is an idempotency key. Both are removed from the body, and applied by `OperationWorld`,
+//! a wrapper around the handler's database and log.
 //!
 //! The HTTP API, the dashboard and `/mcp` all come through here. So do apps, which may use two of the operations.
 
@@ -146,16 +147,17 @@ async fn cancel_for_app<W: World>(
     id: &str,
 ) -> Result<Response, Failure> {
     let mut options = options(request)?;
-    // `options.id` is the `orderId`. The prefix keeps those of apps ("producers") and operators from colliding.
+    // The prefix keeps the idempotency keys of apps ("producers") and operators from colliding.
     options.id = options.id.map(|id| format!("producer {id}"));
     let without_options = options.remove_from(request);
-    // Once the options are removed, the body must be empty or `{}`. An unreadable body is refused, because it may have
-    // asked for a dry run.
+    // Once the options are removed, the body must be empty or `{}`. Ignoring anything else, such as a misspelt
+    // `dryRun`, would really cancel a mail when the app only wanted a dry run.
     if without_options.body != Some(&[]) {
         without_options.json_body::<NoArguments>()?;
         // `options` uses the stricter parser `json::read`, and finds no options in a body that it rejects, such as one
         // with a duplicate field. So that parser must accept the body too.
-        if without_options.body.and_then(|body| json::read(body).ok()) != Some(Value::Object(Map::new())) {
+        let strictly_parsed = without_options.body.and_then(|body| json::read(body).ok());
+        if strictly_parsed != Some(Value::Object(Map::new())) {
             return Ok(Response::problem(
                 RefusalCode::OperationInvalid,
                 "Send nothing, or an object with dryRun alone.",

@@ -79,6 +79,7 @@ test('an event type without a prefix belongs to the app named last before it', (
 });
 
 test('missing webhook secrets are appended, and existing ones are kept', () => {
+  // Only the endpoints' names matter for their secrets, so the invalid URL and the invalid rule must not interfere.
   const endpoints = endpointsOf({
     vars: { APP_WEBHOOK_URL: 'https://a.example, shop: no address', PRODUCER_RULES: '?' },
   });
@@ -93,6 +94,9 @@ test('the local stack drops the rules of apps without a local token, but does no
   assert.deepEqual([rulesFor('far: families=none'), rulesFor('far: mail=own')], [{}, {}]);
 });
 
+// An app receives events at a webhook, or in a handler that the Worker calls through the service binding `APP_EVENTS`.
+// With `hasEvents`, `withExample` replaces the webhooks by that binding, unless the project has it already. `added` in
+// its result has the variables and TOML tables that it adds to the local copy of wrangler.toml.
 test('in this repository the stack binds the example app, optionally with events, unless other apps are bound', () => {
   const withWebhook = {
     vars: { APP_WEBHOOK_URL: 'app:https://real.example/' },

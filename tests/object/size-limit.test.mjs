@@ -39,7 +39,8 @@ test("the object learns Cloudflare's limit even if only the Worker gets the erro
   // This storage accepts every write, so the object cannot find the limit itself.
   const sql = { exec() {}, databaseSize: GB };
   const capacity = new Capacity(fakeStorage(sql));
-  // The first call fails. The Worker reports that in its next call, and the object takes its current size as the limit.
+  // Cloudflare refuses the first call. `callObject` remembers that, and sets `wasRefused` in its next call. The object
+  // then takes its current size, 1 GB, as the limit of the account's plan.
   const run = async (_body, _version, _offer, _limitBytes, wasRefused) => {
     if (!wasRefused) throwSizeError();
     capacity.hitPlanLimit();
@@ -52,12 +53,15 @@ test("the object learns Cloudflare's limit even if only the Worker gets the erro
   // `isShort` means that space is so scarce that the Worker prunes finished mails early.
   assert.partialDeepStrictEqual(await callFakeObject(run), { limitBytes: GB, isFull: true, isShort: true });
 
+  // The report of a refusal can arrive after space has been freed. The smaller size must not become the limit.
   sql.databaseSize = 0.9 * GB;
   capacity.hitPlanLimit();
   assert.equal(capacity.report().limitBytes, GB, 'a late report changes nothing');
 
-  // Setting a higher DATABASE_LIMIT_MB, as after a plan upgrade, discards the learned limit.
+  // After a plan upgrade, the owner changes DATABASE_LIMIT_MB. The object discards the learned 1 GB when it prepares
+  // for the next request.
   capacity.settingBytes = 9 * GB;
-  capacity.prepare(0);
+  const requestBytes = 0;
+  capacity.prepare(requestBytes);
   assert.equal(capacity.report().limitBytes, 9 * GB);
 });

@@ -105,6 +105,7 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     const project = await newProject(context, {
       init: false,
       zones: ['acme.example'],
+      // Before the first upload, the mock answers this path with "has no versions" instead of "does not exist".
       withoutVersion: 'sealpost/settings',
     });
     const { account, assertCommand } = project;
@@ -234,12 +235,14 @@ async function changeSenderDomain(project) {
 async function assertRunningWorkerIsProtected(project, initialConfig) {
   const { account, assertCommand } = project;
   const deployed = account.workers.sealpost;
+  // 1. A secret is missing, and a newly generated one would not match the stored mails.
   delete deployed.secrets.KEY_SECRETS;
   await assertCommand(
     onOtherMachine('npx sealpost deploy'),
     1,
     /Durable Object may have mails already.*recorded with KEY_SECRETS/s,
   );
+  // 2. A new project in the same account has the same Worker name.
   writeConfig(project, initialConfig);
   await assertCommand(
     onOtherMachine('npx sealpost deploy'),
@@ -247,6 +250,7 @@ async function assertRunningWorkerIsProtected(project, initialConfig) {
     /has a Worker sealpost already, and this project would replace it.*other names.*set PUBLIC_URL/s,
   );
   assert.equal(project.config(), initialConfig);
+  // 3. That project renames its Worker, but not its queues.
   project.editConfig(/^name = .*$/m, 'name = "shop"');
   await assertCommand(onOtherMachine('npx sealpost deploy'), 1, /would take its queue sealpost-outbox/);
   assert.deepEqual(account.workers, { sealpost: deployed });
@@ -298,6 +302,10 @@ async function deployAndCreateWebhook(project, { webhooks, secret }) {
   );
 }
 
+/**
+ * A move to the database that wrangler.toml names has three commands: a backup that closes the old database to new
+ * mail, `deploy`, and a restore into the new database. This abandons one move, and then completes one each way.
+ */
 async function moveToTursoAndBack(project, edge) {
   const { assertCommand } = project;
   // Store a mail and an attachment, which must survive the moves below.
@@ -322,6 +330,7 @@ async function moveToTursoAndBack(project, edge) {
     /of https:\/\/sealpost\.acme\.workers\.dev is open/,
   );
 
+  // Mail is refused until the restore. After it, the notice counts as a duplicate, which proves that it has moved.
   const moveAndVerify = async (file) => {
     const output = await backUpAndDeploy(project, backupCommand, file);
     assert.equal((await postNotice(edge.url, project.readSaved())).status, 503);
@@ -351,6 +360,7 @@ async function assertMailsCannotBeLeft(project, { objectConfig, tursoConfig }) {
 
   writeConfig(project, `${objectConfig}\n[[migrations]]\ntag = "v2"\ndeleted_classes = ["SealpostDatabase"]\n`);
   await assertCommand('npx sealpost deploy', 1, /deletes or renames the class/);
+  // If Cloudflare fails to describe the running Worker, `deploy` cannot rule out a loss, and must refuse too.
   account.hidesSettings = true;
   await assertCommand('npx sealpost deploy', 1, /Cloudflare did not say which database/);
   account.hidesSettings = false;
@@ -366,10 +376,7 @@ async function assertMailsCannotBeLeft(project, { objectConfig, tursoConfig }) {
   return refusal;
 }
 
-/**
- * A move has three commands: a backup that closes the old database to new mail, `deploy`, and a restore into the
- * new database. This runs the first two.
- */
+/** Runs the first two commands of a move, and returns the output of `deploy`, which suggests the third. */
 async function backUpAndDeploy({ assertCommand }, backupCommand, file) {
   await assertCommand(backupCommand.replace('mail.db', file), 0, /1 large file/, /restore --reopen --env production/);
   const output = await assertCommand('DATABASE_TOKEN=token npx sealpost deploy', 0, /takes no mail until/);
@@ -388,7 +395,7 @@ async function changePublicUrl(project, edge, webhooks) {
   assert.deepEqual([webhooks.length, webhooks[0].endpoint], [1, 'https://mail.acme.example/v1/receipts/resend']);
 }
 
-/** A webhook that a person has added, with too few events. */
+/** If a person has created the webhook with too few events, `deploy` adds the missing ones and fetches its secret. */
 async function completeExistingWebhook(project, { webhooks, secret }) {
   const { account, assertCommand } = project;
   const { events } = webhooks[0];

@@ -110,6 +110,7 @@ suite('sealpost token', { concurrency: 2 }, () => {
       /names nigt-shift, which has no token, and night-shift would have no entry.*token add nigt-shift/,
     );
 
+    // `token list` must find the Worker even if the address that this machine saved is out of date.
     await outdateSavedUrl(project);
     const listed = await assertCommand(
       asAdmin(tokenCommand('list')),
@@ -206,9 +207,11 @@ suite('sealpost token', { concurrency: 2 }, () => {
       /scheduled ones included: 2\. Its per_day holds them back/,
     );
     await assertCommand(`${suggestedCommand(output, 'purge')} --yes --json`, 0, /"purged": ?2/, /"remaining": ?0/);
+    // A new token of the same name inherits the placeholder's rules.
     await addToken(project, tokenCommand('add shop --app'));
     await assertCommand(tokenCommand('list'), 0, /app +shop +per_day=0$/m);
     await assertCommand(tokenCommand('remove shop.removed'), 0, /No mail of shop waits/);
+    // Without `--env` the commands act on the local stack, which is not running and so cannot count waiting mails.
     await addToken(project, 'npx sealpost token add blog --app');
     await assertCommand(
       'npx sealpost token remove blog',
@@ -219,6 +222,7 @@ suite('sealpost token', { concurrency: 2 }, () => {
 
   test('removes one token from a list without affecting the others, and keeps an emptied list', async (context) => {
     const project = await newProject(context, { init: INIT });
+    // A list has entries of the form `name:hash`, or a bare hash. `OPERATOR_TOKEN_X` is an unreadable secret.
     const [a, b, c] = [...'abc'].map((digit) => digit.repeat(64));
     const worker = {
       secrets: {
@@ -234,13 +238,13 @@ suite('sealpost token', { concurrency: 2 }, () => {
         const name = entry.includes(':') ? entry.split(':')[0] : entry.slice(0, 8);
         return { kind, name, hash: entry.slice(-64), rules: '', secret, namedIn: [] };
       });
-    let isOld = true;
+    let isOldRelease = true;
     // This server stands in for the Worker, which would take a second to start after each change.
     const { url, close } = await serve('127.0.0.1:0', async (_, response) => {
       const items = [...itemsOf('app', 'PRODUCER_TOKENS'), ...itemsOf('operator', 'OPERATOR_TOKENS')];
       response
-        .writeHead(isOld ? 404 : 200)
-        .end(JSON.stringify(isOld ? { code: 'no_such_endpoint' } : { items, broken: ['OPERATOR_TOKEN_X'] }));
+        .writeHead(isOldRelease ? 404 : 200)
+        .end(JSON.stringify(isOldRelease ? { code: 'no_such_endpoint' } : { items, broken: ['OPERATOR_TOKEN_X'] }));
     });
     context.after(close);
     project.setVars({ PUBLIC_URL: url });
@@ -249,7 +253,7 @@ suite('sealpost token', { concurrency: 2 }, () => {
       1,
       /earlier release.*sealpost deploy` first/,
     );
-    isOld = false;
+    isOldRelease = false;
     for (const name of ['bob', 'app', 'OPERATOR_TOKEN_X'])
       await project.assertCommand(`npx sealpost token remove ${name} --env production`, 0);
     // A lone comma represents an empty list.
@@ -266,6 +270,7 @@ suite('sealpost token', { concurrency: 2 }, () => {
       '\n[vars]',
       '\n[vars]\nOPERATOR_RULES = "lead: role=viewer"\nPRODUCER_RULES = "far: mails=own"\nOPERATOR_ROLES = ""',
     );
+    // With `[secrets]`, wrangler passes on only the secrets named there. Added tokens must reach the Worker anyway.
     appendFileSync(join(home, 'wrangler.toml'), '\n[secrets]\nrequired = ["KEY_SECRETS"]\n');
     await assertInvalidArgumentsAreRefused(project);
     const ada = await addToken(project, 'npx sealpost token add ada --role admin');
@@ -308,6 +313,7 @@ suite('sealpost token', { concurrency: 2 }, () => {
         /operator +ada +role=viewer$/m,
         /app +shop +mails=own$/m,
       );
+      // `app` is one of the local stack's built-in tokens.
       await assertCommand('npx sealpost token remove app', 1, /needs the two tokens that it has made itself/);
       await assertCommand('npx sealpost token remove ada', 0);
       assert.deepEqual(
@@ -327,6 +333,7 @@ suite('sealpost token', { concurrency: 2 }, () => {
       child.kill('SIGINT');
       await ended;
     }
+    // Rules in wrangler.toml replace all those of the token, so the list must warn that `mails=own` is lost.
     project.setVars({ PRODUCER_RULES: 'shop: resend=contacts' });
     await assertCommand(
       'npx sealpost token list',
@@ -367,7 +374,7 @@ async function assertFrozenWranglerIsReplaced(project, { url, status, waitForOut
   assert.equal(await status('/v1/events', await addToken(project, 'npx sealpost token add blog --app')), 200);
   await waitForOutput(/^templates +the Worker has them/m);
   assert.deepEqual([groupLives(frozenPid), groupLives(pidOfWorker())], [false, true]);
-  // The second word identifies the templates that the Worker has loaded, which must be the newest build.
+  // A stamp identifies a build. The response's second word is that of the loaded templates, and must be the newest.
   const stamps = await (await fetch(`${url}/_/settings`)).text();
   assert.ok(readFileSync(join(home, 'build', 'project.js'), 'utf8').includes(`"stamp":"${stamps.split(' ')[1]}"`));
 }

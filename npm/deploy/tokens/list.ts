@@ -4,12 +4,14 @@ import { listingOf, type Options, report, storeOf } from './store.ts';
 import { droppedRulesWarning, idOf, isPlaceholder, type Listing, type Token } from './token.ts';
 
 /**
- * A removed token may leave a placeholder, which keeps its name and rules in force. That is addressed as
- * `NAME.removed`, so that repeating `remove NAME` does not remove it too.
+ * Removing a token may leave a placeholder: an entry that admits nobody, but keeps the token's name and rules in force,
+ * such as the daily limit on its waiting mails. Commands call it `NAME.removed`, so that repeating `remove NAME` does
+ * not remove it too.
  */
 export const REMOVED = '.removed';
 
 export async function listTokens({ env }: Options): Promise<void> {
+  // The store is where the tokens are kept: the secrets of a deployed Worker, or those of the local stack.
   const store = await storeOf(env);
   const { items: tokens, bound: appsWithBinding, broken: unreadableSecrets } = await listingOf(store);
   report(`The tokens of ${store.title}:`);
@@ -19,6 +21,7 @@ export async function listTokens({ env }: Options): Promise<void> {
       appsWithBinding,
     ),
   );
+  // An app's rules in wrangler.toml replace all those stored with its token. `dropped` lists the restrictions so lost.
   for (const { name, hash, dropped = [] } of tokens)
     if (dropped.length > 0) report(`${idOf(hash)}: ${droppedRulesWarning(name, dropped)}.`);
   for (const { name, rules } of tokens.filter(isPlaceholder))
@@ -29,13 +32,14 @@ export async function listTokens({ env }: Options): Promise<void> {
     );
 }
 
-export function formatTable(tokens: Token[], bound: Listing['bound'] = []): string {
-  const width = Math.max(4, ...[...tokens, ...bound].map(({ name }) => name.length));
+/** An app that calls the Worker through a service binding needs no token, so its row has no id. */
+export function formatTable(tokens: Token[], appsWithBinding: Listing['bound'] = []): string {
+  const width = Math.max(4, ...[...tokens, ...appsWithBinding].map(({ name }) => name.length));
   const row = (id: string, kind: string, name: string, rules: string): string =>
     `${id.padEnd(8)}  ${kind.padEnd(8)}  ${name.padEnd(width)}  ${rules}`.trimEnd();
   return [
     row('ID', 'Kind', 'Name', 'Rules'),
     ...tokens.map(({ hash, kind, name, rules }) => row(idOf(hash), kind, name, rules)),
-    ...bound.map(({ name, rules }) => row('-', 'binding', name, rules)),
+    ...appsWithBinding.map(({ name, rules }) => row('-', 'binding', name, rules)),
   ].join('\n');
 }

@@ -1,8 +1,16 @@
-//! The Worker's side of `sealpost backup`. The command calls `begin`, reads each table with `page`, catches up with
-//! `changes`, and calls `end`. With `close`, the database stops accepting mail, so that the backup lacks nothing.
+//! The Worker's side of `sealpost backup`, which copies the database while it is in use. The command calls these in turn:
 //!
-//! Each function handles one request of the command. `self.by` has the operator and the time. `mails`,
-//! `canceled` and `erasures` are the reads with which `sealpost restore` reports what it would lose.
+//! 1. `begin` starts the backup.
+//! 2. `page` reads the tables, a page at a time.
+//! 3. `changes` catches up with the rows that have changed meanwhile.
+//! 4. `end` ends the backup.
+//!
+//! If the mails are to move to another database, the command also calls `close`. This database then stops accepting
+//! mail, so that the backup lacks nothing.
+//!
+//! `sealpost restore` uses `mails`, `canceled` and `erasures` to report what going back to a backup would lose.
+//!
+//! `self.arguments` has the request's arguments, and `self.by` the operator and the time.
 
 use libsql::Value;
 use serde_json::{Map, Value as Json, json};
@@ -20,7 +28,7 @@ const ROWS_MAX: usize = 2_000;
 const SEQ_MAX: i64 = 1 << 52;
 
 impl<D: Database> StepContext<'_, D> {
-    /// Starts a backup, unless a restore is running or still awaited.
+    /// Starts a backup, unless this database is being restored, or still waits for a backup to be restored into it.
     pub(super) async fn begin(&self) -> Result<Json, Failure> {
         let view = self.view().await?;
         if view.is_restoring() || view.awaited_backup().is_some() {
@@ -29,8 +37,9 @@ impl<D: Database> StepContext<'_, D> {
             let detail = "The database waits for a backup to be restored. Run sealpost restore first.";
             return Err(Failure::refused(RefusalCode::RestoreIncomplete, detail));
         }
-        // A version deployed with `--leave-mails` may reopen only a database that recorded its id while still open. So
-        // record the id before this backup can close the database.
+        // `deploy --leave-mails` switches to a database without bringing the mails along, and gives the deployment an
+        // id. That deployment may reopen a closed database only if the database recorded the id while still open. This
+        // backup may close it, so the id is recorded now.
         let id_to_record = view.unrecorded_leave_mails_id();
         read::begin(
             self.database,
@@ -51,7 +60,7 @@ impl<D: Database> StepContext<'_, D> {
             let text = part.as_str().map(|text| Value::Text(text.to_owned()));
             text.or(part.as_i64().map(Value::Integer))
         };
-        let after = Vec::from_iter(
+        let last_key = Vec::from_iter(
             self.arguments
                 .after
                 .as_array()
@@ -59,43 +68,18 @@ impl<D: Database> StepContext<'_, D> {
                 .flatten()
                 .filter_map(to_sql_value),
         );
-        if !after.is_empty() && after.len() != table.key.split(',').count() {
+        if !last_key.is_empty() && last_key.len() != table.key.split(',').count() {
             return Err(invalid());
         }
         Ok(rows_to_json(
-            read::page(self.database, self.read_options(), table, after).await?,
-        ))
-    }
-
-    /// Lists the mails, newest first, so that the command can count those that its backup lacks.
-    pub(super) async fn mails(&self) -> Result<Json, Failure> {
-        // The cursor `after` is the `seq` of the last mail listed. The order is descending, so the next ones have a
-        // lower `seq`.
-        let before = self.arguments.after.as_i64().unwrap_or(SEQ_MAX);
-        Ok(rows_to_json(
-            losses::newest_mails(self.database, before, self.read_options().rows_max).await?,
-        ))
-    }
-
-    /// Lists which of the given mails have been canceled.
-    pub(super) async fn canceled(&self) -> Result<Json, Failure> {
-        Ok(rows_to_json(
-            losses::canceled(self.database, &self.arguments.ids).await?,
-        ))
-    }
-
-    /// Lists the erasures of personal data.
-    pub(super) async fn erasures(&self) -> Result<Json, Failure> {
-        let after = self.arguments.after.as_i64().unwrap_or_default();
-        Ok(rows_to_json(
-            losses::erasures(self.database, after, self.read_options().rows_max).await?,
+            read::page(self.database, self.read_options(), table, last_key).await?,
         ))
     }
 
     /// Returns the next rows that have changed since the backup began.
     ///
     /// In the response, `keys` has the table and primary key of each changed row, `tables` the rows themselves, and
-    /// `sequences` each table's `AUTOINCREMENT` counter. `next` is the cursor for the next request.
+    /// `sequences` each table's `AUTOINCREMENT` counter. The next request passes `next` as its `after`.
     ///
     /// `remaining` counts the changes still to be read, and `claimed` the mails that are being sent right now. If both
     /// are zero and the database is closed, nothing can change any more, and the backup is final.
@@ -137,6 +121,31 @@ impl<D: Database> StepContext<'_, D> {
         let saved_by = self.arguments.is_saved.then_some(&self.by);
         read::end(self.database, &self.arguments.backup, saved_by).await?;
         Ok(json!({}))
+    }
+
+    /// Lists the mails, newest first, so that a restore can count those that its backup lacks.
+    pub(super) async fn mails(&self) -> Result<Json, Failure> {
+        // The cursor `after` is the `seq` of the last mail listed. The order is descending, so the next ones have a
+        // lower `seq`.
+        let before = self.arguments.after.as_i64().unwrap_or(SEQ_MAX);
+        Ok(rows_to_json(
+            losses::newest_mails(self.database, before, self.read_options().rows_max).await?,
+        ))
+    }
+
+    /// Lists which of the given mails have been canceled.
+    pub(super) async fn canceled(&self) -> Result<Json, Failure> {
+        Ok(rows_to_json(
+            losses::canceled(self.database, &self.arguments.ids).await?,
+        ))
+    }
+
+    /// Lists the erasures of personal data.
+    pub(super) async fn erasures(&self) -> Result<Json, Failure> {
+        let after = self.arguments.after.as_i64().unwrap_or_default();
+        Ok(rows_to_json(
+            losses::erasures(self.database, after, self.read_options().rows_max).await?,
+        ))
     }
 
     fn read_options(&self) -> Reading<'_> {

@@ -7,6 +7,7 @@
 e.seq, e.outbox_id,
 -- {event_type} is the columns that say what happened, such as 'sent' or 'bounced'.
 {event_type}, e.cause,
+-- A report can arrive late, so its own time is preferred to the time at which it was logged.
 coalesce(r.at, e.at) AS at,
 -- {stored_mail} is the mail's id, template and other columns needed to display it.
 r.recipient_hash, r.details, {stored_mail}, o.created_at,
@@ -20,11 +21,15 @@ CASE
   WHEN e.news IN ('bounced', 'failed', 'suppressed') AND {content_size} <= 40000 THEN l.body
   ELSE json_remove(l.body, '$.content.html', '$.content.text')
 END AS content,
--- Whether the event may be about any of several recipients. Once `r` has been deleted for its age (the ELSE), that is
--- assumed for every mail with several recipients, since only those have rows in `outbox_recipients`.
+-- `recipient_unclear` is true if the event may be about any of several recipients. Some providers name the mail's `to`
+-- in a bounce even if it was the `cc` that bounced. The cases are:
+--
+-- 1. No report caused the event, so there is no such doubt.
+-- 2. The report is stored, and {recipient_is_certain} says whether it must be about the recipient that it names.
+-- 3. The report has been deleted for its age. The event is then unclear for every mail with several recipients. Only
+--    those mails have rows in `outbox_recipients`.
 CASE
   WHEN e.receipt_id IS NULL THEN 0
-  -- {recipient_is_certain} is true if `r` is certainly about the recipient that it names.
   WHEN r.event_id IS NOT NULL THEN NOT {recipient_is_certain}
   ELSE EXISTS (SELECT 1 FROM outbox_recipients recipient WHERE recipient.outbox_id = o.id)
 END AS recipient_unclear

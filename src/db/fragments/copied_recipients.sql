@@ -1,24 +1,33 @@
 -- Query: how many recipients of the mail `o` are already served by a copy that an operator made. For example, 1 if the
--- mail is for Ann and Bob, and a copy went to Ann.
+-- mail is for Ann and Bob, and a copy went to Ann. This is read before `o` is sent, so that Ann does not get both.
 --
--- A sole recipient has no row in `outbox_recipients`. Their hash is in the mail itself, and they count as position 0.
+-- Copying a stuck mail cancels it, with the cause 'replaced_by_copy'. Older releases left it stuck, so their databases
+-- can have two cases:
+--
+-- 1. `o` is the stuck mail, and is retried although it has a copy.
+-- 2. The stuck mail (`original`) was copied twice. `o` is one copy, and `sibling` is the other.
+--
+-- A sole recipient has no row in `outbox_recipients`, so each coalesce() falls back to the hash in the mail itself, or
+-- to position 0.
 WITH served AS (
-  -- {live_copies} lists the recipients of the copies of `o` that were sent or still may be.
+  -- Case 1. {live_copies} lists the recipients of the copies of `o` that were sent or still may be.
   SELECT recipient_hash
   FROM ({live_copies})
   UNION ALL
-  -- If this mail is itself a copy, an older Sealpost may have made a second one (`sibling`) for the same person.
+  -- Case 2.
   SELECT coalesce(sibling_recipient.recipient_hash, sibling.recipient_hash)
   FROM outbox original
   CROSS JOIN outbox sibling ON sibling.copy_of = original.id
   LEFT JOIN outbox_recipients sibling_recipient ON sibling_recipient.outbox_id = sibling.id
   WHERE original.id = o.copy_of
     AND sibling.id <> o.id
-    -- Both copies stand in for the same mail, whose id is their `first_id`.
+    -- Both copies replace the same unsent mail, whose id is their `first_id`. A copy of a mail that did go out is meant
+    -- as a second mail, and does not get that id.
     AND sibling.first_id = o.first_id
-    -- The original was closed by being copied, or had not ended when the other copy was made.
+    -- The original was still open when it was copied: the copying canceled it, or it has not ended (`settled_at`), or
+    -- it ended only after the sibling was made.
     AND (original.cause = 'replaced_by_copy' OR original.settled_at IS NULL OR original.settled_at > sibling.created_at)
-    -- The other copy counts only once it has gone to all its recipients, because until then it may fail.
+    -- The sibling counts only once it has been sent with no recipient left out, because until then it may fail.
     AND sibling.status = 'sent'
     AND sibling.left_out IS NULL
 )

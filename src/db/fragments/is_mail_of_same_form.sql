@@ -1,16 +1,21 @@
 -- Condition: the stored mail `existing` came from the web form that is now being submitted, and not from an unrelated
--- form with the same id. For example, Ann's form arrives from a web page, and then again through an app. The two routes
--- may give the same mail different deduplication keys.
+-- form with the same id.
 --
--- First, the mail must not be another app's.
+-- A form has two routes: straight from a web page, or through an app. If Ann's form arrives by both, they may give the
+-- same mail different deduplication keys, and she would get it twice. Normally the stored form reveals the repetition.
+-- This condition is for when that has been erased, and only the rows of its mails are left.
+--
+-- First, `existing` must not belong to an app other than the one that is calling.
 (
-  -- The caller is a web page: `own`, the list of the calling app's names, is empty.
+  -- No app is calling: `own`, which lists the calling app's name and token ids, is empty for a web page.
   :owners ->> '$.own[0]' IS NULL
+  -- Or the mail is recorded as the calling app's, or nothing assigns it to another app.
   OR {belongs_to_caller}
   OR {has_unknown_app}
 )
--- Second, the same person must have filled in both forms. The first of :mails (`$[0]`) shows that, because it goes to
--- the address in the form. It must be stored under another route's key, with that recipient and the app of `existing`.
+-- Second, the same person must have filled in both forms. :mails lists the mails of the form being submitted, and the
+-- first (`$[0]`) always goes to the address in the form. `other_route_keys` are the keys that other routes would give
+-- that mail. One of them must lead to a stored mail to the same address, from the same app as `existing`.
 AND EXISTS (
   SELECT 1
   FROM json_each(:mails, '$[0].other_route_keys') possible_key

@@ -159,10 +159,11 @@ pub async fn forget(
     let has_searched_all = search_other_mails(database, request, &mut found).await?;
     let recipient_hash = request.recipient_hash;
     let mentioning_ids = &json(&found.mails_to_erase);
-    // `email` is the address in lower case. `without_tag_and_dots` also drops dots and a `+tag`; forms are stored under
-    // it.
+    // Forms are stored under the address without its dots and `+tag`, so both spellings are needed.
     let (email, without_tag_and_dots) = (&request.address.lowercase(), &request.address.without_tag_and_dots());
+    // `add` and `fetch` only collect statements. `fetch` returns a handle, with which the rows are read after `run`.
     let mut transaction = TransactionBuilder::write();
+    // Canceling comes first, because only finished mails are erased.
     let stopped = request.cancels_waiting.then(|| {
         transaction.fetch(query!(
             "operate/forget_waiting",
@@ -211,25 +212,23 @@ pub async fn forget(
     ));
 
     let retained = transaction.fetch(query!("operate/count_not_erased", recipient_hash, mentioning_ids));
-    // Record the operation in the operator log.
     transaction.add(log_entry(by, "person_forgotten", recipient_hash, "forgotten"));
     let results = transaction.run(database).await?;
 
     let attachments: Vec<String> = results.all(&attachments)?;
     let mut retained: Retained = results.one(&retained)?;
-    let letterbox = results.count(&letterbox)?;
-    // An invalid letterbox row that was edited or processed since the search is reported as kept. The next run finds
-    // it.
-    let in_letterbox = found
-        .waiting_letterbox_rows
-        .saturating_add(found.invalid_letterbox_rows.len().saturating_sub(letterbox));
-    retained.mentions = retained.mentions.saturating_add(in_letterbox);
+    let erased_rows = results.count(&letterbox)?;
+    // An invalid letterbox row that was edited or processed since the search has not been erased. It is reported as
+    // retained, like the rows that still wait, and the next run finds it.
+    let changed_rows = found.invalid_letterbox_rows.len().saturating_sub(erased_rows);
+    let retained_rows = found.waiting_letterbox_rows.saturating_add(changed_rows);
+    retained.mentions = retained.mentions.saturating_add(retained_rows);
     Ok(Erasure {
         removed: Removed {
             contents: results.count(&contents)?,
             attachments: attachments.len(),
             quarantined: results.count(&quarantined)?,
-            letterbox,
+            letterbox: erased_rows,
             leads: results.count(&leads)?,
             invitations: results.count(&invitations)?,
             applications: results.count(&applications)?,
@@ -304,6 +303,7 @@ async fn search_inputs(database: &impl Database, request: ErasureRequest<'_>) ->
             }
             (after_kind, after_id) = (kind, id);
         }
+        // Only the size limit cuts a page short, so a page below it is the last.
         if bytes < PAGE_BYTES_MAX {
             return Ok(found);
         }
@@ -312,6 +312,9 @@ async fn search_inputs(database: &impl Database, request: ErasureRequest<'_>) ->
 
 /// Searches mails to other people for the address, newest first, and adds the hits to `found`. Returns whether every
 /// mail was searched.
+///
+/// A page covers `PAGE_CONTENTS_MAX` mails, but only its hits are returned. They do not show where the page ended, so a
+/// second statement finds the start of the next one.
 async fn search_other_mails(
     database: &impl Database,
     request: ErasureRequest<'_>,
@@ -340,13 +343,13 @@ async fn search_other_mails(
             recipient_hash = request.recipient_hash,
             bytes_max = PAGE_BYTES_MAX
         ));
-        let after = transaction.fetch(query!(
+        let row_after_page = transaction.fetch(query!(
             "operate/content_after",
             first = page_start,
             rows_max = PAGE_CONTENTS_MAX
         ));
         let results = transaction.run(database).await?;
-        let mut next_page_start: Option<i64> = results.first(&after)?;
+        let mut next_page_start: Option<i64> = results.first(&row_after_page)?;
         let mut bytes = 0usize;
         for hit in results.all::<Hit>(&hits)? {
             bytes = bytes.saturating_add(hit.bytes);

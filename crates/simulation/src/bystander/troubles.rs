@@ -1,4 +1,4 @@
-//! The scenarios of the simulation's bystander runs.
+//! The scenarios of the simulation's bystander runs, which check that trouble with some mails does not harm the others.
 //!
 //! Each causes one problem, such as undeliverable ("junk") addresses or an exhausted quota. It then checks that a
 //! legitimate sign-in code still goes out within seconds, and that no legitimate mail is lost. A *fact* stands for one
@@ -17,6 +17,7 @@ use crate::run::run_until_finished;
 use crate::schedule::TICK_MS;
 use crate::sim::Sim;
 
+/// The recipients of a legitimate mail: one valid address in `to`.
 const GOOD: &[(&str, To)] = &[("to", To::Good)];
 /// Delays between the problem and the next code, in ms. The Worker may react with a one-minute pause, so they fall at
 /// once, during that pause, around its end, and well after it.
@@ -87,10 +88,14 @@ fn junk(app: &mut App) {
     app.submit(1, choices.one(STREAM, &[PLAIN_FAMILY, BULK_FAMILY]), GOOD);
 }
 
-/// Sends mails with a valid and a junk recipient. After a clearly permanent refusal, the valid one must get the mail at
-/// once.
+/// Sends mails with a valid and a junk recipient. What is expected depends on this run's SMTP reply to junk:
+///
+/// - An unknown user (5.1.1) or a full mailbox (5.2.2): the valid recipient must get the mail at once.
+/// - A refusal to relay holds the mail for all recipients until it expires, so this case uses a code, which does
+///   expire.
+/// - Any other reply may delay the mail, but must not lose it.
 fn partly_junk(app: &mut App, refusals: &Refusals) {
-    // Look up this run's SMTP reply to junk. 5.1.1 is an unknown user, and 5.2.2 a full mailbox.
+    // Find that reply by asking about a sample junk address.
     let refusal = refusals.refusal_for("smtp", &format!("{MARKER}{JUNK_DOMAIN}"));
     let reply_contains = |words| refusal.as_ref().is_some_and(|refusal| refusal.words().contains(words));
     for field in ["cc", "bcc", "to"] {
@@ -101,17 +106,9 @@ fn partly_junk(app: &mut App, refusals: &Refusals) {
         if reply_contains("5.1.1") || reply_contains("5.2.2") {
             app.expect_prompt_code(&recipients, "beside a refused recipient");
         } else {
-            // Any other reply may delay the mail. A refusal to relay holds it for all recipients until it expires, so
-            // that case uses a code, which has a deadline.
-            app.submit(
-                1,
-                if reply_contains("Relay") {
-                    SIGN_IN_FAMILY
-                } else {
-                    PLAIN_FAMILY
-                },
-                &recipients,
-            );
+            let is_held = reply_contains("Relay");
+            let family = if is_held { SIGN_IN_FAMILY } else { PLAIN_FAMILY };
+            app.submit(1, family, &recipients);
         }
     }
     expect_code_after_delay(app, "after partly refused mails");
@@ -128,8 +125,9 @@ fn repeated_codes(app: &mut App, refusals: &Refusals) {
         app.advance(app.sim.choices.one(STREAM, &[300, 5]));
     }
     app.expect_prompt_code(&[("to", To::Good), archive], "beside a loop");
-    // That person must be omitted from a mail for two, even when its provider request is rebuilt after a refusal. An
-    // exhausted quota for one second provokes the refusal.
+    // That person is now at the limit, and must be omitted from a mail for two, even when its provider request is
+    // rebuilt after a refusal. Exhausting the quota for a second provokes the refusal, and the oracle's checks of the
+    // limit would report an eleventh code.
     refusals.exhaust_quota(app.sim.plan.profile.provider());
     app.submit(1, SIGN_IN_FAMILY, &[("to", To::Good), ("to", To::SameGood)]);
     app.advance(1_000);
@@ -156,7 +154,8 @@ fn mailing(app: &mut App) {
     let until_next_tick = TICK_MS - sim.now() % TICK_MS;
     app.advance(until_next_tick + draw_delay());
     app.expect_prompt_code(GOOD, "behind a mailing");
-    // Wait until it is past midnight on both Worker instances' clocks.
+    // Wait until it is past midnight for both Worker instances. The first one's clock is exact, and the second one's
+    // may be off in either direction.
     let until_midnight = DAY_MS - sim.now() % DAY_MS;
     let second_clock_offset = sim.plan.skews[1].abs();
     app.advance(until_midnight + draw_delay().max(2 * second_clock_offset));

@@ -2,11 +2,17 @@
 //! `delivered` or `bounced`. It follows from provider events, which can arrive late, twice or out of order.
 //!
 //! - No event that the Worker acknowledged is lost. The one of the highest `Weight` is the *deciding event*.
-//! - Each such event that calls for a suppression has caused one.
+//! - Each acknowledged event that calls for a suppression has caused one.
 //! - In Sealpost's own event log, a delivery never undoes a complaint or a real bounce.
 //!
 //! A *row* is a mail's database record. A mail that went out through two providers has two *copies*, each with its
-//! provider's message id. Reports call provider events "news".
+//! provider's message id. A copy is *dropped* if its provider accepted it, and then reported `failed` or `suppressed`.
+//!
+//! Two kinds of bounce are not *real*: a possible out-of-office reply to a mail that was delivered, and a soft
+//! (temporary) bounce of a mail that was opened.
+//!
+//! `occurred_events` has all that happened at the providers, and `acknowledged_events` those whose receipt the Worker
+//! confirmed. The texts of violations call provider events "news".
 
 use super::{ReportedEvent, State};
 use crate::invariant::Invariant;
@@ -48,10 +54,12 @@ impl State {
                 .values()
                 .find(|row| row.message_id.as_deref() == Some(message_id));
             let Some(row) = row else { continue };
-            // An event without Sealpost's id waits for its mail only until retention deletes it.
+            // A `tagged` event carries Sealpost's id of the mail. Any other can be matched only once the row has the
+            // message id. If that takes longer than events are kept, the Worker has rightly deleted it.
             let has_expired = |event: &ReportedEvent| row.updated_at - event.acknowledged_at > RETENTION_MS;
             let retained = Vec::from_iter(acknowledged.iter().filter(|event| event.tagged || !has_expired(event)));
 
+            // First check: each address that an event blocks was suppressed for all kinds of mail (`*`).
             let mut hashes_to_suppress = retained.iter().filter_map(|event| event.suppresses.clone());
             if hashes_to_suppress.any(|hash| !self.ever_suppressed.contains(&(hash, "*".to_owned()))) {
                 problems.push((
@@ -60,6 +68,7 @@ impl State {
                 ));
             }
 
+            // Second check: the row has the status of the deciding event, or of an event that may override it.
             let has_arrived = retained.iter().copied().any(is_delivery);
             let relevant_events = retained
                 .into_iter()
@@ -91,7 +100,8 @@ impl State {
                 .filter(|event| event.message_id == deciding_event.message_id),
         );
         let mut lowest_allowed_weight = weight(deciding_event);
-        // An unacknowledged delivery may have canceled an out-of-office reply, and then decides in its place.
+        // The Worker may have stored a delivery whose acknowledgement was lost. It then ignores an out-of-office reply,
+        // so the delivery is allowed too, although it weighs less.
         if deciding_event.may_be_out_of_office {
             for delivery in events.iter().filter(|event| is_delivery(event)) {
                 lowest_allowed_weight = lowest_allowed_weight.min(weight(delivery));
@@ -134,7 +144,7 @@ impl State {
         }
     }
 
-    /// Whether the mail `id` may still count as delivered despite this bounce.
+    /// Whether this bounce may not be real, so that the mail `id` can still count as delivered.
     fn allows_delivered(&self, bounce: &ReportedEvent, id: &String) -> bool {
         let opens_it = |event: &ReportedEvent| {
             ["opened", "clicked"].contains(&event.event_type)

@@ -85,10 +85,12 @@ static ADMITTED_WITHOUT_LIMIT: Planted = Planted {
     breaks: Invariant::PrioritiesRespected,
     sql: &[
         (
+            // The count of the bulk mails that are already queued returns no rows.
             "GROUP BY family, domain_hash, goes_alone",
             "GROUP BY family, domain_hash, goes_alone HAVING false",
         ),
         (
+            // Neither does the list of the buckets that have reserved slots.
             "FROM pace WHERE next_free_at > :now",
             "FROM pace WHERE next_free_at > :now AND false",
         ),
@@ -110,7 +112,7 @@ static PRIORITY_IGNORED: Planted = Planted {
     ..BASE
 };
 
-/// A family's pause is ignored, both where pauses are read and where attempts are opened.
+/// A family's pause is ignored, both in the list of pauses and in the second check just before a call to the provider.
 static PAUSE_OF_A_FAMILY_IGNORED: Planted = Planted {
     name: "the pause of a family is not looked at",
     breaks: Invariant::PausesRespected,
@@ -124,19 +126,19 @@ static PAUSE_OF_A_FAMILY_IGNORED: Planted = Planted {
     ..BASE
 };
 
-/// When a pause expires, all due mails go out without waiting for a probe. The guard where attempts are opened is
-/// removed too.
+/// When a pause expires, all due mails go out without waiting for a probe.
 static NO_PROBE: Planted = Planted {
     name: "the end of a pause lets everybody through",
     breaks: Invariant::PausesRespected,
     sql: &[
         (
             "AS probing FROM pauses",
-            // This statement has no `:now`, so the latest change to any mail stands in for it.
+            // The list of pauses omits expired ones. It has no `:now`, so the latest change to any mail stands in.
             "AS probing FROM pauses WHERE until > (SELECT max(updated_at) FROM outbox)",
         ),
         (
             "AND p.probe_token IS NOT :token AND",
+            // The second check, just before the call to the provider, ignores them too.
             "AND p.until > :now AND p.probe_token IS NOT :token AND",
         ),
     ],

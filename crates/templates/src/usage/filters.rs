@@ -42,13 +42,16 @@ impl<'a> Analyser<'a, '_> {
             "refuse" => self.refuse_filter(filter),
             // These accept a missing input: `tojson` prints null, and `bool` returns false.
             "tojson" | "bool" => drop(self.filter_operands(filter, Use::Optional)),
-            _ => match (name, self.filter_operands(filter, usage.for_operands())) {
-                // These pick a part of their input.
-                ("first" | "last" | "min" | "max" | "attr", _) => return Referent::UntracedData,
-                ("sum" | "join", Referent::Data(list)) => self.record_aggregated_items(filter, list),
-                ("plural", _) => self.record_plural(filter),
-                _ => {}
-            },
+            _ => {
+                let input = self.filter_operands(filter, usage.for_operands());
+                match (name, input) {
+                    // These pick a part of their input. That may be the mail's data, but its path is unknown.
+                    ("first" | "last" | "min" | "max" | "attr", _) => return Referent::UntracedData,
+                    ("sum" | "join", Referent::Data(list)) => self.record_aggregated_items(filter, list),
+                    ("plural", _) => self.record_plural(filter),
+                    _ => {}
+                }
+            }
         }
         Referent::Computed
     }
@@ -65,7 +68,8 @@ impl<'a> Analyser<'a, '_> {
 
     /// A template puts `value|refuse` in the branch for unexpected values, where it rejects the mail.
     fn refuse_filter(&mut self, filter: &'a Filter<'a>) {
-        // The filter itself rejects a missing value. So the value is required, but needs no check for its presence.
+        // Visiting a value as required also inserts a check for its presence into the template. This filter rejects a
+        // missing value by itself, so the value is visited as optional, and then only recorded as required.
         let value = self.filter_operands(filter, Use::Optional);
         self.record_use(&value, Use::Required, Kind::Choice);
         self.needs.refuses = true;
@@ -91,6 +95,8 @@ impl<'a> Analyser<'a, '_> {
         // The arguments of `select` and its relatives are compared, not printed.
         let is_test = name.starts_with("select") || name.starts_with("reject");
         let usage = if is_test { Use::Optional } else { usage };
+        // `has_words` says that the template has text to translate, and visiting a string can set it. A formatting
+        // filter's arguments are options and need no translation, so the flag is restored after them.
         let had_words = self.features.has_words;
         for (position, argument) in args.iter().enumerate() {
             let is_currency = *name == "money" && position == 0;
@@ -99,7 +105,6 @@ impl<'a> Analyser<'a, '_> {
         }
         if matches!(*name, "money" | "number") || input_kind_of(name) == Kind::Time {
             self.features.has_formats = true;
-            // A formatting filter's arguments are options, so they do not count as words that need translating.
             self.features.has_words = had_words;
         }
     }
@@ -130,9 +135,10 @@ impl<'a> Analyser<'a, '_> {
         if let Some(attribute) = attribute.unwrap_or_default().as_str() {
             path.extend(attribute.split('.').map(str::to_owned));
         }
+        // The attribute is required within each item. For the mail as a whole it is optional, because the list may be
+        // empty.
         self.shape.require(&path, item_depth);
         let kind = if is_sum { Kind::Number } else { Kind::Printable };
-        // The list may be empty, so the mail as a whole does not require this path.
         self.record_use(&Referent::Data(path), Use::Optional, kind);
     }
 }

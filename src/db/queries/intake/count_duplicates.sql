@@ -21,11 +21,12 @@ FROM (
       ELSE 'send_id_duplicate'
     END AS name,
     requested.value ->> 'family' AS family,
-    -- `copies` counts repetitions within the request. `requested` itself adds one unless it was new.
+    -- `copies` is how often the request repeats `requested`: 2 if it has the mail three times. `o.id IS NULL` is 1 if
+    -- `requested` was not inserted, and so is a duplicate itself, and otherwise 0.
     (requested.value ->> 'copies') + (o.id IS NULL) AS times
   FROM intents requested
   LEFT JOIN outbox o ON o.id = requested.value ->> 'id'
-  -- {fingerprint_conflict} is true if `requested` reuses a deduplication key for a different mail.
+  -- Reusing a deduplication key for a different mail ({fingerprint_conflict}) does not count as a duplicate.
   WHERE (o.id IS NULL OR (requested.value ->> 'copies') > 0) AND NOT {fingerprint_conflict}
   UNION ALL
   -- Shadow mails that would have been suppressed.
@@ -46,5 +47,6 @@ WHERE true
 GROUP BY increment.name, increment.family
 ON CONFLICT (name, family) DO UPDATE
 SET value = value + excluded.value, request = excluded.request
--- A counter stores the last request that it counted, so a repeated transaction adds nothing.
+-- The transaction is repeated if its response is lost. A counter stores the last request that it counted, so that it
+-- does not count the same one twice in a row.
 WHERE tallies.request <> excluded.request

@@ -1,5 +1,5 @@
--- Inserts the mails that an app submits, except for duplicates. Each item of :intents is one `requested` mail, whose
--- members Rust has prepared for the columns of the same names. `requested.key` is its position in the request.
+-- Inserts the mails that an app submits, except for duplicates. Each item of the JSON list :intents is one `requested`
+-- mail, whose members Rust has prepared for the columns of the same names.
 --
 -- There are two kinds of duplicate:
 --
@@ -12,6 +12,8 @@ INSERT INTO outbox (
   updated_at, settled_at, send_id, replay_batch, priority, bulk, domain_hash, app, via_emails, batch_of, app_tokens,
   search_text, published_at
 )
+-- json_each calls an item's position in the list `key`. So `requested.key` and `labelled.key` are positions, and have
+-- nothing to do with deduplication keys.
 WITH intents AS MATERIALIZED (SELECT key, value FROM json_each(:intents))
 SELECT
   value ->> 'id', value ->> 'family', value ->> 'template', value ->> 'revision', value ->> 'fingerprint',
@@ -24,7 +26,8 @@ SELECT
   value ->> 'send_id', :replay, value ->> 'priority', value ->> 'bulk', value ->> 'domain_hash',
   value ->> 'app', value ->> 'via_emails', value ->> 'batch_of', value ->> 'app_tokens',
   value ->> 'search_text',
-  -- A `published_at` of 0 keeps a trigger from logging the usual "recorded" event, which saves a write.
+  -- `published_at` is when the mail was queued, and both 0 and NULL mean "not yet". With NULL, a trigger logs the
+  -- mail's first event. An ordinary mail gets 0, which saves that write: its first event is derived from this row.
   iif(value ->> 'cause' = 'recorded' AND :replay IS NULL, 0, NULL)
 FROM intents requested
 -- Skip the first kind of duplicate.
@@ -56,7 +59,8 @@ WHERE
           FROM outbox unfinished
           WHERE unfinished.send_id = labelled.value ->> 'send_id' AND unfinished.relay_at IS NOT NULL
         )
-        -- 3. No earlier run of this transaction, whose response was lost, has inserted a mail with its label.
+        -- 3. No earlier run of this transaction, whose response was lost, has inserted a mail with its label. That mail
+        --    may have finished since, and check 2 would then let the next item with the label through.
         AND labelled.value ->> 'send_id' NOT IN (
           SELECT inserted.send_id
           FROM intents item
