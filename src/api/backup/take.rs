@@ -1,4 +1,4 @@
-//! The Worker's side of `sealpost backup`, which copies the database while it is in use. The command calls these in turn:
+//! The Worker's side of `sealpost backup`, which copies the database while it is in use. The command calls, in turn:
 //!
 //! 1. `begin` starts the backup.
 //! 2. `page` reads the tables, a page at a time.
