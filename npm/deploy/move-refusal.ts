@@ -1,4 +1,7 @@
 // The messages with which `deploy` refuses a change of database that could lose or repeat mails.
+//
+// A safe change is a *move*. `backup --close` *closes* the old database, so that it accepts and sends no more mail, and
+// saves it. `deploy` then switches to the new database, and `restore` loads the backup into that.
 import { Failure } from '../lib/say.mjs';
 import { type DatabaseChange, isSameOrCopy } from './move.ts';
 
@@ -10,7 +13,11 @@ export function refuse(change: DatabaseChange): never {
   throw new Failure(explainRefusal(change));
 }
 
-/** Names the first obstacle to the change, and the way around it. */
+/**
+ * Names the first obstacle to a change that has already been refused, and the way around it. `environment` is what
+ * wrangler.toml asks for, and `running` is the deployed Worker. `databaseReport` is that Worker's description of the
+ * old database, and is missing if it did not respond.
+ */
 function explainRefusal(change: DatabaseChange): string {
   const { environment } = change;
   const { name, database: oldDatabase, databaseReport } = change.running;
@@ -36,14 +43,19 @@ If you did not mean to move, your wrangler.toml may be older than the deployment
 The deployed version did not respond to an admin: set SEALPOST_OPERATOR_TOKEN, or wait a minute if it is new. ${upgradeAdvice}
 If its database is lost, run \`${deploy} --await-backup\`, and restore your newest backup.
 ${leaveAdvice}`;
+  // Releases that support moves always report `move`, if only as null.
   const supportsMoves = databaseReport.move !== undefined;
   if (!supportsMoves) return `${summary}\n${upgradeAdvice}`;
+  // `expects` names the backup to restore, as it does after `backup --close`. The old database is then ready, so only
+  // the new one can be the obstacle.
   const isReadyToMove = Boolean(databaseReport.expects);
-  // With the old database ready, only the new one can be the obstacle.
   if (isReadyToMove)
     return `${newDatabase} has mails of its own, so no backup can be restored into it. Take a new database. Nothing was uploaded.`;
+  // The old database is closed, but no backup is known to have all the mails. For example, another database may have
+  // been in use since it was closed.
   if (databaseReport.isClosed)
     return `${oldDatabase} is closed, and may lack mails. Restore the newest backup into it before you move. Nothing was uploaded.\n${leaveAdvice}`;
+  // The usual case: the old database is still in use, and the move has not begun.
   return `${summary} To move them, run:
   npx sealpost backup --close --file mail.db ${envFlag}
   ${deploy}

@@ -1,8 +1,9 @@
 //! The dashboard's list pages, each of which shows the result of one read-only operation. This file has their titles,
 //! introductions and menu tabs, runs the operation, and chooses the renderer.
 //!
-//! Some buttons appear only if a dry run shows that they would work. Rendering cannot await, so a first pass collects
-//! those buttons, the dry runs follow, and a second pass renders the buttons that work.
+//! Some buttons appear only if they would have an effect. A *dry run* finds that out: it runs the button's operation
+//! and rolls it back. Rendering cannot await, so a first pass collects those buttons, the dry runs follow, and a second
+//! pass renders the buttons that had an effect.
 
 use core::cell::RefCell;
 
@@ -26,9 +27,9 @@ pub(super) struct ListContext<'a> {
     pub(super) visit: &'a Visit<'a>,
     /// The recipients and subjects of the listed mails; empty while personal data is hidden.
     pub(super) revealed: Revealed,
-    /// The buttons that need a dry run, as operation and fields.
+    /// The buttons that need a dry run, as operation and fields. Renderers add them through a shared reference.
     candidate_buttons: RefCell<Vec<(&'static str, Fields)>>,
-    /// The URLs of the buttons whose dry run had an effect.
+    /// The URLs of the buttons whose dry run had an effect. It is empty in the first pass.
     effective_urls: Vec<String>,
 }
 
@@ -41,8 +42,8 @@ impl ListContext<'_> {
     }
 }
 
-/// `page` takes the operation, the menu tab, the title and the introduction.
-/// The first match wins.
+/// Each list's operation, menu tab, title and introduction. An entry with `when` applies only if the URL has that
+/// parameter and value. The first match wins, so it comes before the operation's general entry.
 ///
 /// `parking` lists the quarantine, which holds unreadable input, and `parked` shows one of its entries. The letterbox
 /// is a table into which apps write requests for mail.
@@ -104,15 +105,16 @@ pub(super) fn find(name: &str, params: &Fields) -> Option<&'static OperationPage
     OperationPage::find(&LISTS, name, params)
 }
 
-/// Shows a list.
+/// Runs the list's operation, and shows its result or the reason why it was refused.
 pub(super) async fn show<W: World>(context: &PageContext<'_, W>, page: &OperationPage) -> Response {
     let visit = &context.visit;
-    let response = match page.name {
-        // `parked` shows the body of one unreadable input, so it is not run while personal data is hidden.
-        "parked" if visit.reveal_note.is_none() => Ok(None),
+    // A quarantined input may contain personal data. While that is hidden, its page is rendered without a response.
+    let hides_personal_data = visit.reveal_note.is_none();
+    let result = match page.name {
+        "parked" if hides_personal_data => Ok(None),
         name => context.run(name, &visit.params).await.map(Some),
     };
-    let response = match response {
+    let response = match result {
         Ok(response) => response,
         Err(refused) => {
             let problem = refusal_with_link(&refused, &format!("/dashboard{}", page.tab), "Show the whole list");
@@ -126,21 +128,23 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>, page: &Operatio
         candidate_buttons: RefCell::default(),
         effective_urls: Vec::new(),
     };
+    // The first pass fills `candidate_buttons`, and shows none of them.
     let mut rendered = render(&list, response.as_ref());
     for (name, fields) in list.candidate_buttons.take().into_iter().take(DRY_RUNS_MAX) {
         // `purge` cancels mails in bulk. Limit its dry run to one mail; otherwise it would cancel up to a thousand,
-        // only to roll that back.
+        // only to roll that back. The other operations get no limit, because an empty value removes a field.
         let trial = fields.with("limit", if name == "purge" { "1" } else { "" });
         if context.would_work(name, &trial).await {
             list.effective_urls.push(fields.url(name));
         }
     }
     if !list.effective_urls.is_empty() {
+        // The second pass adds the buttons that had an effect.
         rendered = render(&list, response.as_ref());
     }
     let (content, next) = rendered;
     // An operator whose role cannot search gets a switch between waiting and sent mails instead. Its links drop the
-    // filters by cause and time: an empty value removes a field.
+    // filters by cause and time.
     let kinds = [("waiting", "Waiting"), ("sent", "Sent")];
     let has_switch = page.tab == "/mails" && !visit.may_open("/dashboard/search");
     let body = html! {

@@ -1,5 +1,5 @@
-//! `POST /v1/mails/search`: finds mails by an exact address, id or key, or lists the newest. It is a POST to keep
-//! addresses out of URLs.
+//! `POST /v1/mails/search`: finds mails by an exact address, id or idempotency key, or lists the newest. It is a POST
+//! to keep addresses out of URLs.
 
 use serde::Deserialize;
 
@@ -67,7 +67,7 @@ impl SearchArguments {
         })
     }
 
-    /// The names under which the mails of `app` are stored.
+    /// The names under which the mails of `app` may be stored: its own, and the ids of its tokens.
     pub(super) fn apps(&self, config: &Config) -> Option<Vec<String>> {
         self.app.as_ref().map(|app| config.app_tokens.names_of(app))
     }
@@ -95,7 +95,11 @@ impl SearchArguments {
     }
 }
 
-/// Responds with a page of mails.
+/// Responds with a page of mails. Its cursor `next` is set in two cases:
+///
+/// - More mails were found than fit. The queries read one extra row to show that.
+/// - Without a search text, a request scans only a bounded range of mails, and older ones remain. So even an empty page
+///   may have a next one.
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundMails, Failure> {
     let Context { world, config, .. } = context;
     let arguments: SearchArguments = context.request.json_body()?;
@@ -108,19 +112,20 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundMa
     let page = Page::new(arguments.limit, arguments.after.clone())?;
     let (text, apps) = (arguments.text()?, arguments.apps(config));
     let filter = arguments.filter(apps.as_deref(), &page)?;
-    let (mut rows, mut next, recipient_hash) = if text.is_empty() {
-        // One page scans only a bounded range of mails, so even an empty page may have a next one.
+    let (mut rows, unscanned_below, recipient_hash) = if text.is_empty() {
         let (rows, unscanned_below) = newest(world.database(), filter).await?;
         (rows, unscanned_below, None)
     } else {
         let matches = exact_matches(world, config, text, filter).await?;
         (matches.rows, None, matches.recipient_hash)
     };
-    arguments.refuse_unknown_app_or_family(config, rows.len(), next.is_none())?;
-    if rows.len() > page.limit {
+    arguments.refuse_unknown_app_or_family(config, rows.len(), unscanned_below.is_none())?;
+    let next = if rows.len() > page.limit {
         rows.truncate(page.limit);
-        next = rows.last().map(|last| last.seq);
-    }
+        rows.last().map(|last| last.seq)
+    } else {
+        unscanned_below
+    };
     Ok(FoundMails {
         items: rows
             .iter()
@@ -147,6 +152,7 @@ pub(super) async fn exact_matches<W: World>(
 ) -> Result<Matches, Failure> {
     // `bare` strips labels and punctuation from pasted text: `Re: #4711.` becomes `4711`. Both spellings are searched.
     let (bare, ids) = (bare(text), ids_in(text));
+    // Recipients are searched by the hash of their address. The text may be an address, or such a hash itself.
     let hash = match recipient_in(text) {
         Some(address) => Some(recipient_hash(&config.recipient_secret, &address)),
         None => is_sha256(&bare).then(|| bare.to_ascii_lowercase()),
@@ -156,6 +162,7 @@ pub(super) async fn exact_matches<W: World>(
     let terms = SearchTerms {
         ids: &ids,
         provider_ids: &provider_ids(text, &spellings),
+        // Keys find no mails of sensitive families, where a match could confirm a guessed one-time code.
         readable: &config.policy.readable_families(),
         recipient_hash: hash.as_deref(),
         keys: spellings
@@ -164,7 +171,8 @@ pub(super) async fn exact_matches<W: World>(
             .collect(),
     };
     let rows = find(world.database(), &terms, filter).await?;
-    // A `Message-ID` looks like an address. If none of the found mails has it as a recipient, return no hash.
+    // A `Message-ID` looks like an address, but its hash must not be returned as a recipient's. The text is taken
+    // for one if none of the found mails has that recipient. For such a mail, `of` returns an empty `hash`.
     let lacks_recipient = |row: &FoundRow| row.outcomes.of(hash.as_deref()).hash.is_empty();
     let is_message_id = !rows.is_empty() && rows.iter().all(lacks_recipient);
     Ok(Matches {

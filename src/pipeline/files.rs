@@ -1,8 +1,8 @@
 //! Writes and deletes large attachments in the file store (R2). The consumer reads them in `consume/files.rs`.
 //!
 //! A file is written before the transaction that refers to it. So a crash or a failed transaction leaves an
-//! unreferenced object, as does the deletion of a mail's content after its retention. A scheduled job sweeps such
-//! objects once a minute (each *tick*):
+//! unreferenced object, as does the deletion of a mail's content after its retention. Once a minute (each *tick*), a
+//! scheduled job *sweeps* one page of the store for such objects. Its *position* is the last key that it has seen.
 //!
 //! 1. *List* a page of the store. If there are several pages, continue where the previous tick stopped.
 //! 2. *Query* which of the old objects are unreferenced, and save the position (one transaction).
@@ -33,9 +33,9 @@ const SWEEP_OBJECTS_MAX: usize = 200;
 /// Keys that the store deletes in one request.
 const DELETED_KEYS_MAX: usize = 1_000;
 
-/// The key of a file's object. It begins with the environment, so that two environments never delete each other's files.
-pub(crate) fn object_key(config: &Config, mail_id: &str, position: usize) -> String {
-    format!("{}/{mail_id}/{position}", config.sender.environment)
+/// The key of a file's object. It begins with the environment, so that environments never delete each other's files.
+pub(crate) fn object_key(config: &Config, mail_id: &str, file_index: usize) -> String {
+    format!("{}/{mail_id}/{file_index}", config.sender.environment)
 }
 
 /// The object keys and bytes of the large files of an intent (a requested mail).
@@ -83,8 +83,14 @@ pub(crate) async fn delete_unreferenced(world: &impl World, keys: &[String]) -> 
     keys.is_empty() || save_position_and_delete(world, keys, None).await
 }
 
-/// Deletes the unreferenced objects in the next page of the store. `subrequests` is the invocation's remaining budget
-/// of outgoing requests. The sweep is skipped unless `FILE_SWEEP_COST` of them are left.
+/// Deletes the old, unreferenced objects in the next page of the store.
+///
+/// The first page is always listed, because it shows whether the store has more. If not, no position is needed, so an
+/// empty store costs no database request. Otherwise the page after the saved position takes its place. The empty
+/// position stands for the start of the store.
+///
+/// `subrequests` is the invocation's remaining budget of outgoing requests. Only those to the database count: one to
+/// read the position, and one to query the objects. Together they are `FILE_SWEEP_COST`.
 pub(crate) async fn sweep(world: &impl World, config: &Config, subrequests: &mut Subrequests) {
     let Some(store) = world.file_store() else { return };
     if !subrequests.has(FILE_SWEEP_COST) {
@@ -96,15 +102,17 @@ pub(crate) async fn sweep(world: &impl World, config: &Config, subrequests: &mut
         listed.inspect_err(|_| log_failure(world, "list"))
     };
     let Ok(mut page) = list_after("").await else { return };
-    // If everything fits on the first page, no position is read or saved.
     let tracks_position = page.has_more;
     if tracks_position {
         let position = sweep_position(world.database()).await.unwrap_or_default();
         if !position.is_empty() {
             match list_after(&position).await {
                 Ok(later_page) => page = later_page,
-                // Only reading the position is charged, since requests to the store do not count.
-                Err(_) => return subrequests.take(REQUEST_COST),
+                Err(_) => {
+                    // Only the position has been read.
+                    subrequests.take(REQUEST_COST);
+                    return;
+                }
             }
         }
     }
@@ -125,7 +133,8 @@ pub(crate) async fn sweep(world: &impl World, config: &Config, subrequests: &mut
     }
 }
 
-/// Deletes the unreferenced objects among `keys`. If `sweep_after` is given, it is saved as the sweep's position.
+/// Deletes the unreferenced objects among `keys`, and returns false on an error. If `sweep_after` is given, the
+/// transaction that finds them also saves it as the sweep's position.
 async fn save_position_and_delete(world: &impl World, keys: &[String], sweep_after: Option<&str>) -> bool {
     match unreferenced(world.database(), keys, sweep_after).await {
         Ok(keys) => delete(world, &keys).await,

@@ -28,15 +28,21 @@ const STAGING = { env: 'staging', others: [PRODUCTION] };
 
 /**
  * Plans a first deployment in `World`, an in-memory Cloudflare. The plan's `pendingApp` describes the app's own pending
- * deployment. The options are:
- * - `shop`: the app at Cloudflare, or null if it is not deployed.
- * - `config`, `others` and `scripts`: the app's wrangler configuration, its other environments, and its npm scripts.
- * - `hasReadableApp`: false if there is no app folder, or if it is unreadable. `localFault` then has the error.
- * - `events` and `vars`: Sealpost's service bindings and variables.
- * - `deployedBinding` and `deployedVars`: the `APP_EVENTS` binding and the variables of a running Sealpost.
+ * deployment.
+ *
+ * Options for the app's folder:
+ * - `config`, `others` and `scripts`: its wrangler configuration, its other environments, and its npm scripts.
+ * - `hasCloudflarePlugin`: whether it builds with Cloudflare's Vite plugin.
+ * - `hasReadableApp`: false if the folder is missing or unreadable. `localFault` then has the error.
+ *
+ * Options for the Sealpost that is to be deployed:
+ * - `events` and `vars`: its service bindings and variables.
  * - `env` and `shell`: the environment to deploy (empty for production), and the shell's variables.
- * - `hasCloudflarePlugin`: whether the app builds with Cloudflare's Vite plugin.
  * - `productionWorkers`: the Workers that receive production's events.
+ *
+ * Options for what already runs at Cloudflare:
+ * - `shop`: the app, or null if it is not deployed.
+ * - `deployedBinding` and `deployedVars`: Sealpost's `APP_EVENTS` binding and its variables.
  */
 function plan({
   env = '',
@@ -123,12 +129,16 @@ test('an app that may be live is never replaced without asking', () => {
     plan({ shop: { bindings: [], entrypoints: [] } }).pendingApp.why,
     'is deployed without this binding SEALPOST and MailEvents',
   );
+  // Even a new Worker can replace a live site, by taking over its routes.
   assert.equal(stepSummary({ ...STAGING, config: { routes: ['shop.example/*'] } }), 'unbound ask bound');
+  // The app has only a production environment, so deploying staging leaves it to the user.
   assert.equal(stepSummary({ env: 'staging', config: { env: '' } }), 'unbound say bound');
+  // In Cloudflare's CI, wrangler would upload the app in Sealpost's place.
   assert.equal(
     stepSummary({ deployedBinding: PLACEHOLDER_BINDING, shell: { WORKERS_CI: '1' } }),
     'unbound say bound retry',
   );
+  // Without the plugin, an older wrangler ignores the chosen environment, and would replace production.
   assert.equal(stepSummary({ ...STAGING, hasCloudflarePlugin: false }), 'unbound say bound');
 });
 

@@ -1,10 +1,10 @@
-//! Tests that protective limits (pauses, quotas and `per_day`) stop the mails that they should, let wanted mails
-//! through, and are reported to operators.
+//! Tests that protective limits stop the mails that they should, let wanted mails through, and are reported to
+//! operators. The limits are pauses, the provider's quota, and an app's own daily quota (`per_day`).
 //!
-//! The family `notice` is urgent here, and stands for sign-in codes.
+//! A family is a kind of mail. The family `notice` is urgent here, and stands for sign-in codes. A mailing is a large
+//! number of bulk mails. A tick is one run of the cron job, which queues due mails and raises alarms.
 //!
-//! A family is a kind of mail, and `per_day` is an app's daily quota. A mailing is a large number of bulk mails. A tick
-//! is one run of the cron job, which queues due mails and raises alarms.
+//! Short strings such as "a" and "junk" are arbitrary idempotency keys, or prefixes of them.
 
 use sealpost::config::Config;
 use sealpost_testkit::{
@@ -188,7 +188,8 @@ async fn an_exhausted_quota_is_probed_within_15_minutes_without_waking_the_whole
     let ids = world.record_notices(30).await;
     world.mailer.fault_always("daily_quota");
     world.run_with_redelivery_for(3 * HOUR, 2 * MINUTE).await;
-    // Only a few mails are woken to test (probe) the quota, so consumers rarely pick up the later half.
+    // Each time the pause expires, only the first few mails are woken to test (probe) the quota. So the later half of
+    // the 30 (`seq > 15`) is rarely claimed (picked up) by a consumer.
     let claims = world
         .sql("SELECT max(claim_count) FROM outbox WHERE seq > 15", vec![])
         .await;
@@ -221,8 +222,10 @@ async fn a_mailing_leaves_part_of_each_days_quota_for_urgent_mails() {
         )
         .await;
         for day in 0..2 {
+            // The mailing takes its share of today's quota, on top of the 20 mails of any earlier day.
             world.run_with_redelivery_for(4 * MINUTE, MINUTE).await;
             assert_eq!(world.mailer.accepted_count(), day * 20 + mailing_quota);
+            // Urgent mails use up the rest.
             for number in mailing_quota..20 {
                 let id = submit(&world, &[notice_with_key(&format!("c{day}{number}"))]).await;
                 assert_eq!(world.status(&id).await, "sent");
@@ -260,7 +263,7 @@ async fn a_held_receipt_does_not_wait_behind_a_newsletter() {
     let id = submit(&world, &[notice_with_key("receipt")]).await;
     world.config.daily_limits[0].per_day = 5;
     world.run_with_redelivery_for(2 * MINUTE, MINUTE).await;
-    // The receipt goes first. Bulk mails stop at 80% of the quota, which is four mails.
+    // The receipt goes first. Three bulk mails follow, and stop because 80% of the quota (4 of 5) is then used.
     assert_eq!(
         (world.status(&id).await.as_str(), world.mailer.accepted_count()),
         ("sent", 4)
@@ -316,8 +319,8 @@ async fn explain_and_admission_see_the_pauses_of_providers() {
             json!(["paused", "provider:resend", ["lift_pause", "cancel"]])
         );
     }
-    // The fallback has no batches and makes one call a second. So only about two minutes of mails (118) are queued,
-    // plus the waiting code.
+    // A tick queues what can be sent in about two minutes. The fallback, Cloudflare, has no batches and takes one mail
+    // a second. So only 118 of the 200 bulk mails are queued, plus the waiting code.
     world.lift_pause("provider:cloudflare").await;
     world.tick().await;
     assert_eq!(world.count_in_state("enqueued").await, 1 + 118);
@@ -326,7 +329,8 @@ async fn explain_and_admission_see_the_pauses_of_providers() {
 #[tokio::test]
 async fn a_run_of_failures_is_an_alarm_until_its_family_sends_again() {
     let world = world_with_urgent_notices(CLOUDFLARE).await;
-    // The tenth failure in a row raises the alarm, and the fifth success after it clears the alarm.
+    // Notices 0 to 9 fail, and the tenth failure (9) raises the alarm. Notices 10 to 14 are sent, and the fifth success
+    // (14) clears it. The reports in between are sent, but do not count, because they are another family.
     for number in 0..15 {
         let fails = number < 10;
         let alarms = usize::from((9..14).contains(&number));

@@ -1,9 +1,8 @@
 //! The simulation's coverage report shows which cases its runs have exercised.
 //!
-//! The report counts injected faults, state transitions of mails ("arrows"), invariant checks and notable situations. A
-//! long simulation fails if an expected count is zero, because that case was never tested.
-//!
-//! A *family* is a mail type. A *probe* is a trial call that tests whether a pause can end.
+//! The report counts injected faults, invariant checks, state transitions of mails (printed as "arrows") and notable
+//! situations (printed as "events"). A long simulation fails if an expected count is zero, because that case was never
+//! tested.
 
 use std::collections::BTreeMap;
 
@@ -11,26 +10,20 @@ use super::invariant::{INVARIANTS, Invariant};
 
 /// Situations that a long simulation must reach at least once, or the invariants about them would hold trivially.
 ///
-/// Each label is counted where its situation occurs. The labels use these terms:
-///
-/// - `pace`: a rate limit, so "a family's kept a call back" means that a family's limit delayed a call.
-/// - `letter`: a request that an app wrote directly into the database's letterbox table.
-/// - `requested`: a family that is sent despite complaints about other mail.
-/// - `emails`: the Resend-compatible API.
-/// - `at once`: a send without the queue, right after the response to the app.
-/// - `shared`: a batched provider call.
-/// - `group`: a transaction that several requests share.
-/// - `frozen`: the mail's provider request is already stored.
-/// - `bystander`: a run that checks that problematic mail does not delay legitimate mail.
+/// Each label has the form `topic: what happened`. Search for a label to find the condition under which it is counted.
 pub const REQUIRED_SITUATIONS: &[&str] = &[
+    // The rate limit of the provider, of a family (mail type) or of a recipient domain delayed a call.
     "pace: the provider's kept a call back",
     "pace: a family's kept a call back",
     "pace: a domain's kept a call back",
     "pace: a batch took its slots",
     "pace: a mail was put aside",
+    // Bulk mails are admitted to the queue gradually, so that they do not delay urgent ones.
     "bulk: a mail waited for its admission",
     "bulk: a mail was admitted",
     "priority: the urgent one went first",
+    // A pause holds mails back; a partial one only bulk mails and retries. It ends when a trial call (the probe)
+    // succeeds or an operator lifts it. Either wakes the waiting mails.
     "pause: a mail was put aside",
     "pause: a mail passed a partial one",
     "pause: a probe called",
@@ -40,33 +33,41 @@ pub const REQUIRED_SITUATIONS: &[&str] = &[
     "pause: what a lift woke",
     "recovery: a probe had no result",
     "recovery: a prober died",
+    // A letter is a request that an app writes directly into a table, the letterbox. Adopting it makes it a mail.
     "letter: put into the letterbox",
     "letter: woken",
     "letter: adopted",
     "letter: refused",
+    // Blocked recipients are left out of a mail, but a complaint does not block other mail that they request.
     "recipients: one was left out",
     "requested: sent in spite of a complaint",
+    // Requests to the Resend-compatible API.
     "emails: a mail was accepted",
     "emails: a batch was accepted",
+    // Sends that do not wait in the queue. "At once" is right after the answer to the app.
     "at once: a call to Resend",
     "at once: a call to Cloudflare",
     "at once: died after the answer",
     "at once: ended by the platform",
     "urgent: went past a backlog",
     "urgent: others got through a flood",
+    // Several mails share one batched provider call.
     "shared: one mail was refused",
     "shared: one was refused in a repetition",
     "shared: one was stopped",
     "operator: a dead letter got a copy",
     "shared: too late to stop one",
     "shared: repeated in spite of a suppression",
+    // Large attachments are kept outside the database.
     "file store: get",
     "file store: delete",
+    // Apps learn what became of their mails through a webhook, or by polling with a cursor.
     "app: a run of the webhook died",
     "app: a run started the next",
     "app: an event arrived twice",
     "app: an operator sent an event again",
     "app: a cursor expired",
+    // A second provider takes over from one that fails. A mail is in doubt if the first may have accepted it.
     "fallback: to Cloudflare",
     "fallback: to Resend",
     "fallback: to SES",
@@ -77,17 +78,20 @@ pub const REQUIRED_SITUATIONS: &[&str] = &[
     "fallback: a second copy",
     "fallback: a health check",
     "at once: a call to SES or a mail server",
+    // Concurrent requests share one transaction, which their leader runs.
     "group: of intakes",
     "group: of publications",
     "group: of ordinary events",
     "group: of other events",
     "group: a call ran alone",
     "group: a caller outlived its leader",
+    // The limit on mails to one person.
     "max_per_recipient: a copy went past it",
     "max_per_recipient: one was left out",
     "max_per_recipient: out at the fallback",
     "max_per_recipient: out of a shared call",
     "max_per_recipient: stopped in a group",
+    // An app's daily quota holds mails and later releases them. A frozen mail's provider request is already stored.
     "per_day: a copy was held",
     "per_day: a frozen mail was held",
     "per_day: counted, then at the fallback",
@@ -97,7 +101,9 @@ pub const REQUIRED_SITUATIONS: &[&str] = &[
     "per_day: released on a later day",
     "per_day: released on the same day",
     "per_day: repeated in doubt",
+    // Too many mails bounced.
     "bounces: a family was paused",
+    // Runs that check that problematic mail does not delay legitimate mail.
     "bystander: a junk address was refused",
     "bystander: a mail went to the others",
     "bystander: a code expired",

@@ -1,10 +1,14 @@
 // Types and helpers for the tokens of apps and operators, shared by `sealpost token` and `deploy`.
 //
-// The Worker's secrets hold only a token's hash, with its name and rules. The token `shop` has a secret of its own,
-// such as PRODUCER_TOKEN_SHOP_1A2B3C4D, or is an item in the list PRODUCER_TOKENS (for operators, OPERATOR_TOKENS).
+// The Worker's secrets never hold a token itself, only its hash. The token `shop` is stored in one of two ways:
 //
-// Rules in wrangler.toml replace those in the secret completely. If the secret has `per_day=100` (`ownRules`) and
-// PRODUCER_RULES has `shop: mails=own`, then only `mails=own` applies (`rules`), and the daily limit is `dropped`.
+// - In a secret of its own, with its rules. In the name PRODUCER_TOKEN_SHOP_1A2B3C4D, "producer" means app, and the
+//   end is the token's id: the first 8 digits of its hash.
+// - As an item without rules in a list, the secret PRODUCER_TOKENS (for operators, OPERATOR_TOKENS).
+//
+// Rules restrict what a token may do. Those in wrangler.toml replace those in the secret completely. If the secret has
+// `per_day=100` (`ownRules`) and PRODUCER_RULES has `shop: mails=own`, then only `mails=own` applies (`rules`), and the
+// daily limit is `dropped`.
 import { hash as digest, randomBytes } from 'node:crypto';
 import { parseSettings } from '../../lib/parser.mjs';
 
@@ -37,7 +41,7 @@ export interface Listing {
 
 export type ErrorMessage = string;
 
-/** Marks a hash for which no token exists. */
+/** Marks the hash of a placeholder: an entry that stands in for a removed token, and lets nobody in. */
 const PLACEHOLDER_MARK = '0'.repeat(32);
 
 /** The prefix of the settings and tokens of each kind. */
@@ -54,8 +58,10 @@ export const hasServiceBinding = ({ namedIn }: Token): boolean => namedIn.includ
 export const isPlaceholder = ({ hash }: Token): boolean => hash.includes(PLACEHOLDER_MARK);
 
 /**
- * A placeholder keeps the name, id and rules of a removed token, under a hash that no token has. The end of that hash
- * is random: the dashboard signs sessions with tokens' hashes, so they must not be guessable.
+ * A placeholder keeps the name, id and rules of a removed token, under a hash that no token has. It is needed while a
+ * setting still has that name, or the rules still apply to the app's mails.
+ *
+ * The hash ends randomly: the dashboard signs sessions with tokens' hashes, so they must not be guessable.
  */
 export const placeholderOf = (token: Token): Token => ({
   ...token,
@@ -63,15 +69,15 @@ export const placeholderOf = (token: Token): Token => ({
 });
 
 /** Returns the rules in a token's own secret, or undefined if they cannot be known. */
-export function ownRulesOf({ kind, ownRules, secret, namedIn, rules }: Token): string | undefined {
+export function ownRulesOf({ kind, ownRules, secret: secretName, namedIn, rules }: Token): string | undefined {
   if (typeof ownRules === 'string') return ownRules;
   // A Worker of 0.4.0 omits `ownRules`, so they are inferred. A list has no room for rules.
-  if (isList(secret)) return '';
+  if (isList(secretName)) return '';
   const areReplaced = namedIn.includes(`${PREFIX[kind]}_RULES`);
   return areReplaced ? undefined : rules;
 }
 
-/** Spells a token's name as the name of its secret does. */
+/** Spells a token's name as it appears within its secret's name: `my-shop` becomes `MY_SHOP`. */
 export const toSecretName = (name: string): string => name.toUpperCase().replaceAll('-', '_');
 
 /** The name of a token's own secret, without the id at its end. */
@@ -80,10 +86,10 @@ export const secretStem = (kind: Kind, name: string): string => `${PREFIX[kind]}
 /**
  * Whether a token of this name has a secret, ignoring case, - versus _, and the 8-digit id that ends a secret's name.
  */
-export const hasOwnSecret = (secrets: string[], kind: Kind, name: string): boolean =>
-  secrets.some((secret) => secret.slice(0, -8) === secretStem(kind, name));
+export const hasOwnSecret = (secretNames: string[], kind: Kind, name: string): boolean =>
+  secretNames.some((secretName) => secretName.slice(0, -8) === secretStem(kind, name));
 
-/** Computes the list that a Worker with these variables and secrets would return. */
+/** Computes what `GET /v1/tokens` would return for a Worker with these variables and secrets. */
 export function listingFrom(
   { BINDING_APPS, PRODUCER_RULES, OPERATOR_RULES }: Record<string, unknown>,
   secrets: Record<string, unknown>,

@@ -4,7 +4,11 @@
 //! The danger is an outdated backup: a mail that was waiting in Monday's backup may have been sent on Tuesday, and must
 //! not go out again after Wednesday's restore. `finish` prevents that.
 //!
-//! Each step is one request. `unmoved_view` reads the database's state, and fails if another has replaced it.
+//! To recognise an outdated backup, the database keeps `open_since_ids`: the backups since which it has been open.
+//! Opening it after a restore puts that backup's id last.
+//!
+//! Each step is one request. `unmoved_view` reads the database's state, and fails if the installation has moved to
+//! another database.
 
 use serde_json::{Value as Json, json};
 
@@ -68,19 +72,24 @@ impl<D: Database> StepContext<'_, D> {
 
     /// Completes the restore and opens the database. The command repeats this step until the response has `isOpen`.
     ///
-    /// If the backup may be outdated, the mails that were waiting in it may have been sent since. To avoid sending them
-    /// twice, they first get the state `unknown` (possibly sent, so not retried), and sending is paused.
+    /// The cases, in order:
+    ///
+    /// 1. This restore has already opened the database, but the response was lost. It is given again.
+    /// 2. Another command has taken over the database. The step fails.
+    /// 3. The backup is up to date. The database is opened.
+    /// 4. The backup may be outdated, and has waiting mails. One batch of them gets the state `unknown` (possibly sent,
+    ///    so not retried), and the database stays closed.
+    /// 5. The backup may be outdated, and no such mail is left. Sending is paused, and the database is opened.
     pub(super) async fn finish(&self) -> Result<Json, Failure> {
         let view = self.unmoved_view().await?;
         let (arguments, database) = (&self.arguments, self.database);
         let id = &arguments.backup;
-        let is_finished = !view.is_restoring() && !view.state.is_closed && view.state.open_since_ids.last() == Some(id);
-        if is_finished {
-            // The command repeats the step because the response was lost.
+        let was_opened_by_this_restore = view.state.open_since_ids.last() == Some(id);
+        if was_opened_by_this_restore && !view.is_restoring() && !view.state.is_closed {
             return Ok(json!({ "isOpen": true, "isPaused": view.state.is_paused }));
         }
         if view.state.restoring_from.as_ref() != Some(id) {
-            // Another command has taken over. Report it with the error that the database's own check would give.
+            // Another command has taken over. Report the error that the database's own check would give.
             return Err(DatabaseError::Constraint { guard: Some(REPLACED) }.into());
         }
         // Verify the row counts, and restore the triggers and `AUTOINCREMENT` counters.
@@ -90,7 +99,6 @@ impl<D: Database> StepContext<'_, D> {
         if loses_nothing {
             return self.open(&view, id, "complete").await;
         }
-        // Each request marks one batch of waiting mails, until none is left.
         let marked_count = load::mark_unknown(database, id, self.by.now, self.config.timing.skew).await?;
         if marked_count > 0 {
             return Ok(json!({ "unknown": marked_count }));
@@ -111,6 +119,7 @@ impl<D: Database> StepContext<'_, D> {
         let view = self.unmoved_view().await?;
         match view.phase() {
             Phase::Closed => {
+                // This is the backup that closed the database, or a placeholder if a move closed it without one.
                 let id = view
                     .state
                     .closed_by
@@ -128,10 +137,11 @@ impl<D: Database> StepContext<'_, D> {
         }
     }
 
-    /// Opens the database, and writes `result` to the operator log.
+    /// Opens the database, and writes `result` to the operator log. `id` is the backup that was restored, or that had
+    /// closed it.
     async fn open(&self, view: &DatabaseView<'_>, id: &String, result: &str) -> Result<Json, Failure> {
-        // Once mail is accepted again, every backup known so far is outdated. Store their ids, including the id in the
-        // setting `AWAITED_BACKUP` (a backup's, or that of `--leave-mails`), so that the setting counts as fulfilled.
+        // Once mail is accepted again, every backup known so far is outdated. A deployment may also carry an id: that
+        // of a backup to wait for, or one from `deploy --leave-mails`. Storing it marks that instruction as fulfilled.
         let mut outdated_ids = view.state.open_since_ids.clone();
         outdated_ids.extend(view.awaited_backup().cloned());
         outdated_ids.extend(view.unrecorded_leave_mails_id().cloned());
@@ -140,6 +150,7 @@ impl<D: Database> StepContext<'_, D> {
         outdated_ids.retain(|other| other != id);
         outdated_ids.push(id.clone());
         load::open(self.database, &view.state, &outdated_ids, id, result, &self.by).await?;
+        // `view` was read at the start of this request, so it lacks a pause that `finish` has just begun.
         Ok(json!({ "isOpen": true, "isPaused": view.state.is_paused || result == PAUSED }))
     }
 }

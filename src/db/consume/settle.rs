@@ -1,9 +1,13 @@
-//! Writes the outcomes of provider calls, which is called *settling* the mails. A Worker does this after its last call
-//! and, as part of the transaction in `open.rs`, between two rounds of calls.
+//! Writes the outcomes of provider calls, which is called *settling* the mails.
 //!
-//! An outcome can affect other mails too. If the provider is down, for example, sending is paused. When the pause
-//! expires, one trial call (the *probe*) goes out. If the probe fails, the pause is renewed for twice as long. If it
-//! succeeds, the pause ends and the waiting mails are *woken*: made due at once.
+//! An outcome can affect other mails too. If the provider is down, for example, sending is paused for a *scope*: all
+//! mail, one kind of mail, or one provider. When the pause expires, one trial call (the *probe*) goes out. If the probe
+//! fails, the pause is renewed for twice as long. If it succeeds, the pause ends.
+//!
+//! Two groups of waiting mails are then *woken* (made due at once), each by its own statement:
+//!
+//! - `wake_for_provider` wakes those whose retry waits for the provider to recover.
+//! - `wake` wakes those that were put aside because their kind of mail, or all mail, was paused (`Cause::Paused`).
 
 use super::change::{self, Change};
 use super::mail_states::MailState;
@@ -24,13 +28,13 @@ pub struct Settled {
     pub states: Vec<MailState>,
     /// For each of `PauseChanges::pauses`, whether this transaction started it.
     pub is_new_pause: Vec<bool>,
-    /// The pauses that have ended, each named by its scope: all mail, one kind of mail, or one provider.
+    /// The scopes whose pauses have ended.
     pub ended_scopes: Vec<String>,
     /// The alarms raised because a pause needs an operator.
     pub alarms: Vec<ActiveAlarm>,
 }
 
-/// Writes the mails' new states, and the `pause_changes`: the pauses and runs of refusals that the responses led to.
+/// Writes the mails' new states (`changes`), and what their outcomes mean for pauses (`pause_changes`).
 ///
 /// `token` identifies the caller's lock on its mails and probes.
 ///
@@ -51,13 +55,15 @@ pub async fn settle(
     settlement.read(&transaction.run(database).await?, now)
 }
 
-/// Handles to the results of the settling statements.
+/// Handles to the results of the settling statements. Between two rounds of calls, `open.rs` adds these statements to
+/// its own transaction. Call `add`, then `wake_unpaused_mails`, and `read` once the transaction has run.
 pub(super) struct SettleStatements {
     states: Option<Handle<MailState>>,
     ended_scopes: Option<Handle<String>>,
     is_new_pause: Vec<Handle<bool>>,
     alarm: Option<PauseAlarm>,
-    /// Whether a pause was probed or a mail was paused.
+    /// Whether `wake` must run, which it must in two cases. After a probe, the pause may be over. And a mail that is
+    /// put aside now may wait for a pause that somebody has ended since this Worker read it.
     may_have_mails_to_wake: bool,
     /// The ids of the mails that were made due.
     woken: Vec<Handle<String>>,
@@ -79,7 +85,8 @@ impl SettleStatements {
             streaks,
         } = pause_changes;
         let states = change::add(transaction, token, now, changes);
-        // A streak counts a provider's unexplained refusals in a row. `None` ends it.
+        // A streak counts a provider's unexplained refusals in a row, because refusals for several recipients suggest
+        // that our account is at fault. `None` ends it.
         for (provider, streak) in streaks {
             transaction.add(match streak {
                 Some(streak) => query!(
@@ -133,7 +140,7 @@ impl SettleStatements {
             woken.extend(results.all(ids)?);
         }
         let mut states = results.all_or_empty(self.states)?;
-        // If a mail's pause was lifted meanwhile, the mail was woken after its state was read, so correct its due time.
+        // A mail that this transaction both put aside and woke had its state read in between, so correct its due time.
         for mail in states.iter_mut().filter(|mail| woken.contains(&mail.id)) {
             mail.due_at = now;
         }
@@ -150,6 +157,11 @@ impl SettleStatements {
     }
 }
 
+/// The statement that starts a pause, or renews it for the next longer time in `waits`.
+///
+/// - `mail` is the mail whose call failed.
+/// - `mail_probes_at` is when a real mail must be the probe, if a health check that sends nothing may miss the fault.
+/// - `new_is_partial` says that this pause holds only bulk mail and retries, and so is weaker than a full pause.
 fn start_or_renew(pause: &NewPause, token: &str, now: Millis) -> Statement {
     query!(
         "consume/pause",

@@ -76,8 +76,11 @@ pub struct Submitted {
 
 /// Records a form with its business record and its mails (`intents`). A repeated form changes nothing.
 ///
-/// The first intent (request for a mail) must be the mail to the address in the form. `link_existing_mails` explains
-/// `other_route_keys`.
+/// An intent is a request for a mail, and has a key by which repeats are recognised. The first intent must be the mail
+/// to the address in the form.
+///
+/// One form may arrive by two routes, from a web page and through an app, which derive different keys for the same
+/// mail. `other_route_keys[i]` lists the keys that `intents[i]` would have on the other routes.
 ///
 /// Safe to retry: the business record is written only if the submission is new, and a mail only if its key is new.
 ///
@@ -124,7 +127,7 @@ pub async fn submit(
     );
     transaction.add(link_existing_mails(id, intents, other_route_keys));
     recording.insert(&mut transaction);
-    // The lead is written first, because its statement checks that the submission does not exist yet.
+    // A lead is written only if the submission is not stored yet, so its statement must come before the submission's.
     transaction.add(insert_lead(submission));
     transaction.add(query!(
         "flows/submission",
@@ -135,6 +138,7 @@ pub async fn submit(
         now,
         request
     ));
+    // A repeat leaves the stored submission unchanged, so that still has the id of an earlier `request`.
     let duplicate = transaction.fetch(query!("flows/submission_seen", id, request));
     transaction.add_all(insert_application_or_pledge(submission, intents));
     let (mails, results) = recording.commit(transaction, database).await?;
@@ -144,10 +148,8 @@ pub async fn submit(
     })
 }
 
-/// The statement that prevents a second mail if one form arrives first from a web page, and then through an app.
-///
-/// Submitters may derive different deduplication keys for the same mail. `other_route_keys` lists those keys for
-/// each intent. If a mail is stored under one of them, the intent's own key is linked to it, and becomes a duplicate.
+/// The statement that prevents a second mail if a form arrives by a second route. If a mail is stored under one of an
+/// intent's `other_route_keys`, the intent's own key is linked to that mail, so the intent counts as a duplicate.
 fn link_existing_mails(id: &str, intents: &[NewIntent], other_route_keys: &[Vec<String>]) -> Statement {
     let mails = intents.iter().zip(other_route_keys).map(|(intent, other_keys)| {
         serde_json::json!({

@@ -1,7 +1,7 @@
 -- Query: the new spam complaints and permanent bounces for which a recipient is to be blocked. `receipts` holds the
 -- events that providers report, where `news` is the type and `detail` the kind of bounce.
 
--- Unprocessed events about a stored mail.
+-- Part 1: unprocessed events about a stored mail.
 SELECT
   CASE
     WHEN r.recipient_hash IS NOT NULL THEN r.recipient_hash
@@ -19,20 +19,28 @@ WHERE r.outbox_id IS NOT NULL
   AND (r.news = 'complained' OR (r.news = 'bounced' AND r.detail = 'permanent'))
 
 UNION ALL
--- Events that have just arrived and match no stored mail. They count if their mail may once have been here.
+-- Part 2: events that have just arrived and match no stored mail. Ann may complain about a mail that has been deleted
+-- since, and must still be blocked. But if this database has never lost a mail, the event is not about one of its own.
+--
+-- So an event counts if it is reliable, and mails are missing here. There are two signs of reliability: the event
+-- carries a Sealpost mail id (`tagged_id`), and the provider says exactly which recipient it concerns (`is_exact`).
+--
+-- - A complaint needs either sign.
+-- - A bounce needs both, and must be permanent. It might be about somebody in `cc`, and blocks even sign-in codes.
+--
+-- The mail's family (kind of mail) is unknown, and is left empty.
 SELECT recipient_hash, news = 'complained', at, tagged_id AS outbox_id, '' AS family
 FROM receipts
 WHERE outbox_id IS NULL
   AND received_at = :now
   AND CASE
-    -- First, reject unreliable events.
-    -- An event must carry a Sealpost mail id (`tagged_id`) or reliably name its recipient (`is_exact`).
+    -- Unreliable: it has neither sign.
     WHEN tagged_id IS NULL AND NOT is_exact THEN false
-    -- A bounce needs both: it might be about somebody in `cc`, and blocks even sign-in codes.
+    -- Unreliable: it is neither a complaint nor a permanent bounce with both signs.
     WHEN news <> 'complained' AND (tagged_id IS NULL OR NOT is_exact OR detail IS NOT 'permanent') THEN false
-    -- Second, this database must be missing some mails. They may have been deleted for their age.
+    -- The event is reliable. It counts if mails have ever been deleted for their age.
     WHEN (SELECT deleted FROM outbox_deletion WHERE id = 1) THEN true
-    -- Or they may have been lost by restoring an outdated backup, which is logged with the result 'paused'.
+    -- It also counts if an outdated backup has ever been restored. Such a restore pauses sending, and is logged so.
     ELSE EXISTS (
       SELECT 1
       FROM operator_log

@@ -1,10 +1,13 @@
--- Expression: how much of an app's daily sending quota is set aside for mails that waited for it, have been released,
--- and are not sent yet. `quota` is the app's item in the JSON list of quotas.
+-- Expression: how much of an app's daily quota of recipients is reserved. A mail that waited for quota is released some
+-- time before it is charged. Without a reservation, the same quota would be given to further mails meanwhile.
+--
+-- The enclosing query supplies `quota`, the app's item in the JSON list of all quotas. `quota.key` is its index.
 (
   -- {daily_weight} is the number of recipients of `o`, or 0 if it has already been charged today.
   SELECT coalesce(sum({daily_weight}), 0)
+  -- Besides counts, this table holds the reservations: rows of the kind 'released', whose `name` is a mail's id.
   FROM outbox_daily_counts reservation
   CROSS JOIN outbox o ON o.id = reservation.name
-  -- {quota_of_mail} is the index in that list of the quota that applies to `o`.
+  -- Keep only this app's mails. {quota_of_mail} is the index of the quota that applies to `o`.
   WHERE reservation.kind = 'released' AND {quota_of_mail} = quota.key
 )

@@ -1,24 +1,29 @@
--- Condition: every `to` address of the `requested` mail is blocked by a suppression `s`. For example, it is false for
--- a mail to Ann and Bob if only Ann is blocked. In Rust this is `Suppression::stops`.
+-- Condition: a mail that an app submits has nobody left to go to, because all its `to` addresses are blocked. It is
+-- false for a mail to Ann and Bob if only Ann is blocked. `requested.value` is the mail, as JSON.
+--
+-- An address is blocked by a suppression, which is stored after a bounce or a spam complaint, for example. There is one
+-- exemption: if Ann has only reported the newsletter as spam, she still gets a password reset that she asks for.
+--
+-- `Suppression::stops` has the same rule in Rust.
 NOT EXISTS (
-  -- Look for a recipient who may get the mail.
+  -- Look for a recipient whom no suppression blocks.
   SELECT 1
   FROM json_each(requested.value, '$.to_hashes') recipient
   WHERE NOT EXISTS (
     SELECT 1
     FROM suppressions s
     WHERE s.recipient_hash = recipient.value
-      -- A suppression covers all mail ('*') or one kind of mail.
+      -- A suppression covers all mail ('*') or one family (kind of mail).
       AND s.family IN ('*', requested.value ->> 'family')
       -- {suppression_in_force} is true if the suppression has neither expired nor been lifted.
       AND {suppression_in_force}
-      -- Ignore the suppression if the mail is exempt, which takes all three of these:
+      -- The mail is not exempt. To be exempt it must pass all three tests, and a NULL counts as failing.
       AND (
-        -- Recipients ask for this mail themselves, as with a password reset.
+        -- 1. Its family has the flag 'requested': recipients ask for such mail themselves.
         requested.value ->> 'requested'
-        -- The suppression allows such mail by now. With NULL, it never does.
+        -- 2. Complaints are by now the suppression's only reason. `spares_from` is when that begins, or NULL for never.
         AND s.spares_from <= :now
-        -- This kind of mail is missing from the comma-separated list of those that the person reported as spam.
+        -- 3. Its family is not in the comma-separated list of those that the person complained about.
         AND instr(',' || s.complained_about || ',', ',' || (requested.value ->> 'family') || ',') = 0
       ) IS NOT TRUE
   )

@@ -6,12 +6,15 @@
 //!
 //! Its IO steps, and what a crash right after each leaves behind:
 //!
-//! 0. If the current settings refuse some intents, *read* whether those are duplicates. Then *write* any large
-//!    attachments to the file store. After a crash the relay (the job that runs every minute) deletes them.
-//! 1. *Record* (one transaction): mails, keys, content, attachments and first events. After a crash the app repeats the
+//! 0. *Read*, only if the current settings refuse some intents, whether those are duplicates of mails accepted earlier.
+//! 1. *Write* any large attachments to the file store. After a crash the relay (the job that runs every minute)
+//!    deletes them.
+//! 2. *Record* (one transaction): mails, keys, content, attachments and first events. After a crash the app repeats the
 //!    request and gets the same ids, and the relay queues the mails a little later.
-//! 2. *Respond* with 202, whether or not the queue is available.
-//! 3. *Publish* the mails' ids to the queue, after the response (see [`crate::pipeline::publish`]).
+//! 3. *Respond* with 202, whether or not the queue is available.
+//! 4. *Publish* the mails' ids to the queue, after the response (see [`crate::pipeline::publish`]).
+//!
+//! As a shortcut, a mail may be sent *inline*: right away, without waiting for the queue.
 
 mod duplicates;
 mod families;
@@ -69,7 +72,12 @@ pub async fn record_intents(
     record_parsed(world, config, &intents, &[]).await
 }
 
-/// Records intents that are already parsed.
+/// Records intents that are already parsed. For example, a request has the keys A, B and A, and B is already stored:
+///
+/// - `new_rows` has a prepared row for each intent: A, B, A.
+/// - `distinct` is what goes to the database: A, B. `occurrences` maps the three intents to these two.
+/// - `recorded.rows` is what the database then has: the new A, and the earlier B.
+/// - `accepted.mails` again has an item for each intent, and the last two are marked as duplicates.
 ///
 /// A *revision* is a number that an app raises to send a new version of a mail under the same key. For the keys in
 /// `revisions`, the highest revision replaces the others.
@@ -95,8 +103,8 @@ pub(crate) async fn record_parsed(
         intents: &distinct,
         revisions,
         is_urgent: distinct.iter().any(|intent| is_urgent(intent, config)),
-        // Concurrent requests may share the transaction. If this one runs alone, the database's Durable Object is
-        // invited to send the mail right away.
+        // Concurrent requests may share a transaction, unless they are urgent. If this one runs alone, the Durable
+        // Object that hosts the database is invited to send the mail inline.
         when_alone: &|| offer_to_durable_object(world, &new_rows, config, now),
     };
     let recorded = match record(world, intake, now).await {
@@ -119,7 +127,8 @@ pub(crate) async fn record_parsed(
             None => {}
         }
     }
-    disable_inline_send_if_busy(&mut accepted.to_publish, recorded.requests);
+    let requests_in_transaction = recorded.requests;
+    disable_inline_send_if_busy(&mut accepted.to_publish, requests_in_transaction);
     log_recorded(world, &accepted, &new_rows);
     Ok(accepted)
 }
@@ -141,8 +150,9 @@ fn log_recorded(world: &impl World, accepted: &Accepted, new_rows: &[NewIntent])
 
 /// Returns for each intent the error, if any, with which the current settings refuse it.
 ///
-/// A duplicate of a recorded mail is not refused, or the app would assume that the mail was lost. The exception is
-/// `NotAllowed` for another app's mail, whose existence must not be revealed.
+/// The settings may have changed since an app first sent the request that it now repeats. A duplicate of a recorded
+/// mail is therefore not refused, or the app would assume that the mail was lost. The exception is `NotAllowed` for
+/// another app's mail, whose existence must not be revealed.
 pub(crate) async fn refusals<'a>(
     world: &impl World,
     intents: &'a [Intent],

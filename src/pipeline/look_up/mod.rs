@@ -10,6 +10,9 @@
 //! 2. *Call* the provider, one read in each slot. A crash has the same effect as after step 1.
 //! 3. *Finish* (one transaction): a mail that was found becomes `sent`, the others get the time of their next look-up,
 //!    and unused slots are returned. If the database's response is lost, the mail's row still shows the result.
+//!
+//! For each mail, step 2 yields a `SearchResult`, whose `SearchEnd` says how the search ended. Step 3 writes that as a
+//! `Finding`, and reads the mail's row back as `LookedUp`. The caller's `LookUpReport` combines the search and the row.
 
 mod search;
 
@@ -131,9 +134,10 @@ pub async fn look_up(
     request: &LookUpRequest<'_>,
 ) -> Result<Vec<LookUpReport>, DatabaseError> {
     let now = world.now();
+    let is_by_relay = request.attribution.is_none();
     let begin_request = BeginRequest {
         ids,
-        due_only: request.attribution.is_none(),
+        due_only: is_by_relay,
         now,
         look_up_at: now.plus(RETRY_WAIT_BASE),
         calls_max: request.calls_max,
@@ -191,6 +195,7 @@ impl SearchResult<'_> {
         }
     }
 
+    /// The result for a mail whose row has not become `sent`.
     const fn conclusion_if_not_sent(&self) -> LookUpResult {
         match &self.end {
             // A mail that was found becomes `sent`, unless another mail has its message id.
@@ -214,8 +219,8 @@ impl SearchResult<'_> {
         }
     }
 
-    /// How long to wait if the search made no call, or if a missing permission or a rate limit cut it short. `None`
-    /// after a full search.
+    /// The wait before the next look-up, if the search had no fair chance: it made no call, or a missing permission or
+    /// a rate limit cut it short. `None` for any other search, even one whose calls got no response.
     fn wait_if_cut_short(&self) -> Option<Duration> {
         match self.end {
             SearchEnd::Stopped(SearchStop::OutOfCallsOrTime) if self.calls == 0 => Some(RETRY_WAIT_BASE),
@@ -232,10 +237,13 @@ impl SearchResult<'_> {
         }
     }
 
-    /// Builds the update for the mail's row. Only a full search by the relay counts towards [`LOOK_UPS_MAX`].
+    /// Builds the update for the mail's row. A search that was cut short sets its own wait, and does not count towards
+    /// [`LOOK_UPS_MAX`]. Any other is followed by the doubling wait, and counts if the relay made it.
     fn row_update(&self, request: &LookUpRequest<'_>, now: Millis) -> Finding {
         let wait = self.wait_if_cut_short();
-        let counts = request.attribution.is_none() && wait.is_none();
+        let was_cut_short = wait.is_some();
+        let is_by_relay = request.attribution.is_none();
+        let counts = is_by_relay && !was_cut_short;
         let look_ups = self.mail.look_ups.saturating_add(u32::from(counts));
         let backoff = doubled(RETRY_WAIT_BASE, self.mail.look_ups, RETRY_WAIT_CAP);
         Finding {

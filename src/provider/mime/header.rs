@@ -38,6 +38,7 @@ pub(super) fn encode_header(name: &str, value: &str) -> String {
     // Standard headers such as `Disposition-Notification-To` hold addresses.
     let has_addresses = lower.ends_with("-to") && !lower.starts_with("x-");
     let ascii = if lower == MESSAGE_ID && !value.contains('<') {
+        // The app has left out the angle brackets that an id needs.
         encode_structured(name, &format!("<{}>", value.trim()))
     } else if lower == "list-id"
         && let Some((phrase, id)) = value.rsplit_once('<')
@@ -178,7 +179,14 @@ fn after_encoded_word(opened: &str) -> Option<&str> {
     (is_ascii_word(charset, b"-_*") && is_text).then_some(rest)
 }
 
-/// Encodes a free-text value. Leading and trailing spaces are preserved, unless the app has already encoded the text.
+/// Encodes a free-text value. There are three cases:
+///
+/// 1. Plain ASCII stays as it is. So does text that the app has already encoded, except that it is trimmed.
+/// 2. Any other subject or JSON object is encoded as a whole.
+/// 3. In all other text, only the words that need it are encoded.
+///
+/// Even an ASCII word needs encoding if it is too long for a line, or carries the text's leading or trailing spaces,
+/// which a client would drop.
 fn encode_unstructured(name: &str, text: &str) -> String {
     let is_encoded_by_app = text.contains("=?") && needs_no_encoding(text);
     let words = words(if is_encoded_by_app { text.trim() } else { text });
@@ -215,9 +223,11 @@ fn encode_structured(name: &str, text: &str) -> String {
         } else if let Some(comment) = within('(', ')') {
             format!("({})", encode_words(name, comment))
         } else if let Ok(bare) = address::from_parts(token, None) {
+            // This is an address without angle brackets. Parsing has converted it to ASCII.
             format!(" {}", bare.email)
         } else {
-            // This is a display name. Its encoded words need one space on each side.
+            // This is a display name. Its encoded words need exactly one space on each side, so the spaces that follow
+            // it in `rest` are skipped.
             let unquoted = token.strip_prefix('"').and_then(address::unquote);
             let phrase = unquoted.as_ref().map_or(token.trim_matches(' '), |(phrase, _)| phrase);
             rest = rest.trim_start_matches(' ');

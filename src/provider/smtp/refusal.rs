@@ -41,8 +41,12 @@ const GMAIL_DAILY_LIMIT: &str = "5.4.5";
 const SENDER_KEYWORDS: &str =
     "sender address|sender identity|sender verif|sendasdenied|send as this|sending domain|from address";
 
-/// Classifies the refusal that ended the dialogue at `step`. Faults of our account or the server are ruled out first,
-/// and only then can the recipient or the mail be blamed.
+/// Classifies the refusal that ended the dialogue at `step`. The first case that applies decides:
+///
+/// 1. Our account or the server is at fault. This comes first, so that no mail fails for a fault that is not its own.
+/// 2. A temporary reply (4xx) is `Declined` if it is about the recipient or greylisting.
+/// 3. A permanent reply (5xx) is `Refused` if it clearly blames the recipient, the mail's size or its content.
+/// 4. Anything else is `Unexplained`.
 pub(super) fn classification(step: Step, reply: &Reply) -> ProviderResponse {
     if let Some(response) = account_or_server_fault(step, reply) {
         return response;
@@ -110,6 +114,7 @@ fn configuration_fault(step: Step, reply: &Reply) -> Option<ProviderResponse> {
     }
     let denies_relay = words.contains_any("relay") && words.contains_any("denied|not permitted|not allowed|unable");
     if step == Step::Recipient && denies_relay {
+        // "Relay access denied": the server takes our mail only for certain recipients, such as its own domains.
         return Some(misconfigured(Code::TestingRecipient));
     }
     // The remaining rules apply only to permanent refusals.
@@ -117,16 +122,21 @@ fn configuration_fault(step: Step, reply: &Reply) -> Option<ProviderResponse> {
         return None;
     }
     let may_require_login = step == Step::Sender || (step == Step::Recipient && !is_about_the_recipient(reply));
-    // The first match wins. The first three are the wording of Amazon SES.
-    if words.contains_any("identities failed") || reply.text.contains("identity/") {
+    // Amazon SES calls a verified address or domain an identity, and may restrict an account to those.
+    let ses_refuses_identity = words.contains_any("identities failed") || reply.text.contains("identity/");
+    let ses_denies_permission = words.contains_any("not authorized to perform");
+    let ses_suspended_account = words.contains_any("sending paused|sending suspended");
+    let rejects_our_host = words.contains_any("client host rejected|helo command rejected");
+    let rejects_sender_for_everybody = is_about_the_sender(reply) && !words.contains_any("this recipient");
+    if ses_refuses_identity {
         Some(misconfigured(Code::TestingRecipient))
-    } else if words.contains_any("not authorized to perform") {
+    } else if ses_denies_permission {
         Some(misconfigured(Code::Unauthorized))
-    } else if words.contains_any("sending paused|sending suspended") {
+    } else if ses_suspended_account {
         Some(misconfigured(Code::AccountSuspended))
-    } else if words.contains_any("client host rejected|helo command rejected") {
+    } else if rejects_our_host {
         Some(misconfigured(Code::Unauthorized))
-    } else if is_about_the_sender(reply) && !words.contains_any("this recipient") {
+    } else if rejects_sender_for_everybody {
         Some(misconfigured(Code::DomainNotVerified))
     } else if may_require_login && words.contains_any("authenticat") {
         // The server asks for a login, but perhaps only for this sender or recipient.

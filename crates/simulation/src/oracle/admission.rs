@@ -4,6 +4,10 @@
 //! - Bulk mails are admitted only by the relay, the job that runs every minute, or singly by an operator.
 //! - The relay admits no more than the rate limits of the provider and the family (kind of mail) can send within its
 //!   next two runs. If that is 120 mails, and the *backlog* (admitted and unfinished) is 50, it may admit 70.
+//!
+//! The relay counts the backlog in one transaction and admits mails in a later one, while other Workers change it. The
+//! oracle does not know which transaction counted. So it holds the relay only to the *known backlog*: the mails that
+//! were in the backlog at all its transactions. If it was A and B, and then B and C, only B was certainly counted.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,8 +19,7 @@ use crate::store::OutboxRow;
 
 #[derive(Default)]
 pub(super) struct Tracker {
-    /// For each run of the relay, the mails that were in the backlog at all its transactions since it last admitted
-    /// any. It must have counted these. Other mails changed while it ran, so it may have missed them.
+    /// The ids in the known backlog of each run of the relay, since the run began or last admitted mails.
     known_backlog: BTreeMap<u64, BTreeSet<String>>,
 }
 
@@ -64,14 +67,15 @@ impl State {
             return self.count_waiting_bulk_mail(who.clock_at(now));
         }
         self.report.count_situation("bulk: a mail was admitted");
-        // The relay counts afresh before it admits more.
+        // The relay counts afresh before it admits more, so its next transaction starts a new known backlog.
         self.admission.known_backlog.remove(&who.invocation);
-        // The mails that were just admitted must not count as backlog too.
+        // If this transaction started the known backlog, the mails just admitted are in it, and would count twice.
         backlog.retain(|row| commit.before.get(&row.id).is_some_and(is_admitted));
         for (family, count) in &admitted {
             let family_backlog = backlog.iter().filter(|row| row.family == *family).count();
             self.check_capacity(family, *count, family_backlog, self.family_interval_ms(who, family));
         }
+        // The provider's rate limit covers all families together.
         self.check_capacity("*", admitted.values().sum(), backlog.len(), self.rate_limits().provider);
     }
 
@@ -90,6 +94,7 @@ impl State {
         }
     }
 
+    /// Notes for the coverage report that the relay has left a due bulk mail waiting.
     fn count_waiting_bulk_mail(&mut self, worker_now: i64) {
         let is_due = |row: &OutboxRow| row.relay_at.is_some_and(|at| at <= worker_now);
         if self.rows.values().any(|row| awaits_admission(row) && is_due(row)) {

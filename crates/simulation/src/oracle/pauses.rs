@@ -7,8 +7,8 @@
 //! - No attempt is opened in a scope that is paused according to the Worker's own clock.
 //! - An operator's pause lasts until the confirmed time, unless somebody lifts it.
 //!
-//! A *partial* pause holds only bulk mail, and non-urgent mail that has been refused before. It applies only to claims
-//! that have read it.
+//! A *partial* pause is for a fault that may lie with a few recipients. It holds only bulk mail, and non-urgent mail
+//! that has been refused before. It does not bind a consumer that claimed its mail before the pause began.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -93,6 +93,7 @@ impl State {
         };
         self.check_new_probes(commit.who, pauses);
         self.count_postponed_mails(commit);
+        // A provider's event may prove that a probe's mail was sent earlier. That counts as the probe's one call.
         self.record_proofs_as_probe_calls(commit);
         for (id, attempt) in Rc::clone(&self.attempts).iter() {
             if !commit.attempts_before.contains_key(id) {
@@ -129,7 +130,15 @@ impl State {
         }
     }
 
-    /// Checks a newly opened attempt against the pauses of each of its scopes.
+    /// Checks a newly opened attempt against the pause that each of its scopes had before the transaction:
+    ///
+    /// - No pause: the attempt is allowed.
+    /// - A partial pause: it depends on the mail.
+    /// - A pause whose probe this token already held, as when a transaction is repeated: allowed.
+    /// - Any other pause whose time is not up: a violation.
+    /// - Any other pause whose time is up: allowed only if the transaction has made this token the probe.
+    ///
+    /// Whatever is stored, an attempt before the end that was confirmed to an operator is a violation.
     fn check_attempt_against_pauses(&mut self, row: &OutboxRow, token: &str, pauses: PauseChange<'_>, store: &Store) {
         let is_probe = |scope: &str| {
             pauses
@@ -139,10 +148,9 @@ impl State {
         };
         for scope in scopes_of(row).iter().map(String::as_str) {
             if is_probe(scope) {
+                // Remember the probe for the later checks of its calls.
                 self.probes.start(token, scope);
             }
-            let confirmed_until = self.pauses.confirmed_until.get(scope).copied().unwrap_or(i64::MIN);
-            // A repeated transaction finds the probe that its first run took, which does not block it.
             let blocking_pause = pauses
                 .before
                 .get(scope)
@@ -161,6 +169,7 @@ impl State {
                     self.add_violation(Invariant::PausesRespected, what);
                 }
             }
+            let confirmed_until = self.pauses.confirmed_until.get(scope).copied().unwrap_or(i64::MIN);
             if confirmed_until > pauses.worker_now {
                 self.report.checked(Invariant::PausesRespected);
                 let what = format!("{} is opened while an operator has {scope} paused", row.id);
@@ -189,6 +198,7 @@ impl State {
         self.report.checked(Invariant::PausesRespected);
         let snapshots = self.pause_since_claim(token, scope);
         if snapshots.iter().any(Option::is_none) {
+            // The pause was absent at some time since the claim, so the consumer need not know of it.
             return;
         }
         let is_in_force = snapshots.iter().flatten().all(|pause| pause.until > worker_now);

@@ -2,6 +2,9 @@
 //!
 //! A fact is a business event, such as an invitation, for which apps request a mail. However often it is submitted, at
 //! most one mail may be sent. All personal data contains `MARKER`, so that leaks can be found.
+//!
+//! A *family* is a mail type. Mails of `BATCH_FAMILY` are sent in batches, and never during its *quiet hours* at night.
+//! Those of `HELD_FAMILY` wait until the run's last deployment, and those of `SHADOW_FAMILY` are only recorded.
 
 use sealpost::config::Config;
 use sealpost::mail::message::address;
@@ -15,7 +18,7 @@ use crate::oracle::{ExpectedMail, Recipient};
 use crate::store::SOON_GONE;
 use crate::times::{self, Times};
 
-/// A zone in which most runs begin outside quiet hours.
+/// Most runs begin at midnight UTC. That is morning in this zone, so quiet hours do not delay their mails.
 const MORNING_ZONE: &str = "Asia/Tokyo";
 
 /// A business event, with its intent: the JSON with which an app requests the mail.
@@ -23,7 +26,7 @@ const MORNING_ZONE: &str = "Asia/Tokyo";
 pub struct Fact {
     pub name: String,
     pub to: String,
-    /// The mail type, which determines the intent's key fields and template.
+    /// Determines the intent's template, and the fields of the key by which repeats are recognised.
     pub family: &'static str,
     pub intent: Json,
     /// A conflicting intent: the same key with different data.
@@ -45,11 +48,12 @@ impl Fact {
         numbers.map(|number| Self::new(number, family)).collect()
     }
 
-    /// The expected recipients, times and files of the fact's mail, with which the oracle compares provider calls.
+    /// The recipients, times and files that a provider call for this fact must have.
     pub fn expected_mail(&self, config: &Config) -> ExpectedMail {
         let list = |name: &str| self.intent[name].as_array().into_iter().flatten();
         let text = |value: &Json| value.as_str().expect("a text").to_owned();
-        // Skip the first address, which is `self.to` and is added below.
+        // Scenarios that add recipients first turn `to` into an array that begins with `self.to`, which is skipped
+        // here. Other facts have none of these arrays, so `others` is empty.
         let others = ["to", "cc", "bcc"]
             .into_iter()
             .flat_map(|field| list(field).map(move |one| (field, text(one))))
@@ -70,12 +74,14 @@ impl Fact {
     }
 
     pub fn with_window(number: u32, family: &'static str, not_before: Option<i64>, not_after: Option<i64>) -> Self {
-        build(number, family, not_before, not_after, true)
+        let is_renderable = true;
+        build(number, family, not_before, not_after, is_renderable)
     }
 
     /// An invitation that lacks data for its template, and so becomes a dead letter.
     pub fn unrenderable(number: u32) -> Self {
-        build(number, "invitation", None, None, false)
+        let is_renderable = false;
+        build(number, "invitation", None, None, is_renderable)
     }
 }
 
@@ -105,21 +111,27 @@ pub fn fact(choices: &Choices, number: u32, start: i64) -> Fact {
         7 => (Some(start + 2 * MINUTE), Some(start + 20 * MINUTE)),
         _ => (None, None),
     };
-    let complete = choices.below(stream, 10) < 9;
-    build(number, family, not_before, not_after, complete)
+    let is_renderable = choices.below(stream, 10) < 9;
+    build(number, family, not_before, not_after, is_renderable)
 }
 
-/// Builds a fact with the given send window. If `complete` is false, an invitation loses template data and cannot be
-/// rendered.
-fn build(number: u32, family: &'static str, not_before: Option<i64>, not_after: Option<i64>, complete: bool) -> Fact {
+/// Builds a fact with the given send window. `is_renderable` matters only for invitations.
+fn build(
+    number: u32,
+    family: &'static str,
+    not_before: Option<i64>,
+    not_after: Option<i64>,
+    is_renderable: bool,
+) -> Fact {
     let name = format!("fact {number}");
     let to = format!("{MARKER}.{number}@example.org");
     let mut intent = json!({ "family": family, "to": { "email": to, "name": format!("{MARKER} Ada") } });
-    // Two families with time constraints get their key and data from `times.rs`.
-    let with_times = times::content(family, &name);
+    // Add the family's key and content. `times::content` has them for the two families that test time constraints, and
+    // returns `None` for the others.
+    let timed_content = times::content(family, &name);
     match family {
-        _ if with_times.is_some() => {
-            let content = with_times.expect("it is there");
+        _ if timed_content.is_some() => {
+            let content = timed_content.expect("it is there");
             let members = intent.as_object_mut().expect("an object");
             members.extend(content.as_object().expect("an object").clone());
         }
@@ -141,7 +153,6 @@ fn build(number: u32, family: &'static str, not_before: Option<i64>, not_after: 
             ]);
         }
         BATCH_FAMILY => {
-            // This family has quiet hours at night. Most runs begin at midnight UTC, which is morning in this zone.
             intent["timeZone"] = json!(MORNING_ZONE);
             intent["key"] = json!({ "campaignId": "spring", "contactId": name });
             intent["content"] = json!({ "subject": format!("{MARKER} of {name}"), "text": "Good news." });
@@ -150,8 +161,9 @@ fn build(number: u32, family: &'static str, not_before: Option<i64>, not_after: 
             intent["key"] = json!({ "invitationId": name });
             intent["data"] = json!({ "company": "Example", "inviterName": format!("{MARKER} Eve"), "programme": "it",
                 "acceptUrl": "https://example.org/accept" });
-            if !complete {
-                // The simulated database drops a field with this value when it stores the mail.
+            if !is_renderable {
+                // The template needs this field. The request has it and is accepted, but the simulated database drops
+                // the value `SOON_GONE` when it stores the mail, so rendering fails later.
                 intent["data"]["programme"] = json!(SOON_GONE);
             }
         }

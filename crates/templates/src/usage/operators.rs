@@ -1,8 +1,14 @@
 //! Infers at build time what a template's operators demand of the mail's data.
 //!
 //! `{{ price * 2 }}` means that `price` must be present (`Use::Required`) and must be a number (`Kind::Number`).
-//! `visit_expression` records that, and appends a filter to `price` in the source, which checks the value when a mail
-//! is rendered. The comments below write such a filter as `|check`.
+//! `visit_expression` handles such an operand in three steps, which can also be taken singly:
+//!
+//! 1. `resolve` finds its `Referent`: a known path in the data, data at an unknown path, or a computed value.
+//! 2. `record_use` notes the demand on that path. `Kind::Tested`, for a mere condition, allows any type.
+//! 3. `add_check` appends a filter to it in the source, which checks the value when a mail is rendered. The comments
+//!    below write that filter as `|check`.
+//!
+//! Where several edits of the source fall on one position, their `Rank` orders them.
 
 use minijinja::machinery::ast::{BinOp, BinOpKind, Expr, Slice, Spanned};
 
@@ -38,6 +44,7 @@ impl<'a> Analyser<'a, '_> {
         // `-a|check` would negate before checking, so write `-(a|check)`.
         if let Some(start) = start_of_path(operand) {
             self.edit(Edit::insert(start, Rank::Opening, "("));
+            // The filter `_seen` rejects nothing. It records the value, in case its type makes the negation fail.
             let mut check = Check::new("_seen", operand, Kind::Number);
             check.suffix = ")";
             self.add_check(check, &number);
@@ -77,7 +84,8 @@ impl<'a> Analyser<'a, '_> {
             BinOpKind::Lt | BinOpKind::Lte => visit_operands(Required, Optional, Kind::Printable),
             BinOpKind::Gt | BinOpKind::Gte => visit_operands(Optional, Required, Kind::Printable),
             BinOpKind::Concat => visit_operands(usage.for_operands(), usage.for_operands(), Kind::Printable),
-            // `+` joins texts as well as adding numbers, so its operands' type depends on the context.
+            // `+` joins texts as well as adding numbers. Without a string literal, an operand is probably a number
+            // (`Summand`). In a sum of money it must be one, or "1" + "2" would give "12".
             BinOpKind::Add if has_text(left) || has_text(right) => visit_operands(Required, Required, Kind::Any),
             BinOpKind::Add if usage == Use::MoneyOperand => visit_operands(usage, usage, Kind::Summand),
             BinOpKind::Add => visit_operands(Required, Required, Kind::Summand),

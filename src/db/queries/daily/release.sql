@@ -1,25 +1,29 @@
 -- Runs every minute, and releases mails that wait for their app's daily quota, as far as the quota allows. For example,
--- an app may mail 100 recipients, has `used` 70, and has 10 `reserved` for mails that were released but are not sent
--- yet. Mails for 20 more recipients are then released.
+-- an app may mail 100 recipients a day, has `used` 70, and has 10 `reserved` for mails that were released but are not
+-- sent yet. Mails for 20 more recipients are then released.
 --
--- `quota` is an app's item in the JSON list :limits, and `quota_index` is its index there. For a mail `o`:
+-- An app's mails wait in a line: bulk mail last, and otherwise by priority and arrival (`seq`). Mails may also still
+-- wait for a quota that has since been removed from the settings. They are released if their app's token is valid.
 --
--- - {quota_of_mail} is the index of its quota, or NULL if the quota has been removed from the settings.
--- - {daily_weight} is its cost: its number of recipients, or 0 if it has already been charged today.
--- - {daily_ceiling} is the usage at which it has to wait: the quota minus a share kept for more urgent mail.
+-- Names in braces are shared SQL fragments. They read two aliases: `o` is a mail, and `quota` is its app's item in the
+-- JSON list :limits.
+--
+-- - {quota_of_mail} is the index of that item (`quota.key`), or NULL if the quota has been removed.
+-- - {daily_weight} is the mail's cost: its number of recipients, or 0 if it has already been charged today.
+-- - {daily_ceiling} is the usage at which the mail has to wait: the quota minus any share kept for more urgent mail.
 WITH owners AS MATERIALIZED (
-  -- Step 1: a row for each app that owns waiting mails. `o` is the first mail in its line.
+  -- Step 1: a row for each owner, which is an app with waiting mails. `o` is the first mail in its line.
   SELECT
-    -- {used_today} is how much of its `quota` the app has used today.
+    -- {used_today} and {reserved_quota} are the 70 and the 10 of the example.
     waiting.name, quota.key AS quota_index, {daily_ceiling} AS first_mail_ceiling, {used_today} AS used,
     {reserved_quota} AS reserved,
-    -- Whether one of the API tokens that the app had for this mail is still valid.
+    -- Whether one of the API tokens that the app had when it submitted `o` is still valid.
     EXISTS (
       SELECT 1
       FROM json_each(coalesce(o.app_tokens, json_array(o.app)))
       WHERE value IN (SELECT value FROM json_each(:valid_api_tokens))
     ) AS has_token
-  -- {apps_over_quota} lists the apps with waiting mails, each with the `seq` of its next mail.
+  -- {apps_over_quota} lists the owners, each with the `seq` of its first mail.
   FROM {apps_over_quota} waiting
   CROSS JOIN outbox o ON o.seq = waiting.seq
   LEFT JOIN json_each(:limits) quota ON quota.key = {quota_of_mail}
@@ -29,8 +33,8 @@ candidates AS (
   -- and the total cost of the mails ahead of it in the line.
   SELECT
     o.seq,
-    -- :rows_max caps the recipients that one run releases for an app, with or without a quota. With a :rows_max of
-    -- 50, the example gives min(50, 100 - 70) - 10 = 20.
+    -- :rows_max keeps one run small. It limits both the mails that are read for an app and the recipients that are
+    -- released for it. With a :rows_max of 50, the example gives min(50, 100 - 70) - 10 = 20.
     iif(quota_index IS NULL, :rows_max, min(:rows_max, {daily_ceiling} - used) - reserved) AS recipients_to_release,
     sum({daily_weight}) OVER (
       PARTITION BY quota_index
@@ -47,13 +51,13 @@ candidates AS (
       LIMIT :rows_max
     )
   WHERE CASE
-    -- An app without a quota may have been removed because its token leaked, so the token must still be valid.
+    -- The quota may be gone because the whole app was removed after its token leaked. Such mails must keep waiting.
     WHEN quota_index IS NULL THEN has_token
-    -- At least the app's first mail must fit.
+    -- Skip an app that has no quota left even for its first mail.
     ELSE used + reserved < first_mail_ceiling
   END
 )
--- Step 3: release each mail for which those ahead of it leave some quota.
+-- Step 3: release each mail for which those ahead of it leave some quota, even if that is less than its own cost.
 UPDATE outbox
 -- {make_due} makes a mail due now, so that the next periodic check queues it.
 SET cause = 'released', {make_due}
