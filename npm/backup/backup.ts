@@ -49,6 +49,15 @@ interface Copy {
   file: BackupFile;
 }
 
+/**
+ * Runs the command. What it does depends on the state in which it finds the database:
+ *
+ * - Open: it is copied, and with `--close` also closed.
+ * - Incomplete, because a restore into it is awaited or unfinished: the backup is refused, since it would lack mails.
+ * - Former, because a move has replaced it: `--close` is refused, since it cannot begin another move. Otherwise it is
+ *   copied, but the command then fails, so that a nightly job does not store the file as the newest backup.
+ * - Closed for another reason, such as an earlier `--close`: it is copied, and the user is told how to go on.
+ */
 export async function backup(options: Record<string, string>): Promise<void> {
   const { file: path = '', secrets } = options;
   const shouldClose = options.close === 'true';
@@ -56,9 +65,9 @@ export async function backup(options: Record<string, string>): Promise<void> {
   if (!/[^/\\]$/.test(path)) throw new WrongArguments('--file needs the name of a file, such as mail.db.');
   requireNoFile(path);
   const state = await worker.step<State>('state');
+  // A Worker before 0.5.0 cannot say whether its database is a former one.
   if (shouldClose && !reportsMoves(state)) throw new Refusal(upgradeFirst(worker.commands));
   const adviceIfClosed = state.isClosed ? closedAdvice(state, worker.commands) : undefined;
-  // A database whose mails have moved elsewhere can still be copied, but cannot begin another move.
   const isFormerDatabase = Boolean(state.move);
   if (isIncomplete(state) || (shouldClose && isFormerDatabase))
     throw new Refusal(`No backup was taken. ${adviceIfClosed}`);
@@ -71,9 +80,8 @@ export async function backup(options: Record<string, string>): Promise<void> {
   if (missingFiles > 0) sayPart('warning', `${counted(missingFiles, 'file')} of its mails could not be found in R2`);
   // `secrets` has hashes of this machine's secrets. Report whether they include those that a restore will need.
   if (secrets) reportSecrets(state, secrets);
-  // The file is kept, but failing stops a nightly job from storing it as the newest backup.
   if (isFormerDatabase) throw new Refusal(`${path} is of a former database. ${adviceIfClosed}`);
-  // Warn if the database was closed already, unless the user wants it closed and it lacks no mail.
+  // Finding the database closed deserves a warning, unless `--close` asks for just that and its data is up to date.
   const isReadyToMove = shouldClose && !needsRestore(state);
   if (adviceIfClosed && !isReadyToMove) sayPart('warning', adviceIfClosed);
   else if (shouldClose)
@@ -134,6 +142,7 @@ async function copyDatabase(copy: Copy, close?: () => Promise<void>): Promise<vo
     await close();
     changes = await copyChanges(copy, changes.next, ({ isFinal }) => isFinal);
   }
+  // The changes may have brought mails with further attachments.
   await copyFiles(copy);
   const info = {
     id: worker.backup,
@@ -194,6 +203,7 @@ async function copyChanges(
         ? `${counted(remaining, 'change')} to catch up with`
         : `waiting for ${counted(claimed, 'mail')} being sent`,
     );
+    // With no change left, only sends in progress are awaited, which does not count as a stalled read.
     if (remaining === 0) await sleep(POLL_MS);
     else if (remaining < smallestBacklog) {
       smallestBacklog = remaining;

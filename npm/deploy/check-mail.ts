@@ -47,7 +47,15 @@ export class StageFailure extends Failure {
   }
 }
 
-/** Polls the mail through `MAIL_STAGES`. Fails with advice when time is up, or waiting cannot help. */
+/**
+ * Polls the mail through `MAIL_STAGES`. It ends in one of four ways:
+ *
+ * - The mail passes every stage.
+ * - It was sent through a provider that has no delivery events. The check passes, with the delivery unknown.
+ * - It was sent through Cloudflare to a verified destination address of the user's account, for which Cloudflare may
+ *   send no event even if the setup is correct. The check passes in the same way.
+ * - `waitMs` is over, or waiting cannot help, as after a bounce. The check fails with advice.
+ */
 export async function followMail(deployment: Deployment, id: string, recipient: string, waitMs: number): Promise<void> {
   const started = Date.now();
   let lastProgressAt = started;
@@ -56,9 +64,10 @@ export async function followMail(deployment: Deployment, id: string, recipient: 
   for (const stage of MAIL_STAGES) {
     while (!stage.isPassed(mail)) {
       const mustGiveUp = Date.now() - started > waitMs || (await isWaitingFutile(deployment, mail));
-      if (lacksCloudflareEvent(deployment, mail) && (mustGiveUp || Date.now() - started > CLOUDFLARE_EVENT_DUE_MS)) {
+      const isEventOverdue = mustGiveUp || Date.now() - started > CLOUDFLARE_EVENT_DUE_MS;
+      if (lacksCloudflareEvent(deployment, mail) && isEventOverdue) {
         missingEvent ??= await explainMissingEvent(deployment, recipient);
-        // The setup is correct, but Cloudflare may send no event for this recipient.
+        // The recipient is a verified destination address.
         if (missingEvent.isExpected) return sayPart('delivered', `is not known: ${missingEvent.advice}`);
         if (mustGiveUp)
           throw new StageFailure(stage.name, `The mail went out, but no event came. ${missingEvent.advice}`);
@@ -79,6 +88,7 @@ export async function followMail(deployment: Deployment, id: string, recipient: 
     if (stage.name === 'sent') {
       const provider = mail.provider ?? deployment.provider;
       if (provider === deployment.fallback) await sayFallback(deployment);
+      // Only a provider that has delivery events has steps for setting them up.
       const sendsEvents = PROVIDER_SETUPS[provider]?.eventSteps;
       if (!sendsEvents)
         return sayPart(

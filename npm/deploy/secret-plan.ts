@@ -36,10 +36,10 @@ export class SecretPlan {
   readonly upload: Record<string, string> = {};
   /** Where each value in `upload` comes from. */
   readonly origins: Record<string, 'shell' | 'file' | 'generated'> = {};
-  /** The new content of `.sealpost/deployed.json`, which is written before the upload. */
+  /** The new content of `.sealpost/deployed.json`. It starts as a copy of `saved`, and is written before the upload. */
   readonly nextFile: DeployedFile;
   readonly warnings: string[] = [];
-  /** Whether that file has the current `APP_WEBHOOK_SECRETS`. */
+  /** Whether that file has the current `APP_WEBHOOK_SECRETS`, with which the Worker signs events for apps. */
   hasSigningSecrets = false;
   /**
    * The state before the deployment. `environment` is the target in wrangler.toml, such as staging, `running` is the
@@ -94,7 +94,13 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
     }
   }
 
-  /** Adds a secret to the upload and to the file. Its origin is inferred by comparing the values. */
+  /**
+   * Adds a secret to the upload and to the file. A value that neither the shell nor the file has counts as generated.
+   *
+   * The options are for secrets that differ between those places. An app's token, for example, comes from
+   * `SEALPOST_PRODUCER_TOKEN` (`shellValue`), is saved as `producerToken` (`fileKey`), and is uploaded only as a hash
+   * (`uploadedValue`).
+   */
   #set(
     name: string,
     value: string,
@@ -109,7 +115,7 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
   /** Adds a credential, or fails with where to find it (`source`) and a command that sets `examples`. */
   #addRequired(name: string, source: string, examples = { [name]: '…' }): void {
     const { environment } = this.#facts;
-    // A name cannot be both a variable and a secret, and AWS_ACCESS_KEY_ID may be either.
+    // wrangler.toml may set it as a plain variable, as with AWS_ACCESS_KEY_ID. A secret cannot have the same name.
     if (environment.variable(name)) return;
     this.#addIfSupplied(name, this.nextFile[name]);
     // The database is read and migrated from this machine, so its token is needed even if the Worker has one.
@@ -125,6 +131,7 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
     this.#addIfSupplied(name, mayBeDeletedOnPurpose ? undefined : this.nextFile[name]);
   }
 
+  /** Uploads the shell's value in any case, but `savedValue` only if the Worker lacks the secret. */
   #addIfSupplied(name: string, savedValue: string | undefined): void {
     const value = this.#facts.shell[name] ?? (this.has(name) ? undefined : savedValue);
     if (value) this.#set(name, value);
@@ -142,7 +149,8 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
     for (const { secrets = {}, optionalSecrets = [], warning } of providersInUse(settings)) {
       for (const [name, { source }] of Object.entries(secrets)) this.#addRequired(name, source, exampleValues(secrets));
       for (const name of optionalSecrets) {
-        // A saved session token does not fit newly supplied credentials.
+        // An optional secret, such as AWS's session token, belongs to the credentials with which it was saved. Forget
+        // it if the shell supplies new ones.
         if (Object.keys(secrets).some((each) => shell[each])) delete this.nextFile[name];
         this.#addOptional(name);
       }
@@ -186,6 +194,7 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
     // Cloudflare's CI keeps no file, so a token that it generated would be lost.
     if (!isWorkersBuilds(shell)) token ??= `${kind}_${random('base64url')}`;
     if (!token) return;
+    // A producer's entry is `NAME:HASH`, and the first app is simply named `app`.
     const uploadedValue = `${kind === 'producer' ? 'app:' : ''}${sha256(token)}`;
     this.#set(listName, token, { fileKey, uploadedValue, shellValue });
   }

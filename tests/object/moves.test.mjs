@@ -5,10 +5,11 @@
 // `retire`, which closes the old database and stores 6 in it. After a rollback to 5, `reopen` therefore fails with
 // `database_moved`. `unretire` removes the 6 if the upload has failed.
 //
-// `AWAITED_BACKUP` names the backup that brings the mails along, or starts with `none_` if there is none.
+// The mails travel in a backup. The setting `AWAITED_BACKUP` names the one that must be restored before the Worker
+// accepts mail. A value that starts with `none_` means that the mails were left behind on purpose.
 //
-// The tests share one database, which is open whenever a test starts. The Worker is at epoch 0 unless the test itself
-// deploys another. They expect these errors:
+// The tests run in order on one database. Each starts with that database open and the Worker at epoch 0, unless it
+// deploys other settings first. They expect these errors:
 //
 // - `database_moved`: the database was retired for a higher epoch than the Worker's.
 // - `database_in_use`: the move would leave mails behind.
@@ -19,7 +20,9 @@ import { objectOf } from '../../crates/worker/src/object/calls.ts';
 import { notices, record, STEADY } from '../e2e/checks.mjs';
 import { startStack } from '../e2e/harness.mjs';
 
+/** The request names another `DEPLOYMENT_ID` than the running Worker's. */
 const WRONG_DEPLOYMENT = 'backup_replaced';
+/** The move's epoch is not above the running Worker's. */
 const EPOCH_NOT_HIGHER = 'order_invalid';
 
 const stack = await startStack({ vars: STEADY, isObject: true, isGated: false });
@@ -29,6 +32,7 @@ const requestStep = async (name, body = {}) =>
   (await stack.fetch(`/v1/backup/${name}`, { method: 'POST', token: stack.secrets.operatorToken, body })).body;
 const assertSucceeds = async (step, body) => assert.equal((await requestStep(step, body)).code ?? 'ok', 'ok', step);
 const assertFails = async (step, code, body) => assert.equal((await requestStep(step, body)).code, code, step);
+/** Describes a move to a database named `another`, which awaits no backup. */
 const moveToEpoch = (epoch) => ({ epoch, to: 'another', awaited: null });
 /** Returns the body of a `retire` request. */
 const forEpoch = (epoch, overrides) => ({ deployment: null, move: moveToEpoch(epoch), ...overrides });
@@ -53,9 +57,11 @@ test('retiring needs the id of the running deployment, and a higher epoch', asyn
   // The same request may be repeated, but a second move is refused.
   for (const _ of ['once', 'again']) await assertSucceeds('retire', forEpoch(6, { deployment: 'one' }));
   await assertFails('retire', 'database_moved', forEpoch(7, { deployment: 'one' }));
+  // The state still has the first move. `createdAt`, which identifies the database, is its first migration's time.
   const { deployment, move, createdAt } = await requestStep('state');
   const [{ applied_at: appliedAt }] = await stack.sql('SELECT applied_at FROM schema_migrations WHERE version = 1');
   assert.deepEqual([deployment, move, createdAt], ['one', moveToEpoch(6), String(appliedAt)]);
+  // The retired database refuses a new mail, and this version of the Worker cannot reopen it.
   assert.equal((await stack.intents(notices('closed', 1))).status, 503);
   await assertFails('reopen', 'database_moved');
 
@@ -67,7 +73,7 @@ test('retiring needs the id of the running deployment, and a higher epoch', asyn
 });
 
 test('a database with mails is retired only with its closing backup or by force, and unretire undoes that', async () => {
-  // Submit one mail.
+  // Submit one mail, which stays in the database for the next test too.
   await record(stack, notices('first', 1));
   await assertFails('retire', 'database_in_use', forEpoch(10));
   // Reopening makes this backup outdated, so it cannot justify a move.
@@ -75,7 +81,8 @@ test('a database with mails is retired only with its closing backup or by force,
   await assertSucceeds('reopen');
   await assertFails('retire', 'database_in_use', forEpoch(10, { backup: 'bkp_outdated' }));
 
-  // Force needs no backup. This version imitates one that once started empty, and so awaits none either.
+  // Force needs no backup. The Worker here is one whose own deployment left mails behind. It too must be able to reopen
+  // its database once the move is undone.
   await deploy({ AWAITED_BACKUP: 'none_earlier' });
   await assertSucceeds('retire', forEpoch(10, { force: true }));
   // `unretire` with another epoch succeeds, but changes nothing.
@@ -91,6 +98,7 @@ test('a database with mails is retired only with its closing backup or by force,
 test('a moved database can be read, and opens again only for a later version that awaits its backup', async () => {
   await closeWithBackup('bkp_moving');
   await assertSucceeds('retire', forEpoch(20, { backup: 'bkp_moving' }));
+  // Another backup may read the retired database, but closing, reopening and restoring are refused.
   for (const name of ['begin', 'changes']) await assertSucceeds(name, { backup: 'bkp_reading' });
   for (const name of ['close', 'reopen', 'begin-restore'])
     await assertFails(name, 'database_moved', { backup: 'bkp_reading' });
@@ -103,6 +111,7 @@ test('a moved database can be read, and opens again only for a later version tha
   await assertSucceeds('unretire', { epoch: 22 });
   await rollBackToEpochZero();
   await assertFails('reopen', 'database_moved');
+  // This version awaits the very backup that closed the database, so the right data is already here.
   await deploy({ DATABASE_EPOCH: '21', AWAITED_BACKUP: 'bkp_moving' });
   await assertSucceeds('reopen');
 });
@@ -126,6 +135,7 @@ test('a move ends a restore that is under way', async () => {
 });
 
 test('the object is in the configured jurisdiction, and an unknown one is an error', () => {
+  // A fake Durable Object namespace, whose objects are just the pair of their place and name.
   const namespace = (place) => ({
     idFromName: (name) => [place, name],
     get: (id) => id,

@@ -1,5 +1,8 @@
 //! `Sim` is the state that all tasks of one simulated run share: the virtual clock, the random decisions, the database,
 //! queues and providers, and the oracle, which checks the invariants.
+//!
+//! Some runs also deliver events about mails to apps, by webhook or by a polled feed. Those invocations are *for apps*.
+//! They have their own numbers, seeds and latency draws, so that enabling them does not shift those of the others.
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
@@ -31,8 +34,7 @@ use super::script::Script;
 use super::store::Store;
 use super::trace::Trace;
 
-/// Invocations that deliver events to apps, by webhook or by the polled feed, are numbered from here. Enabling them
-/// therefore does not renumber the others.
+/// Invocations for apps are numbered from here.
 const FOR_APPS_FROM: u64 = 1_000_000;
 
 /// A running instance of the Worker. When it crashes, all its invocations end.
@@ -50,7 +52,9 @@ pub struct Instance {
 pub struct Sim {
     /// The async executor, with the virtual clock.
     pub kernel: Rc<Kernel>,
+    /// The source of every random decision.
     pub choices: Choices,
+    /// The database.
     pub store: Rc<Store>,
     /// The plan of the run: its mails, Worker versions and enabled faults.
     pub plan: RunPlan,
@@ -78,15 +82,15 @@ pub struct Sim {
     pub send_queue: Queue,
     pub dead_letter_queue: Queue,
     pub instances: RefCell<Vec<Instance>>,
-    /// When each mail last had a valid reason to wait.
+    /// When each mail last had a valid reason to wait. A due mail must not be left waiting without one.
     pub excuses: Excuses,
     /// The letterbox is a table into which apps write mail requests. This maps each row's id to the name of its fact,
     /// the business event that the mail is for.
     pub letterbox_rows: RefCell<BTreeMap<String, String>>,
     pub faults_are_over: Cell<bool>,
-    /// The state of the scenario in `recovery.rs`.
+    /// The state of a closing scenario, which checks that mails go out promptly once a pause is lifted.
     pub recovery: Recovery,
-    /// The state of the scenarios in `scenes.rs`.
+    /// The state of the closing scenarios for urgent mails, batched calls and racing operators.
     pub scenes: Scenes,
     /// Earlier responses, for comparison when a request is repeated after a deployment.
     pub earlier_responses: EarlierResponses,
@@ -169,7 +173,8 @@ impl Sim {
         (!self.faults_are_over.get()).then_some(&self.plan.faults)
     }
 
-    /// Like `active_faults`, but `None` for the app webhook and feed in runs that exempt them from faults.
+    /// Like `active_faults`, but `None` for invocations for apps in a *calm* run, which spares them so that their
+    /// deadlines can be checked.
     pub fn active_faults_for(&self, role: Role) -> Option<&EnabledFaults> {
         self.active_faults()
             .filter(|_| !(role.is_for_apps() && self.apps.is_calm))
@@ -203,6 +208,7 @@ impl Sim {
         self.oracle.report().fault(fault);
     }
 
+    /// Returns the number of a new invocation.
     pub fn fresh_invocation(&self, role: Role) -> u64 {
         let count = if role.is_for_apps() {
             &self.invocations_for_apps
@@ -240,7 +246,7 @@ impl Sim {
         }
     }
 
-    /// Draws a one-way network latency for anything but the app webhook and feed, in ms.
+    /// Draws a one-way network latency for anything but an invocation for apps, in ms.
     pub fn latency(&self) -> i64 {
         self.latency_from(RandomStream::Latency, self.recovery.without_slow_round_trips.get())
     }
@@ -255,8 +261,8 @@ impl Sim {
         }
     }
 
-    /// Waits while a response travels back. This await lets the receiver crash before it reads the response. A
-    /// search with `Grain::Coarse` skips it, because only the order of effects matters there.
+    /// Waits while a response travels back. This await lets the receiver crash before it reads the response. A scripted
+    /// run skips it if only the order of effects matters to it.
     pub async fn response_delay(&self, ms: i64) {
         if !self.script.skips_response_delays.get() {
             self.kernel.sleep(ms).await;

@@ -1,7 +1,8 @@
 //! The steps with which `sealpost deploy` retires the old database before it uploads a version that uses another.
 //!
-//! The old database records the move with an epoch, a number that grows with each change of database. A version of the
-//! Worker with a lower `DATABASE_EPOCH` cannot open it again, so a rollback does not send its waiting mails twice.
+//! Such a change of database is a *move*. The old database records it with the new version's `DATABASE_EPOCH`, a number
+//! that grows with each move. A version with a lower epoch cannot open that database again. Otherwise a rollback would
+//! send the mails that still wait there, although the new database has sent them too.
 
 use serde_json::{Value as Json, json};
 
@@ -12,8 +13,11 @@ use crate::operate::handler::Failure;
 use crate::ports::database::Database;
 
 impl<D: Database> StepContext<'_, D> {
-    /// Closes the database to new mail, and records the move. Without `force`, the given backup must have all its
-    /// mails, or, if none is given, the database must be empty.
+    /// Closes the database to new mail, and records the move. The request is one of three kinds:
+    ///
+    /// - With `force`, the database is retired even if mails are left behind, or another move is already recorded.
+    /// - Otherwise, with a `backup`, that backup must have all the mails that the database holds or awaits.
+    /// - With neither, the database must be empty.
     pub(super) async fn retire(&self) -> Result<Json, Failure> {
         let arguments = &self.arguments;
         // During a deployment, the request may reach another version of the Worker than the one it was meant for.
@@ -41,8 +45,11 @@ impl<D: Database> StepContext<'_, D> {
                 return Err(Failure::refused(RefusalCode::DatabaseInUse, detail));
             }
         }
+        // A mail may arrive after the check above, so the transaction has to test for emptiness again.
         let needs_empty = !arguments.force && !has_backup;
-        // A version deployed with `--leave-mails` may reopen only a database that recorded its id while still open.
+        // If the upload fails, the running version must be able to reopen this database. A version that came here
+        // without a backup (`deploy --leave-mails`) may do so only if the database stored that deployment's id while
+        // still open, as proof that its data is current. This is the last chance to store it.
         let id_to_record = view.unrecorded_leave_mails_id();
         moves::retire(
             self.database,

@@ -4,8 +4,9 @@
 //! *key* that names what the mail is about, such as order 7. The first intent with that key is inserted. A later one
 //! inserts nothing, and gets the first one's mail as its result.
 //!
-//! Keys are stored only as hashes. A hash depends on a hashing secret (`KEY_SECRETS`) and on the app's namespace. Both
-//! can change, so an intent carries one hash for each combination under which order 7 may already be stored.
+//! Keys are stored only as hashes. A hash depends on a *hashing secret* (`KEY_SECRETS`), and on a *namespace*, which
+//! can keep one app's keys apart from another's. Secrets are rotated and apps are renamed, so an intent carries one
+//! hash for each combination under which order 7 may already be stored.
 
 use core::time::Duration;
 use std::sync::Arc;
@@ -75,14 +76,14 @@ pub struct NewIntent {
     /// The id of the first mail of its batch, if the batch can go out in one provider call.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub batch_of: Option<String>,
-    /// Its hashes under its app's earlier name or settings.
+    /// Its hashes under its app's earlier name or settings, by which a repeat finds a mail from before the change.
     #[serde(skip)]
     pub former: Former,
     /// The family's priority, 0 to 9; 0 goes first.
     pub priority: u8,
     /// Whether it is bulk mail, which the relay (the job that runs every minute) queues gradually.
     pub bulk: bool,
-    /// The idempotency key that is sent to the provider.
+    /// The value by which the provider recognises a repeated call. It is not the intent's key.
     pub idempotency_key: String,
     /// `pending`, `shadowed` if its family only records mails without sending them, or `expired` if it cannot go out
     /// before `not_after`.
@@ -126,7 +127,8 @@ pub struct NewIntent {
     /// Whether it is only looked up and never inserted, because an earlier intent of the request has the same key or
     /// the current settings refuse it.
     pub skips_insert: bool,
-    /// Whether an earlier intent of the request has the same key, but a different fingerprint.
+    /// Whether an earlier intent of the request has the same key but a different fingerprint, as when one request
+    /// addresses order 7 to both Ann and Bob. No stored mail would reveal that conflict yet.
     pub contradicts: bool,
 }
 
@@ -139,7 +141,7 @@ pub struct NewAttachment {
     pub object: Option<(String, Bytes)>,
 }
 
-/// An intent's key and fingerprint under one secret.
+/// An intent's key and fingerprint under one hashing secret.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct NewKey {
     /// The hash of the intent's key.
@@ -210,11 +212,12 @@ pub(in crate::db) struct Options<'a> {
 
 /// Builds the part of a transaction that records mails.
 ///
-/// The caller adds its guards (statements that may abort the transaction), calls [`insert`](Self::insert), adds its own
-/// statements, and calls [`commit`](Self::commit). An intent with a known key is a duplicate whatever its content,
-/// unless a guard refuses it.
+/// The caller begins a transaction, adds its guards (statements that may abort it), calls [`insert`](Self::insert),
+/// adds its own statements, and calls [`commit`](Self::commit). An intent with a known key is a duplicate whatever its
+/// content, unless a guard refuses it.
 pub(in crate::db) struct Recording<'a> {
     intents: &'a [NewIntent],
+    /// The intents as JSON, reduced to little more than what identifies each.
     identities: Value,
     now: Millis,
     options: Options<'a>,
@@ -297,6 +300,7 @@ impl<'a> Recording<'a> {
                 long_text = attached.long_text
             ));
         }
+        // Stop the mails that exceed their family's limit for one recipient.
         transaction.add_all(limit::statement(intents, self.options.revisions, now));
         // Hold back the mails that exceed their app's daily quota.
         daily::hold_new(transaction, intents, now);

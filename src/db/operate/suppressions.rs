@@ -1,9 +1,9 @@
 //! Lists, sets, imports and lifts suppressions for operators. A suppression blocks mail to one recipient, for one
 //! family (kind of mail) or for all. Each mail is checked against this table before it is sent.
 //!
-//! A recipient has one row for each family, however many sources block them. So that an import can be undone, the row
-//! lists those sources, its *grounds*. If Ada is blocked until Friday and an import blocks her for good, both are
-//! recorded, and undoing the import brings back "until Friday".
+//! A recipient has one row for each family, however often they were suppressed. So that an import can be undone, the
+//! row lists what it rests on, its *grounds*. If Ada is blocked until Friday and an import blocks her for good, the row
+//! has two grounds, and undoing the import brings back "until Friday".
 //!
 //! `by` says who acts, when and why, for the operator log.
 
@@ -77,8 +77,11 @@ pub struct SuppressionKey<'a> {
     pub family: &'a str,
 }
 
-/// Lists suppressions, newest first. The cursor is the previous page's last entry: its creation time, recipient and
-/// family. A cursor without a time lists in hash order instead. `includes_ended` adds lifted and expired ones.
+/// Lists a page of suppressions, newest first. `includes_ended` adds lifted and expired ones.
+///
+/// `after_at` and `after` are the cursor: the creation time and key of the previous page's last entry. The first page
+/// passes the latest possible time. Only a cursor from a release up to 0.5.0 has no time. Those releases listed by
+/// hash, so such a listing continues in that order.
 pub async fn list(
     database: &impl Database,
     now: Millis,
@@ -165,15 +168,15 @@ pub struct NewSuppressions<'a> {
     pub families: &'a [&'a str],
     /// `bounced`, `complained`, `unsubscribed` or `manual`.
     pub reason: &'static str,
-    /// Whether they still get mail that they requested themselves, such as a password reset (families with `requested =
-    /// true`).
+    /// Whether mail that they requested themselves, such as a password reset, is exempt from the suppression.
     pub spares_requested: bool,
     /// Whether a recipient whose suppression was lifted is suppressed again.
     pub overrides_lifts: bool,
 }
 
 impl NewSuppressions<'_> {
-    /// Returns the statements that suppress these recipients. `import_entry` identifies the import, if there is one.
+    /// Returns the statements that suppress these recipients. For an import that can be undone, `import_entry` is the
+    /// ground to record, as JSON.
     fn statements(&self, until: Option<Millis>, import_entry: Option<&str>, now: Millis) -> Vec<Statement> {
         let (hashes, families) = (&json(&self.hashes), &json(&self.families));
         vec![
@@ -188,8 +191,9 @@ impl NewSuppressions<'_> {
                 undoes_lift = self.overrides_lifts,
                 now
             ),
-            // The statement above keeps an existing suppression that lasts longer, but that one may let requested mail
-            // through. If the new suppression blocks such mail, postpone the exemption until the new one ends.
+            // Suppose that a complaint blocks Ada for good but exempts password resets, and an operator now blocks all
+            // her mail until Friday. The statement above keeps the complaint, because it lasts longer. This one
+            // postpones its exemption until Friday.
             query!(
                 "operate/postpone_exemption",
                 hashes,
@@ -238,11 +242,14 @@ pub async fn import(
         exempts_requested = list.spares_requested,
         reason = list.reason
     ));
-    // The import's entry among a row's grounds has the key "ID REASON", and the columns that it alone would set.
+    // A ground has the form `{"ID REASON": [reason, until, exempt_from]}`: the values that the row would have if this
+    // import were its only ground. An import never expires. `exempt_from` is the time from which requested mail is
+    // exempt, so 0 means always and `None` never.
     let until = None::<i64>;
     let exempt_from = list.spares_requested.then_some(0);
     let columns = (list.reason, until, exempt_from);
     let import_entry = id.map(|id| serde_json::json!({ format!("{id} {}", list.reason): columns }).to_string());
+    // Add the ground to the existing rows first, while they still have the values that an undo must bring back.
     if let Some(import_entry) = import_entry.as_deref() {
         transaction.add(query!(
             "operate/add_import_source",

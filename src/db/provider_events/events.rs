@@ -5,8 +5,12 @@
 //! One transaction stores an event, applies its effects and marks it as processed, so no event is left half done. The
 //! statements for the effects need no event id: they cover every unprocessed event whose mail is known.
 //!
-//! An event can arrive before Sealpost has stored the provider's id of the mail. It is then matched later: when that id
-//! is written, or by the cron job (the *relay*).
+//! Nearly all events are *ordinary*: they report no failure or complaint, so they suppress nobody, and their mail is
+//! already recorded as sent. They take a fast path, which only stores them and updates the delivery result.
+//!
+//! An event can arrive before Sealpost has stored the provider's id of the mail (its *message id*). It is then matched
+//! by the transaction that stores that id (`match_early_events`), or else by the cron job, the *relay*
+//! (`match_late_events`).
 
 use std::sync::OnceLock;
 
@@ -55,14 +59,15 @@ pub struct NewProviderEvent {
     /// Whether the event names nobody, and so is about the mail's only recipient.
     #[serde(rename = "of_the_row")]
     pub names_nobody: bool,
-    /// Whether `recipient_hash` is reliable even if the mail has several recipients.
+    /// Whether `recipient_hash` is reliable even if the mail has several recipients. Some providers just repeat the
+    /// mail's `to`, although the event is about somebody in `cc`.
     pub is_exact: bool,
     /// For a bounce: true if it is certainly a rejection, and not an out-of-office reply.
     pub is_refusal: bool,
     /// Further fields of the event, which are passed on to the app.
     #[serde(skip)]
     pub details: Details,
-    /// Whether to try the fast path of [`store_event`]. It must be false for a failure or a complaint.
+    /// Whether the event is presumed to be ordinary. It must be false for a failure or a complaint.
     #[serde(skip)]
     pub is_ordinary: bool,
 }
@@ -92,8 +97,7 @@ pub struct StoredEvent {
 impl Item for NewProviderEvent {
     /// Returns the ids that the event reads or writes. Events that share one are never batched into one transaction.
     ///
-    /// A fast-path (ordinary) event returns only its own id, because delivery results do not depend on the order of
-    /// events.
+    /// An ordinary event returns only its own id, because delivery results do not depend on the order of events.
     fn touches(&self) -> Vec<String> {
         let mut ids = Vec::new();
         if !self.is_ordinary {
@@ -117,8 +121,7 @@ impl Item for NewProviderEvent {
 
 /// Stores an event and applies all its effects in one transaction.
 ///
-/// Nearly all events are *ordinary*: they report no failure or complaint, so they suppress nobody, and their mail is
-/// already recorded as sent. A short transaction tries that fast path first. If it finds no such mail it writes
+/// An event that is presumed to be ordinary tries the fast path first. If its mail is not recorded as sent, that stores
 /// nothing, and the full transaction follows. Either may be batched with concurrent events.
 ///
 /// Safe to retry: an event id is stored only once, and every effect is derived from the stored events.
@@ -135,6 +138,7 @@ pub async fn store_event(
     {
         return Ok(stored);
     }
+    // Whatever was presumed, the event is not ordinary. Clearing the flag selects the full transaction.
     event.is_ordinary = false;
     store_batched(world, "events", &event, now)
         .await?
@@ -158,6 +162,7 @@ async fn store_batched(
         .cloned())
 }
 
+/// Runs the transaction of one batch. Ordinary events have a lane of their own, so a batch never mixes the two kinds.
 async fn store_list(
     database: &impl Database,
     events: &[NewProviderEvent],
@@ -167,6 +172,7 @@ async fn store_list(
     let mut transaction = TransactionBuilder::repeatable_write();
     let result = if events.iter().all(|event| event.is_ordinary) {
         transaction.add(query!("provider_events/record_ordinary", listed = json(&events), now));
+        // These events are stored as already processed, so the recomputation has to be given their ids.
         transaction.add(recompute_delivery(now, Some(&ids), None));
         query!("provider_events/ordinary_result", event_ids = ids, now)
     } else {
@@ -183,8 +189,8 @@ async fn store_list(
     transaction.run(database).await?.all(&result)
 }
 
-/// Recomputes the delivery result of the mails with unprocessed events. `event_ids` adds the mails of those events, and
-/// `id` adds one mail.
+/// Recomputes the delivery result of the mails with unprocessed events. It also covers the mails of `event_ids`, for
+/// the fast path, and the mail `id`, for an operator's decision about it.
 pub(super) fn recompute_delivery(now: Millis, event_ids: Option<&Value>, id: Option<&str>) -> Statement {
     query!("provider_events/delivery", now, ranks = ranks(), event_ids, id)
 }
@@ -204,7 +210,7 @@ pub(in crate::db) fn record_smtp_bounces(changes: &Value, now: Millis) -> Vec<St
     with_delivery_effects(vec![query!("provider_events/record_bounces", changes, now)], now)
 }
 
-/// The statements with which the relay matches and processes events whose mail got its message id in any other way.
+/// The statements with which the relay matches and processes the recent events that still have no mail.
 pub(in crate::db) fn match_late_events(now: Millis) -> Vec<Statement> {
     let mut statements = vec![query!(
         "provider_events/match_late_events",

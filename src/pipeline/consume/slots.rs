@@ -25,7 +25,7 @@ pub(super) struct PlannedCall<'a> {
     pub(super) request: &'a ProviderRequest,
     pub(super) at: Millis,
     pub(super) lane: Lane,
-    /// How long the call occupies each bucket.
+    /// How long the call occupies each bucket. The caller stores this in the database, where other Workers see it.
     pub(super) reservations: Vec<SlotReservation>,
 }
 
@@ -36,8 +36,12 @@ pub(super) struct RateLimits(pub(super) BTreeMap<String, i64>);
 impl RateLimits {
     /// Gives a slot to each of the `requests`, which are ordered by urgency.
     ///
-    /// All calls are returned, but only a call whose slot is no later than `latest` advances its buckets' times in
-    /// `self`.
+    /// It takes three steps:
+    ///
+    /// 1. Choose each request's lane, and list its *cost*: the buckets that it occupies, and for how long.
+    /// 2. Let the scheduler compute all start times from those costs.
+    /// 3. Book in `self` the slots that are no later than `latest`. A later call is returned too, so that the caller
+    ///    can put off its mails until then. It books nothing, because this consumer will not make it.
     pub(super) fn plan<'a>(
         &mut self,
         requests: &'a [ProviderRequest],
@@ -45,15 +49,17 @@ impl RateLimits {
         now: Millis,
         latest: Millis,
     ) -> Vec<PlannedCall<'a>> {
-        // Lanes are chosen on a copy, since it is not yet known which calls will get a slot in time.
-        let mut tentative = self.clone();
+        // An urgent request books a slot as it chooses its lane, so that the next one sees that lane filling up. This
+        // happens on a copy, since it is not yet known which calls will start in time.
+        let mut lane_forecast = self.clone();
         let mut scheduler = Buckets::default();
         let (mut unscheduled, mut costs) = (Vec::new(), Vec::new());
         for request in requests {
-            let lane = tentative.take_lane(request, config, now);
+            let lane = lane_forecast.take_lane(request, config, now);
             let (mut reservations, mut cost) = (Vec::new(), Vec::new());
             for (bucket, ms) in bucket_costs(request, lane, config) {
                 let begins_at = self.free_at(&bucket, now);
+                // The scheduler refers to a bucket by number, and the reservation, which goes to the database, by name.
                 cost.push((scheduler.find_or_add(bucket.clone(), begins_at), ms));
                 reservations.push(SlotReservation { begins_at, bucket, ms });
             }

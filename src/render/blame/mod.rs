@@ -1,7 +1,7 @@
 //! Finds the value in a mail's data that made rendering fail, so that the error can give its path.
 //!
-//! Suppose a loop prints `{{ item.price - discount }}`, and the third price is `"free"`. The engine reports only that
-//! the subtraction failed. The part is therefore rendered a second time, with a *trace* of two things:
+//! Suppose a loop prints `{{ item.price - discount }}`, and the third price is `"free"`. The template engine reports
+//! only that the subtraction failed. The template is therefore rendered a second time, with a *trace* of two things:
 //!
 //! - Every *look-up* in the data, such as that `price` in `items.2` gave `"free"`.
 //! - Every *operand* that passes a check. Checks are filters that the template compiler has inserted, as in
@@ -89,15 +89,23 @@ struct Search<'a> {
 }
 
 impl Search<'_> {
-    /// Finds a rejected value in the data, or else what it was computed from: in this expression, or in an earlier tag.
+    /// Finds the path of a value that a check or filter has rejected. The cases are:
+    ///
+    /// 1. The value is missing, so it can only be found by its name.
+    /// 2. It comes straight from the data, as in `{{ url|link }}`.
+    /// 3. The failed expression computed it, so that expression's operands are blamed.
+    /// 4. An earlier tag computed it from a string, as in `{% set tidy = url|trim %}`, so that string is blamed.
     fn rejected_value(&self, Refusal { value, site, .. }: &Refusal, name_from_engine: Option<&str>) -> Option<Path> {
         if value.is_undefined() {
-            // Prefer the check's name where it is the fuller one, such as `offer.name` for the engine's `offer`.
-            let name_from_check = name_in_site(site);
-            let unrelated_name = name_from_engine.filter(|name| !name_from_check.contains(name));
-            return self.missing_value(unrelated_name.unwrap_or(name_from_check));
+            // Both the site and the engine may name the value. If the site's name includes the engine's, as
+            // `offer.name` does `offer`, it gives the fuller path. Otherwise the engine's is used, if there is one.
+            let name_from_site = name_in_site(site);
+            return match name_from_engine {
+                Some(name) if !name_from_site.contains(name) => self.missing_value(name),
+                _ => self.missing_value(name_from_site),
+            };
         }
-        // Only checks have a site. Ordinary filters leave it empty.
+        // Most filters leave the site empty. The value's name is then looked for in the whole expression.
         let template_text = if site.is_empty() { self.expression } else { site };
         self.locate(value, template_text)
             .or_else(|| self.faulty_operands())
@@ -132,8 +140,9 @@ impl Search<'_> {
 
     /// Finds a value in the data, unless the template computed it.
     ///
-    /// Strings, lists and maps are matched by identity. Other values are matched by equality, preferring the latest
-    /// look-up whose key occurs in `template_text`.
+    /// Strings, lists and maps are matched by identity. Other values have none, so a 0 matches every look-up that gave
+    /// 0. The latest match whose key occurs in `template_text` wins. Without one, the matches' common parent is
+    /// returned.
     fn locate(&self, value: &Value, template_text: &str) -> Option<Path> {
         if value.as_object().is_some() {
             return path_of_object(value);
@@ -156,6 +165,7 @@ impl Search<'_> {
     fn faulty_operands(&self) -> Option<Path> {
         let operands = checked_operands(self.trace, self.expression);
         if operands.is_empty() {
+            // No check has recorded an operand, so the only clue is the value that was read last.
             let last_look_up = self.trace.look_ups.last()?;
             return is_mentioned_in(last_look_up, self.expression).then(|| last_look_up.path());
         }

@@ -1,7 +1,8 @@
 //! Chooses the translation of a mail or of the unsubscribe page for a reader.
 //!
-//! The untranslated files (`DEFAULT_FILES`) are written in the default language of their family (kind of mail). Take an
-//! English template with a German translation:
+//! A template's files are stored under a *key* for each language. The *default files*, under `DEFAULT_FILES`, are the
+//! untranslated ones. They are written in the *default language*: the one that the mail's family (kind of mail) names,
+//! or else English. Take an English template with a German translation:
 //!
 //! | Reader  | Key of the files | Language of the mail |
 //! |---------|------------------|----------------------|
@@ -25,7 +26,14 @@ pub(super) struct Translation {
 }
 
 impl Template {
-    /// Returns the translation nearest to `wanted`, or else the files of the default language.
+    /// Chooses the files and the language for a reader who wants the language `wanted`. The first matching case wins:
+    ///
+    /// 1. A translation fits `wanted`, and is used.
+    /// 2. `wanted` is a form of the default language, as `en-GB` is of `en`. The reader gets the default language's
+    ///    text, with the formats of `wanted`.
+    /// 3. The family names no language and the template has no translation, so English is only a guess. The text is
+    ///    taken to be in `wanted`.
+    /// 4. Otherwise, or without `wanted`, both text and formats are those of the default language.
     pub(super) fn choose_translation(&self, wanted: Option<&str>, family_language: Option<&str>) -> Translation {
         let has_key = |key: &String| self.languages.contains_key(key);
         let default_language = family_language.unwrap_or(DEFAULT_LOCALE);
@@ -36,8 +44,6 @@ impl Template {
             if let Some(translation) = best_translation(wanted, default_files_suit, has_key) {
                 return translation;
             }
-            // The reader's tag still decides the formats if the text is in their language, as with `en-GB` and `en`.
-            // It is also trusted if neither the family nor a translation indicates the template's language.
             let is_language_unknown = family_language.is_none() && !self.is_translated();
             if wants_default_language || is_language_unknown {
                 lang = wanted;
@@ -56,13 +62,15 @@ impl Template {
 }
 
 impl Templates {
-    /// Returns the page's texts and language: the first of `wanted` that is translated or is the default language, or
-    /// else the default.
+    /// Returns the page's texts and language. It takes the first of `wanted` that has a translation or is the default
+    /// language. If there is none, it takes the default language.
     pub fn unsubscribe_page(&self, wanted: &[String], family_language: Option<&str>) -> (Option<&Texts>, String) {
         let pages = &self.compiled.unsubscribe_page;
         let default_language = family_language.unwrap_or(DEFAULT_LOCALE);
         for tag in wanted.iter().map(String::as_str).chain([default_language]) {
             let wants_default_language = is_same_language(tag, default_language);
+            // Unless the project has written its own page, the default texts are the built-in English ones, whatever
+            // the default language is.
             let default_files_suit = wants_default_language && self.compiled.has_own_page;
             if let Some(Translation { key, lang }) =
                 best_translation(tag, default_files_suit, |key| pages.contains_key(key))
@@ -73,13 +81,16 @@ impl Templates {
                 return (pages.get(DEFAULT_FILES), tag.to_owned());
             }
         }
-        // Not reached: the last tag is the default language.
+        // The loop always returns, at the latest for its last tag, which is the default language.
         (pages.get(DEFAULT_FILES), String::new())
     }
 }
 
-/// Returns the nearest translation, or `None` if the default files are the best match. `default_files_suit` means that
-/// those exist and are written in the wanted language, so that they rank above related languages.
+/// Returns the nearest translation, or `None` if the default files are the best match.
+///
+/// A related language can stand in for a missing one, such as Norwegian Bokmål (`nb`) for Nynorsk (`nn`). That would be
+/// wrong if the default files are in Nynorsk themselves. `default_files_suit` says that they exist and are in the
+/// wanted language, which ranks them above related languages.
 fn best_translation(wanted: &str, default_files_suit: bool, has_key: impl Fn(&String) -> bool) -> Option<Translation> {
     let best_first = keys(wanted, IsDefaultLanguage(default_files_suit)).into_iter();
     let key = best_first.take_while(|key| key != DEFAULT_FILES).find(has_key)?;

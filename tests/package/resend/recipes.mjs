@@ -47,6 +47,7 @@ async function assertSecretsHidden(project, address) {
         body,
       })
     ).body;
+  // First collect each mail's secrets, and have the provider report a click and bounces that quote them.
   const ids = [];
   const secrets = [];
   for (const subject of ['Reset your password', 'Your sign-in link', 'Your code']) {
@@ -63,6 +64,7 @@ async function assertSecretsHidden(project, address) {
     await project.provider.deliver({ id, type: 'email.bounced', data: { bounce, email_id: null } });
   }
   const anySecret = new RegExp(`\\b(${secrets.join('|')})\\b`);
+  // Then search the operators' views. `hash` identifies one of the quarantined events.
   const [{ hash }] = (await call(project.operatorToken, '/v1/parking')).items;
   for (const token of [project.supportToken, project.operatorToken]) {
     const views = await collectOperatorViews(project.workerUrl, token, { ids, address, hash });
@@ -86,6 +88,7 @@ async function assertSecretsHidden(project, address) {
       );
     }
   }
+  // Finally search the app's feed, which must have the clicks but not their secrets, and the Worker's log.
   const events = [];
   let page = { hasMore: true, next: '' };
   while (page.hasMore) {
@@ -163,7 +166,7 @@ export const RECIPES = {
     };
     const signIn = async (password) => signedInEmail(await post('/sign-in/email', { email, password }));
 
-    // Drop the response to the first call, so that the recipe has to retry.
+    // Sign up. Sealpost's response to the confirmation mail is dropped, so that the recipe has to retry.
     const fetchRequest = resend.fetchRequest;
     let calls = 0;
     resend.fetchRequest = async (...args) => {
@@ -177,12 +180,14 @@ export const RECIPES = {
     await followLink('Confirm your address');
     assert.equal(await signIn('first password'), email);
 
+    // Reset the password.
     await post('/request-password-reset', { email, redirectTo: '/reset' });
     const redirect = await followLink('Reset your password');
     const token = new URL(redirect.headers.get('location'), APP_URL).searchParams.get('token');
     await post('/reset-password', { token, newPassword: 'second password' });
     assert.deepEqual([await signIn('first password'), await signIn('second password')], [undefined, email]);
 
+    // Sign in without a password: by link, and then by code.
     await post('/sign-in/magic-link', { email });
     assert.equal(await signedInEmail(await followLink('Your sign-in link')), email);
 
@@ -197,8 +202,8 @@ export const RECIPES = {
     assert.deepEqual(subjects, [...Array(4).fill('******'), 'News']);
     await assertSecretsHidden(project, email);
 
-    // Request twelve mails. The first ten arrive, and the recipient limit stops the last code and the last link. The
-    // newest code and link that did arrive must still work.
+    // An impatient user requests a link, ten codes and another link. The limit of ten mails to one recipient stops the
+    // last two. The newest code and link that did arrive must still work, or the user would be locked out.
     const limitedEmail = `${randomUUID()}@example.org`;
     const requestLink = () => post('/sign-in/magic-link', { email: limitedEmail });
     const requestCode = () => post('/email-otp/send-verification-otp', { email: limitedEmail, type: 'sign-in' });

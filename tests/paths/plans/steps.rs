@@ -1,7 +1,12 @@
-//! Exercises the Worker, step by step, until it has sent every SQL statement that is to be checked.
+//! The *tour* exercises the Worker until it has sent every SQL statement but the backup's, so that tests can check the
+//! query plans and the JSON members that are read. For a new statement, add a step that makes it run.
 //!
-//! Most steps of the tour assert nothing: they only cause statements to be sent. A tick is one run of the cron job, a
-//! family is a kind of mail, and the letterbox is a table into which apps write mail requests.
+//! Most steps assert nothing. They act on `world`, the Worker with its fake surroundings, and `collect_statements`
+//! notes what has been sent since its last call.
+//!
+//! To *record* a mail is to submit it, and to *deliver* it is to hand its queue message to the Worker, which then tries
+//! to send it. A *tick* is one run of the cron job, a *family* is a kind of mail, and the *letterbox* is a table into
+//! which apps write mail requests.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -110,6 +115,7 @@ impl Tour {
         for _ in 0..2 {
             self.tick_and_deliver().await;
         }
+        // Reuse the first mail's key with another text.
         let mut other = notice_with_key("n0");
         other["content"]["text"] = json!("Bad news.");
         self.post_as_app("/v1/intents", json!({ "intents": [other] }), 409)
@@ -244,10 +250,12 @@ impl Tour {
         self.post_as_app("/v1/replays", sent_elsewhere, 200).await;
     }
 
-    /// Covers `unknown` mails with each verdict of an operator, and provider events.
+    /// Covers mails that may or may not have been sent (`unknown`) with each verdict of an operator, and provider
+    /// events.
     async fn cover_unknown_mails(&mut self) {
         let intents: Vec<Json> = (0..4).map(|number| notice_with_key(&format!("u{number}"))).collect();
         let ids = self.world.record(&intents).await;
+        // The responses are lost. After a day the provider has forgotten the idempotency keys, so no retry is safe.
         self.world.mailer.fault_always("accept_then_drop");
         self.world.consume_all_once().await;
         self.world.mailer.clear_faults();
@@ -322,6 +330,7 @@ impl Tour {
         }
     }
 
+    /// Covers the quarantine (`parking`), which keeps unreadable input such as these two queue messages.
     async fn cover_quarantine(&mut self) {
         self.world
             .deliver_bodies(&["what else?".to_owned(), "and now?".to_owned()])
@@ -462,6 +471,7 @@ impl Tour {
         self.tick_and_deliver().await;
     }
 
+    /// Covers an app whose mails are kept apart from other apps' (`mails=own`).
     async fn cover_isolated_app(&mut self) {
         // An unnamed token is named by the first 8 digits of its hash.
         self.world.config = config_with(&[("PRODUCER_RULES", "d1990f97: mails=own")]);

@@ -1,5 +1,8 @@
 //! `RunPlan` is the plan of one simulated run, drawn from its seed: the Worker's versions and instances, the enabled
 //! faults, and the *facts*, the business events for which apps request one mail each.
+//!
+//! A run begins with a *fault phase*, in which faults are injected and several versions may run side by side. Then the
+//! faults stop, and a last version is deployed.
 
 mod facts;
 mod versions;
@@ -27,19 +30,15 @@ use super::urgent::Urgency;
 pub const MARKER: &str = "zq7pd";
 /// A family (mail type) that is on hold: its mails wait until the last version is deployed.
 pub const HELD_FAMILY: &str = "demo_request_team";
-/// A family that is in shadow mode in `WorkerVersion::Changed`, and live in the other versions.
-pub const SWITCHED_FAMILY: &str = "report";
 /// A family that is always in shadow mode: its mails are recorded but not sent.
 pub const SHADOW_FAMILY: &str = "demo_request_visitor";
+/// A family that is in shadow mode in `WorkerVersion::Changed`, and live in the other versions.
+pub const SWITCHED_FAMILY: &str = "report";
 
 /// A bulk family whose mails are sent in batched calls.
 pub const BATCH_FAMILY: &str = "campaign";
 /// A family that is never urgent, and whose mails share no call.
 pub const PLAIN_FAMILY: &str = "report_test";
-
-/// Scales the draw that gives one run in five SMTP or SES. Any value would do, but with this one the rare seeds in
-/// `planted/seen.txt` keep exposing their deliberately planted bugs.
-const DRAW_SCALE: u32 = 655;
 
 /// The size of a backlog of held mails: more than the cron job reads in one page.
 const HELD_BACKLOG_SIZE: u32 = 120;
@@ -86,7 +85,7 @@ pub struct RunPlan {
     pub urgency: Urgency,
     /// Deployments that change the Worker's settings during the run, and the requests that are repeated across them.
     pub deploys: Deploys,
-    /// The versions that have a fallback, and the outages of single providers.
+    /// The versions that have a fallback provider, and the outages of single providers.
     pub fallback: Fallback,
     /// Successive values of `max_per_recipient` and `per_day`. Empty in most runs.
     pub successive_limits: Vec<DeployedLimits>,
@@ -105,13 +104,17 @@ pub struct Poison {
 }
 
 impl RunPlan {
-    /// Draws a plan. Each `chance` is out of 1,000.
+    /// Draws a plan in two steps: first a basic run with a few facts, and then the optional features. Each `perhaps_`
+    /// method turns its feature on in some runs, and may replace the facts with ones that use it.
+    ///
+    /// `chance(stream, 400)` is true 400 times in 1,000, `below` draws a number under its bound, and `one` picks from a
+    /// list. Reordering the draws of one stream changes the run that a seed stands for.
     pub fn draw(choices: &Choices) -> Self {
         let stream = RandomStream::RunPlan;
         let profile = draw_profile(choices);
-        let count = 1 + choices.below(stream, 5);
+        let fact_count = 1 + choices.below(stream, 5);
         let start = Start::draw(choices);
-        let mut facts: Vec<Fact> = (0..count).map(|number| fact(choices, number, start.at)).collect();
+        let mut facts: Vec<Fact> = (0..fact_count).map(|number| fact(choices, number, start.at)).collect();
         facts.extend(start.facts(choices));
         let instances = 1 + choices.below(stream, 3) as usize;
         let mut versions = vec![WorkerVersion::First];
@@ -161,6 +164,7 @@ impl RunPlan {
                 0
             },
             pauses: if choices.chance(stream, 200) { 1 } else { 0 },
+            // These features, down to `bystander`, start switched off.
             rate_limit: RateLimitPreset::default(),
             full_messages: FullMessages::default(),
             urgency: Urgency::default(),
@@ -198,6 +202,11 @@ impl RunPlan {
         key.config()
     }
 }
+
+/// `draw_profile` multiplies its range by this and divides the result again. That leaves the odds unchanged, but
+/// decides which seed gets which profile. With this value, the seeds in `planted/seen.txt` still expose the bugs that
+/// are planted to test the simulation.
+const DRAW_SCALE: u32 = 655;
 
 /// Draws SES for one run in 20, SMTP for three, and otherwise one of `PROFILES`.
 fn draw_profile(choices: &Choices) -> Profile {

@@ -1,5 +1,9 @@
-//! Planted bugs in urgent mails, which have a reserved part of the rate limit (their "lane"), and in batch calls that
-//! several mails share. A call is "in doubt" if the provider may have accepted it.
+//! Planted bugs in the sending of urgent mails ("urgent:"), and in provider calls that a batch of mails shares
+//! ("shared:").
+//!
+//! A Worker *claims* mails, which locks them for a limited time, and books a start time (a *slot*) within the rate
+//! limit for each call. Urgent mails have a reserved part of the slots, their *lane*. A call is *in doubt* if the
+//! provider may have accepted it.
 //!
 //! Each bug is introduced on purpose, to prove that the simulation detects it. `in_sql` takes the bug's name, the
 //! invariant that it must violate, and (old, new) replacements in the Worker's SQL.
@@ -7,21 +11,20 @@
 use super::{BASE, Planted, in_sql};
 use crate::invariant::Invariant::{BatchSurvivesOneMail, RateLimitsRespected, UrgentPromptAndFair};
 
-/// Starts the check for free rate limit slots that a consumer makes when it claims (leases) mails. A null `:slot_by`
-/// skips the check.
+/// The start of the condition "claim these mails only if a slot is free by `:slot_by`". A null `:slot_by` skips it.
 const FREE_SLOT_CHECK: &str = "(:slot_by IS NULL OR ";
 
-/// The longest delay among the urgent calls of a claim.
+/// How far a claim's urgent calls are postponed if other Workers have booked their slots meanwhile.
 const DELAY_OF_URGENT_LANE: &str = "max(late_ms) FILTER (WHERE urgent_lane)";
 
-/// Protects a mail from a cancellation.
+/// Keeps a mail from being canceled if its batch may have been accepted. `doubts` counts a mail's calls in doubt.
 const BATCH_MAY_BE_ACCEPTED: &str = "(batch_mail.doubts > 0 OR batch_mail.status IN ('sent', 'unknown'))";
 
 /// Protects a mail from an unsubscription. Only a batch has a request id other than the mail's key.
 const IS_IN_BATCH_IN_DOUBT: &str = "(o.bulk = 0 AND o.doubts > 0 AND o.request_id <> o.idempotency_key)";
 
 pub static ALL: [Planted; 7] = [
-    // Urgent calls are not charged to their rate limit (the bucket `urgent:…`), so Workers reuse each other's slots.
+    // The added WHERE drops the bookings for the urgent lane (`urgent:…`), so Workers reuse each other's slots.
     in_sql(
         "urgent: the slots of their lane are not taken",
         RateLimitsRespected,
@@ -37,8 +40,8 @@ pub static ALL: [Planted; 7] = [
         config: |config| config.timing.urgent_per_second = 0,
         ..BASE
     },
-    // An urgent mail is normally sent by the request that submitted it, without this check. The bug applies the check
-    // to such sends, which it recognises by their lease of at most 25 s.
+    // The request that submits an urgent mail sends it at once, and skips `FREE_SLOT_CHECK` so that a backlog cannot
+    // stop it. Its claim lasts at most 25 s. With this bug only longer claims skip the check.
     in_sql(
         "urgent: they leave at once only if few mails are claimed",
         UrgentPromptAndFair,
@@ -56,7 +59,8 @@ pub static ALL: [Planted; 7] = [
         UrgentPromptAndFair,
         &[(DELAY_OF_URGENT_LANE, "max(late_ms)")],
     ),
-    // A batch in doubt must be retried unchanged. This bug and the next end one of its mails, which blocks that retry.
+    // A batch in doubt must be retried unchanged, so that the provider recognises the repeat. This bug and the next end
+    // one of its mails, which blocks the retry for all the others.
     in_sql(
         "shared: a mail of a call in doubt is canceled",
         BatchSurvivesOneMail,

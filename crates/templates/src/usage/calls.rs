@@ -1,4 +1,8 @@
-//! The part of the build-time template analysis that handles calls of macros, methods and functions.
+//! Handles calls of macros, methods and functions in the build-time analysis that infers which data a template needs.
+//!
+//! Each use of a value records whether the value must be present (`Use`), and which type it must have (`Kind`). A
+//! `Referent` is what an expression stands for: a known path in the mail's data (`Data`), data whose path is unknown
+//! (`UntracedData`), a value that the template made (`Computed`), a macro, or an imported file (`Module`).
 //!
 //! Whether a macro's argument is required, and which type it must have, depends on the macro's body. So the body is
 //! analysed anew at each call:
@@ -8,9 +12,8 @@
 //! {{ button(offer.page) }}
 //! ```
 //!
-//! Passing `offer.page` demands nothing of it yet (`Use::Forwarded`, `Kind::Tested`). But in the body, `url` refers to
-//! `offer.page`, which thereby becomes a required link. A value that cannot be traced into a body gets `Kind::Any`:
-//! every type is allowed as well, but the value may be printed.
+//! Passing `offer.page` demands nothing of it yet (`Use::Forwarded`). But in the body, `url` refers to `offer.page`,
+//! which thereby becomes a required link.
 
 use std::mem::replace;
 
@@ -23,6 +26,10 @@ use crate::Callable;
 use crate::rewrite::{Edit, Rank};
 use crate::shape::Kind;
 
+/// The weakest kind, for a value whose later uses are analysed and decide its type. A value that the analysis loses
+/// sight of gets `Kind::Any` instead, because it may be printed.
+const NO_TYPE_YET: Kind = Kind::Tested;
+
 impl<'a> Analyser<'a, '_> {
     /// Analyses a call, reports an unknown callee, and returns what the result refers to.
     pub(super) fn call(&mut self, call: &'a Call<'a>) -> Referent<'a> {
@@ -30,8 +37,9 @@ impl<'a> Analyser<'a, '_> {
         match &call.expr {
             // `self.title()` prints the block `title`.
             Expr::GetAttr(member) if name_of(&member.expr) == Some("self") => self.call_block(member.name, span),
+            // Either a method, as in `name.upper()`, or a macro of an imported file, as in `parts.button()`.
             Expr::GetAttr(member) => {
-                let receiver = self.resolve(&member.expr, Use::Required, Kind::Tested);
+                let receiver = self.resolve(&member.expr, Use::Required, NO_TYPE_YET);
                 let Referent::Module(module) = receiver else {
                     return self.method(&receiver, member.name, call, span);
                 };
@@ -43,7 +51,7 @@ impl<'a> Analyser<'a, '_> {
                 self.visit_arguments(&call.args, Use::Forwarded);
             }
             expression => {
-                let callee = self.resolve(expression, Use::Required, Kind::Tested);
+                let callee = self.resolve(expression, Use::Required, NO_TYPE_YET);
                 self.call_value(callee, &call.args);
             }
         }
@@ -127,6 +135,7 @@ impl<'a> Analyser<'a, '_> {
     fn bind_arguments(&mut self, definition: &'a Macro<'a>, arguments: &'a [CallArg<'a>]) -> Scope<'a> {
         let names: Vec<&str> = definition.args.iter().filter_map(name_of).collect();
         let first_default = names.len().saturating_sub(definition.defaults.len());
+        // Until an argument is bound to it, a parameter refers to no data. Nor do the three names that Jinja provides.
         let mut scope: Scope<'a> = names
             .iter()
             .chain(&["varargs", "kwargs", "caller"])
@@ -140,7 +149,7 @@ impl<'a> Analyser<'a, '_> {
             };
             // An argument for a parameter with a default may be missing, so its uses inside the macro are not traced.
             let is_traced = position.is_some_and(|position| position < first_default);
-            let kind = if is_traced { Kind::Tested } else { Kind::Any };
+            let kind = if is_traced { NO_TYPE_YET } else { Kind::Any };
             let referent = match self.visit_expression(value_of(argument), Use::Forwarded, kind) {
                 Referent::Data(_) if !is_traced => Referent::UntracedData,
                 referent => referent,

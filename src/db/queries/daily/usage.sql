@@ -1,12 +1,17 @@
 -- Reads the figures from which a Worker decides whether its mails fit their apps' daily quotas. There is a row for each
 -- mail that it has claimed (locked for sending) with :token, and whose app has a quota.
 --
--- Example: 70 recipients have been charged to an app today (`counted`), and other Workers are about to send to 10 more
--- (`claimed_by_others`). `used` is then 80. Of two Workers, the later always sees the earlier one's mails, so together
--- they cannot exceed the quota.
+-- A quota counts recipients, and a mail is *charged* when its recipients are added to that count. For example:
 --
--- `quota` is an app's item in the JSON list :limits, and `quota_index` is its index there. :day is today (UTC), in days
--- since 1970.
+-- - `counted` is 70: that many recipients have been charged to the app today.
+-- - `claimed_by_others` is 10: other Workers have claimed mails to that many more, and have yet to charge them.
+-- - `used` is their sum, 80. Of two Workers, the later always sees the earlier one's claims, so together they cannot
+--   exceed the quota.
+-- - `used_before_charge` is 30 for a retry whose earlier attempt was charged today, when the usage was 30. The retry is
+--   judged by that figure, or later mails could fill the quota and hold back a mail that is already counted in it.
+--
+-- The fragments in braces read the mail `o` and its `quota`, which is the app's item in the JSON list :limits. :day is
+-- today (UTC), in days since 1970.
 WITH claimed_mails AS MATERIALIZED (
   -- {quota_of_mail} is the index in :limits of the quota that applies to `o`, or NULL if none does.
   -- {daily_used_before} is the app's usage before `o` was charged today, or NULL if it has not been charged.
@@ -15,9 +20,8 @@ WITH claimed_mails AS MATERIALIZED (
   WHERE o.claim_token = :token
 ),
 app_usage AS MATERIALIZED (
-  -- For each app: the quota already charged (`counted`), and what other Workers may add (`claimed_by_others`).
   SELECT
-    -- {used_today} is how much of its `quota` the app has used today.
+    -- {used_today} is the number of recipients charged to `quota` today. `quota.key` is its index in :limits.
     quota.key AS quota_index, {used_today} AS counted,
     (
       -- {daily_weight} is the mail's number of recipients, or 0 if it has already been charged today.

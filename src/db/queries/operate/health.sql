@@ -1,8 +1,8 @@
 -- Reads the figures for the endpoint `/health`, as one row. To stay cheap, it uses only indexes and single rows, and
 -- its counts of mails and input stop at 1000.
 --
--- {bulk_families} defines the table of that name: the families (kinds of mail) with bulk mails, such as newsletters,
--- waiting to be queued. Taking a minimum for each family, and then over those, needs one index lookup per family.
+-- Bulk mails, such as newsletters, are put into the queue gradually, so they have figures of their own. {bulk_families}
+-- defines the table of that name: the families (kinds of mail) in which such mails are waiting.
 WITH RECURSIVE {bulk_families}
 SELECT
   (SELECT max(version) FROM schema_migrations) AS schema_version,
@@ -19,20 +19,23 @@ SELECT
       -- {mail_waits_for_queue} is true if a due mail has yet to be put into the queue.
       AND {mail_waits_for_queue}
   ) AS broker_error,
-  -- {earliest_due_except_expiring} is when the longest-waiting unsent mail became due, or NULL.
+  -- {earliest_due_except_expiring} is when the longest-waiting unsent mail became due, or NULL. It ignores mails that
+  -- are held back on purpose, or are about to be marked as expired.
   {earliest_due_except_expiring} AS oldest_due_at,
   (
-    -- When the longest-waiting bulk mail became due for queueing (`relay_at`).
+    -- The view `bulk_waiting` has the bulk mails that wait to be queued, and `relay_at` is when each is due for that.
+    -- Taking the earliest of each family first needs only one index lookup per family.
     SELECT min((SELECT min(relay_at) FROM bulk_waiting WHERE family = bulk_families.family AND relay_at <= :now))
     FROM bulk_families
   ) AS bulk_due_at,
-  -- {bulk_by_domain} selects the bulk mails that wait to be queued.
-  -- `> ''` matches every value, and makes SQLite search an index instead of scanning.
+  -- The number of mails in that view. {bulk_by_domain} selects the same rows through a fixed index. `> ''` matches
+  -- every family, and makes SQLite search that index instead of scanning.
   (SELECT count(*) FROM (SELECT 1 FROM {bulk_by_domain} WHERE family > '' LIMIT 1000)) AS bulk_waiting,
   -- The pause of all mail ('*'), if one is in force. `strikes` is 0 once an operator has lifted it.
   (SELECT reason FROM pauses WHERE scope = '*' AND until > :now AND strikes > 0) AS pause_reason,
   (SELECT until FROM pauses WHERE scope = '*' AND until > :now AND strikes > 0) AS pause_until,
-  -- Whether one of these causes delays a mail of an urgent family by more than :held_ms_max.
+  -- Whether an urgent mail, such as a login code, is held back for more than :held_ms_max after it was first due.
+  -- :causes lists the reasons for holding a mail back, such as a pause, except for quiet hours.
   EXISTS (
     SELECT 1
     FROM outbox
@@ -48,7 +51,8 @@ SELECT
   (SELECT created_at FROM letterbox WHERE closed_at IS NULL AND seq > 0 ORDER BY seq LIMIT 1) AS letterbox_at,
   (
     SELECT count(*)
-    -- Unreadable input that waits in the quarantine (`parking`). Entries from 'outbox' stand for unsent mails instead.
+    -- `parking` is the quarantine for unreadable input. It also lists unsent mails, with the source 'outbox'. Those are
+    -- not input, so they are left out.
     FROM (SELECT 1 FROM parking WHERE state = 'parked' AND source <> 'outbox' LIMIT 1000)
   ) AS quarantined,
   -- {unresolved_mails} selects the mails that may or may not have been sent, and wait for an operator's decision.
