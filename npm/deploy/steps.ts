@@ -1,5 +1,8 @@
 // The last stage of `deploy`: carries out the steps that plan.ts has chosen. The command may crash after any step and
-// be run again, so the comment on a step describes the state that it leaves.
+// be run again, even on another machine.
+//
+// This machine keeps the secrets and a record of its last upload in `.sealpost/deployed.json`. The steps build that
+// file's new content in `secrets.nextFile`.
 import { Failure, sayPart } from '../lib/say.mjs';
 import type { Account } from './account.ts';
 import { writeAddress } from './address.ts';
@@ -40,21 +43,26 @@ export interface Deploying extends Facts, Plan {
 export type Step = keyof typeof STEPS;
 
 export const STEPS = {
+  // Proves that a changed DATABASE_URL still leads to the same database.
   verify: verifySameDatabase,
+  // Writes PUBLIC_URL into wrangler.toml.
   address: ({ environment }) => writeAddress(environment),
   migrate: migrateDatabase,
   secrets: saveSecrets,
   reserve: reserveName,
   queues: createQueues,
+  // Before a move to another database, closes the old one so that no earlier version can send its mails again.
   retire: retireDatabase,
   upload: uploadWorker,
   events: connectEvents,
+  // The Worker passes events to the user's app through a binding, which is `deferred` while that app does not exist.
+  // The last three steps deploy the app, upload the Worker with the binding, and retry the events that have waited.
   app: deployPendingApp,
   bind: bindApp,
   retry: retryEvents,
 } satisfies Record<string, (deploying: Deploying) => unknown>;
 
-/** The secrets are saved before the upload, so the next run uses the same ones. */
+/** Saves the secrets on this machine before the upload, so that a run after a crash uses the same ones. */
 async function saveSecrets(deploying: Deploying): Promise<void> {
   const { environment, settings, secrets } = deploying;
   // Each provider in use may add a secret, such as its webhook's. That needs the Worker's address.
@@ -78,7 +86,8 @@ async function uploadWorker(deploying: Deploying): Promise<void> {
   await requireUnchanged(deploying);
   const upload = { secrets: secrets.upload, vars: variablesOf(databasePlan, id), deferred: deploying.deferred };
   const hosts = await uploadWithBucket(deploying, upload).catch(async (error) => {
-    // The previous version gets its database back only if it is certainly still deployed.
+    // If the step `retire` has closed the old database, the previous version needs it back to go on sending. But an
+    // upload that reports an error may still have arrived, so reopen it only if the Worker is certainly unchanged.
     if (databasePlan.retireCondition && (await isUnchangedSincePlan(deploying).catch(() => false)))
       await undoRetirement(deploying);
     throw error;
@@ -102,7 +111,9 @@ async function connectEvents(deploying: Deploying): Promise<void> {
 /** Records the upload in this machine's file, where later commands look for the Worker and its database. */
 function saveUpload({ environment, url, secrets: { nextFile, hasSigningSecrets } }: Deploying): void {
   const { workerName, filesAt, database } = environment;
+  // `filesAt` is the bucket and prefix of large attachments.
   Object.assign(nextFile, { workerUrl: url, worker: workerName, filesAt, database });
+  // These secrets sign the events for the app. The hash tells the next run which ones this machine last uploaded.
   if (hasSigningSecrets && nextFile.APP_WEBHOOK_SECRETS)
     nextFile.appWebhookSha256 = sha256(nextFile.APP_WEBHOOK_SECRETS);
   writeDeployedFile(environment, nextFile);
@@ -115,6 +126,7 @@ async function requireUnchanged(deploying: Deploying): Promise<void> {
     );
 }
 
+/** Compares the Worker's bindings. They include `DEPLOYMENT_ID`, so another run's upload changes them. */
 async function isUnchangedSincePlan({ api, environment, bindings }: Deploying): Promise<boolean> {
   const serialize = (all: Facts['bindings']): string => String(all?.map(({ name, text }) => `${name}=${text}`).sort());
   return serialize(await api.bindings(environment.workerName)) === serialize(bindings);

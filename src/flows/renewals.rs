@@ -82,8 +82,11 @@ rules! {
         required(|value| Ok((fields::time(value)?, fields::text(value)?.to_owned())));
 }
 
-/// Records renewal notices. A duplicate changes nothing. A known notice with other content refuses the whole request,
-/// because a correction needs a higher revision. Lower revisions of a notice that still wait are canceled.
+/// Records renewal notices, and cancels their lower revisions that still wait. A duplicate changes nothing. A known
+/// notice with other content refuses the whole request, because a correction needs a higher revision.
+///
+/// The app sent notices, but errors are found in the intents built from them. So every error's path is rewritten to
+/// point into the app's request, such as `/notices/2/plan`.
 pub async fn record_notices<W: World>(world: &W, config: &Config, request: &Value) -> Result<Accepted, IntakeError> {
     let NoticesRequest { notices } = NoticesRequest::parse(request)?;
     let mut intents = Vec::with_capacity(notices.len());
@@ -92,11 +95,13 @@ pub async fn record_notices<W: World>(world: &W, config: &Config, request: &Valu
         let day = text::day(to_local_time(world.zones(), notice.time_zone.as_deref(), written, *at));
         let in_this_notice = |problem| with_paths_in_notice(problem, index);
         for mut intent in parse_drafts(world, config, &[draft(notice)]).map_err(in_this_notice)? {
-            // `refusal` is an error that is reported later, and only if the notice is not a duplicate.
+            // `refusal` holds the errors that only the current settings cause. They are reported only if the notice is
+            // new, because a duplicate may have been accepted under earlier settings.
             intent.refusal = intent.refusal.map(in_this_notice);
             intents.push(with_local_date(intent, &day));
         }
     }
+    // `revision_keys` are the keys by which the stored revisions of these notices are found.
     let mut result = record_parsed(world, config, &intents, &revision_keys(config, &intents)).await;
     if let Err(IntakeError::Request(problem)) = &mut result {
         for error in &mut problem.errors {
@@ -115,10 +120,11 @@ fn with_paths_in_notice(mut problem: Problem, index: usize) -> Problem {
     problem
 }
 
-/// Sets the date that the mail shows to the recipient's local date.
+/// Replaces the UTC date of the charge with `day`, the recipient's local date.
 ///
-/// Duplicates are compared by a separate copy of the data, which keeps the UTC date and has normalised texts. A repeat
-/// with another UTC offset or other invisible characters therefore still matches.
+/// An app may repeat `2099-01-31T23:00:00Z` as `2099-02-01T01:00:00+02:00`. That changes the local date, but must still
+/// count as a duplicate. So notices are compared by a copy of the data (`fingerprint_body`), which keeps the UTC date.
+/// Its texts are normalised, so that invisible characters make no difference either.
 fn with_local_date(mut intent: Intent, day: &str) -> Intent {
     if let Body::Data(data) = &mut intent.content.body {
         let mut comparable_data = data.clone();
@@ -143,7 +149,8 @@ fn to_local_time(zones: &impl Zones, zone: Option<&str>, written: &str, at: Mill
     ahead_ms.and_then(|ms| at.shifted(ms)).unwrap_or(at)
 }
 
-/// Builds the intent of a notice.
+/// Builds the intent of a notice as unvalidated JSON. `key` identifies the notice across its revisions, and the sending
+/// period is counted back from `businessAt`.
 fn draft(notice: &Notice) -> Value {
     let (charge_at, _) = notice.charge_at;
     json!({

@@ -4,9 +4,12 @@
 //! are found by index at any age. *Partial* matches on an address, name or subject need a scan, and each page scans
 //! only a bounded range of sequence numbers (`seq`).
 //!
-//! The first page also lists exact matches below its scanned range, so that a pasted id is found at once. For example,
-//! it scans down to mail 5000, and lists an exact match at 120. Its cursor is then `5000-120`: the next page scans
-//! below 5000, and skips the exact matches from 120 upwards. With nothing to skip, the cursor is just `5000`.
+//! The first page also lists exact matches below its scanned range, so that a pasted id is found at once. Later pages
+//! must not list those again, so the cursor is `SCAN_BELOW-EXACT_LISTED_FROM`. For example:
+//!
+//! 1. The first page scans down to mail 5000, and also lists an exact match at 3200. Its cursor is `5000-3200`.
+//! 2. The second scans from 4999 down to 2000, and skips the exact matches from 3200 upwards. Nothing below 2000 has
+//!    been listed, so its cursor is just `2000`.
 //!
 //! The scan reads a search text that is stored with each mail. If a mail has none, the text is built from its content
 //! and saved for the next search. A crash is harmless: it leaves only the log line and some of those texts.
@@ -44,7 +47,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<WordSea
         return Err(Failure::invalid_query("Send q with at least one word."));
     }
     let attribution = context.attribution(arguments.note.as_deref())?;
-    // This page may scan from `filter.before`, which is `scan_below` as a number, down to `scan_floor`.
+    // `scan_floor` is the lowest `seq` that this page may scan. `filter.before` is `scan_below` as a number.
     let scan_floor = log_and_bound_scan(world.database(), filter.before, &attribution).await?;
 
     // Read two pages of exact matches, because the first page of results may already have listed up to a page of them.
@@ -61,7 +64,9 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<WordSea
     let (rows, looked_back_to) = read_found(world.database(), &listed.seqs, listed.scanned_down_to).await?;
     // Sequence numbers start at 1.
     let is_last_page = listed.scanned_down_to <= 1;
+    // A typo in the filter by app or family (kind of mail) must not look like an empty result.
     arguments.refuse_unknown_app_or_family(config, rows.len(), is_last_page)?;
+    // There is a hash if the text names a recipient.
     let recipient_hash = exact.recipient_hash.as_deref();
     let items = rows.iter().filter_map(
         |row| match exact.rows.iter().find(|exact_row| exact_row.seq == row.seq) {
@@ -69,6 +74,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<WordSea
             None => search_result(row, None, filter.state),
         },
     );
+    // Requests that Sealpost refused never became mails, but may explain why this recipient got nothing.
     let refused = match recipient_hash {
         Some(hash) if is_first_page => refusals::of_recipient(world.database(), hash).await?,
         _ => Vec::new(),
@@ -94,7 +100,8 @@ fn parse_cursor(cursor: &str) -> Option<(&str, Option<i64>)> {
 struct Listed {
     /// Their sequence numbers, highest first.
     seqs: Vec<i64>,
-    /// The next page scans the mails below this `seq`.
+    /// The lowest `seq` that the scan has covered, which is the next page's `scan_below`. It stays above `scan_floor`
+    /// if the scan stopped early.
     scanned_down_to: i64,
 }
 
@@ -120,7 +127,7 @@ impl Listed {
 }
 
 /// Scans from `filter.before` down to `scan_floor` for mails that have all the words and are not among `exact`. It
-/// stops early once it has more than `limit` of them. Each word comes in two spellings.
+/// stops early once it has more than `limit` of them. Each word has two spellings, so that `Müller` finds `mueller`.
 async fn scan<W: World>(
     context: &Context<'_, W>,
     words: &[[String; 2]],
@@ -130,6 +137,7 @@ async fn scan<W: World>(
     limit: usize,
 ) -> Result<Listed, Failure> {
     let Context { world, config, .. } = *context;
+    // These are the families whose content operators may see.
     let readable_families = config.policy.readable_families();
     filter.rows_max = ROUND_ROWS.into();
     let mut seqs = Vec::new();

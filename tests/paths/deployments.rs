@@ -8,6 +8,9 @@
 //!
 //! An intent is an app's request for a mail. A higher `revision` of the same key asks for a new version, such as a
 //! reminder or a correction. The letterbox is a table into which apps write intents.
+//!
+//! `notice_with_key` builds a plain intent of the family "notice". It is unrelated to `renewal_notice(revision, day)`,
+//! which announces that a subscription renews on that day of January.
 
 use sealpost::config::Config;
 use sealpost_testkit::{
@@ -18,7 +21,7 @@ use serde_json::{Value as Json, json};
 
 use crate::emails::email;
 use crate::flows::FORM_ORIGIN;
-use crate::flows::renewals::notice;
+use crate::flows::renewals::notice as renewal_notice;
 
 pub const SHOP: &str = "Bearer shop";
 pub const BLOG: &str = "Bearer blog";
@@ -27,6 +30,7 @@ const PERMISSIVE: [(&str, &str); 2] = [("idempotency-key", "k"), ("x-batch-valid
 /// Returns settings in which the shop's token has this name (or none) and these rules. A second app, the blog, has no
 /// rules.
 pub fn config_with_shop(name: Option<&str>, rules: &str) -> Config {
+    // `tokens_of` returns `shop:HASH,`.
     let hash = tokens_of(&["shop"]).replace("shop:", "").replace(',', "");
     let token = name.map_or(hash.clone(), |name| format!("{name}:{hash}"));
     // Rules refer to an unnamed token by the first 8 digits of its hash.
@@ -73,7 +77,10 @@ pub fn requests() -> Vec<(&'static str, Json)> {
             json!({ "id": "form-0002-0002", "name": "Ada", "email": "ada@example.com" }),
         ),
         ("/v1/flows/invitations", invitation(0)),
-        ("/v1/flows/renewal-notices", json!({ "notices": [notice(0, 9)] })),
+        (
+            "/v1/flows/renewal-notices",
+            json!({ "notices": [renewal_notice(0, 9)] }),
+        ),
     ]
 }
 
@@ -154,6 +161,7 @@ async fn a_repetition_gets_the_first_ids_whatever_name_and_rule_its_token_has() 
         assert_eq!(submit_all(&world).await, first, "{case}");
         let reminded = submit_for_ids(&world, SHOP, "/v1/flows/invitations", &invitation(1)).await;
         let invited = &first[INVITATION_POSITION];
+        // Each colleague has a mail id followed by an `invitationId`, which goes into the link.
         assert_eq!(reminded[1], invited[1], "a reminder has the same link, {case}");
         // The reminder adds one mail for each of the two colleagues.
         assert_eq!(mail_count(&world).await, 12 + 2, "{case}");
@@ -164,9 +172,9 @@ async fn a_repetition_gets_the_first_ids_whatever_name_and_rule_its_token_has() 
 #[tokio::test]
 async fn a_correction_replaces_the_notice_and_repeats_its_secret_under_any_owner() {
     for_each_change_of_name_or_isolation(async |mut world, after, case| {
-        // Submits a notice of a subscription that renews on this day of January. Each has a secret cancellation link.
+        // Each notice has a secret cancellation link. Revision 0 is sent, so a correction must reuse its link.
         let submit_notice = async |world: &TestWorld, revision, day| {
-            let body = json!({ "notices": [notice(revision, day)] });
+            let body = json!({ "notices": [renewal_notice(revision, day)] });
             world.post("/v1/flows/renewal-notices", SHOP, &body).await.body["notices"][0].take()
         };
         submit_notice(&world, 0, 3).await;
@@ -236,6 +244,7 @@ async fn a_forbidden_family_is_still_refused_for_a_new_key_or_another_apps_key()
     record(&world, SHOP, &notice_with_key("own")).await;
     record(&world, BLOG, &notice_with_key("blogs")).await;
     world.config = config_with_shop(Some("shop"), "families=report");
+    // The shop tries the blog's key. It must get the same refusal as for a new key, and learn nothing of that mail.
     let mut guess = notice_with_key("blogs");
     guess["content"]["text"] = json!("A guess.");
     for other in [notice_with_key("new"), guess] {
@@ -384,7 +393,7 @@ async fn an_isolated_apps_correction_does_not_cancel_another_apps_notice() {
             &world,
             token,
             "/v1/flows/renewal-notices",
-            &json!({ "notices": [notice(revision, 20)] }),
+            &json!({ "notices": [renewal_notice(revision, 20)] }),
         )
         .await
         .remove(0)
@@ -468,6 +477,7 @@ async fn a_permissive_batch_gets_its_first_response_whichever_senders_are_allowe
                 "{before}, {after}"
             );
         }
+        // Each letter of `before` allowed one mail, and the repetitions have added none.
         assert_eq!(mail_count(&world).await, before.len());
         // A different batch under the same idempotency key is a conflict.
         world.config = senders("abc");

@@ -1,6 +1,12 @@
-//! Reads a consistent backup while the database is in use. The command copies each table page by page, while temporary
-//! triggers record which rows change. It then reads those rows again. Once a transaction has returned the last of them,
-//! the copy equals the database at that moment.
+//! Reads a consistent backup while the database is in use. The `backup` command on an operator's machine drives it:
+//!
+//! 1. `begin` installs triggers, which list every row that changes from then on in `outbox_changes`.
+//! 2. `page` copies each table, a page at a time.
+//! 3. `changes` reads the listed rows again. Once it has returned the last, the copy equals the database at that
+//!    moment.
+//! 4. `end` removes the triggers.
+//!
+//! With `backup --close`, as before a move to another database, `close` also stops this one from taking new work.
 //!
 //! If the command crashes, the triggers stay until the next backup, or until the relay (the job that runs every minute)
 //! finds the backup abandoned.
@@ -36,7 +42,8 @@ const EVENTS: [(&str, &[&str]); 3] = [
 
 /// Begins a backup, which supersedes any that is running, and writes a line to the operator log.
 ///
-/// `leave_mails_id` identifies a deployment that may reopen the database if this backup closes it.
+/// A Worker has a `leave_mails_id` if `deploy --leave-mails` switched it to this database without a backup. It may
+/// reopen only a database that was closed after that switch, so the id is stored while the database is still open.
 pub async fn begin(
     database: &impl Database,
     state: &State,
@@ -125,7 +132,8 @@ fn select_page(table: &Table, after: Vec<Value>, rows_max: usize) -> Statement {
     let from_clause = format!("FROM {name} t WHERE {condition} ORDER BY {key} LIMIT {rows_max}");
     let sql = match size_sql {
         None => format!("SELECT * {from_clause}"),
-        // The table has long texts, so a running sum of their sizes cuts the page off.
+        // The table has long texts. From the inside out: measure each row, sum the sizes of the rows before it, and
+        // read in full only the rows that begin within the limit. So the first row always fits, however large.
         Some(size_sql) => format!(
             "SELECT {columns} FROM (SELECT {key}, sum(bytes) OVER (ORDER BY {key}) - bytes AS bytes_before \
              FROM (SELECT {key}, coalesce({size_sql}, 0) AS bytes {from_clause})) AS page \
@@ -205,7 +213,8 @@ pub async fn changes(
     })
 }
 
-/// Selects the rows of a table whose changes lie between `after` and `read_until`, which `next_changes` has just set.
+/// Selects a table's changed rows for one read. They follow position `after` in the list of changes, up to the position
+/// that the query `next_changes` has just stored in the column `read_until`.
 fn select_changed_rows(table: &Table, after: i64) -> Statement {
     let Table { name, columns, .. } = table;
     let sql = format!(
@@ -225,6 +234,7 @@ pub async fn close(
     by: &Attribution<'_>,
 ) -> Result<(), DatabaseError> {
     let mut transaction = while_unchanged(state, TransactionKind::Backup);
+    // Abort with the error `REPLACED` unless this backup is still the running one.
     transaction.guard(REPLACED, query!("backup/is_running", backup, is_restore = false));
     close_database(&mut transaction, backup, by);
     transaction.run(database).await.map(drop)
@@ -253,7 +263,7 @@ pub async fn end(
     }
 }
 
-/// The statement that finds a backup whose reader is gone.
+/// The statement that finds a running backup whose last read was at least `ABANDONED_AFTER` ago.
 pub(in crate::db) fn abandoned(now: Millis) -> Statement {
     query!("backup/abandoned", read_until = now.minus(ABANDONED_AFTER))
 }

@@ -32,12 +32,12 @@ pub struct CallToRecord<'a> {
     pub id: &'a str,
     /// The provider that it is for.
     pub provider: &'a str,
-    /// True for SMTP, which is a dialogue of several steps, and false for HTTP. An SMTP attempt counts as possibly
-    /// accepted only after the step in `hand_over.rs`.
+    /// True for SMTP, and false for HTTP. An SMTP server can accept a mail only at the last of several steps, so its
+    /// attempt is recorded as certainly unsent until then.
     pub uses_smtp: bool,
     /// The hash of its bytes.
     pub sha256: &'a str,
-    /// The body, if it is to be frozen now.
+    /// The body to freeze; `None` if the request is frozen already.
     pub body: Option<&'a str>,
     /// When it may be called (Unix ms).
     pub planned_at: i64,
@@ -64,7 +64,7 @@ pub struct MailOfCall<'a> {
     /// needs a database row to find the recipient.
     #[serde(skip_serializing_if = "core::ops::Not::not")]
     pub link_needs_row: bool,
-    /// The positions of the recipients that a new request leaves out.
+    /// The positions of the recipients that a new request leaves out, for example because they are blocked.
     #[serde(skip_serializing_if = "<[usize]>::is_empty")]
     pub left_out: &'a [usize],
     /// Its position in its app's daily quota (`per_day`), if it has to be counted.
@@ -92,8 +92,6 @@ pub struct OpenArgs<'a> {
     pub token: &'a str,
     /// Now.
     pub now: Millis,
-    /// The deadline for the test of `probed_pauses`, after which another Worker may test them.
-    pub probe_ends: Millis,
     /// `PROVIDER_SCOPE`: a label for our provider account. It is stored with new requests, so that they are never sent
     /// through another account.
     pub provider_scope: &'a str,
@@ -108,7 +106,9 @@ pub struct OpenArgs<'a> {
     /// When a pause of sending expires, one call first tests (probes) whether sending works again. These are the pauses
     /// that the calls test, each named by what it covers: `*`, a kind of mail, or a provider.
     pub probed_pauses: &'a [String],
-    /// No call is planned later than this.
+    /// The deadline for the test of `probed_pauses`, after which another Worker may test them.
+    pub probe_ends: Millis,
+    /// The latest start of a call. One that the rate limits delay beyond it gets no attempt.
     pub latest: Millis,
 }
 
@@ -117,7 +117,7 @@ pub struct OpenArgs<'a> {
 pub struct OpenedAttempt {
     /// The attempt.
     pub id: String,
-    /// Its slot.
+    /// The time of its slot. It is later than the Worker had planned if another Worker took that slot first.
     pub planned_at: Millis,
 }
 
@@ -143,7 +143,7 @@ pub async fn open(database: &impl Database, args: &OpenArgs<'_>) -> Result<Opene
     let all_mails = calls.iter().flat_map(|call| &call.mails);
     let mail_ids = Vec::from_iter(all_mails.clone().map(|mail| mail.id));
     let (mails, slots) = (mails_as_json(calls), slots_as_json(calls));
-    // The transaction that claimed the mails has already checked the schema's version.
+    // The transaction that locked the mails has already checked the schema's version.
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
     transaction.set_kind(TransactionKind::OpensAttempts(mail_ids.len()));
     let mut earlier_outcomes = SettleStatements::add(&mut transaction, token, now, args.changes, args.pause_changes);
@@ -176,7 +176,8 @@ pub async fn open(database: &impl Database, args: &OpenArgs<'_>) -> Result<Opene
 
     let attempts = transaction.fetch(query!("consume/opened", mails, token));
     let states = transaction.fetch(mail_states::of(&mail_ids, token, now));
-    // This comes last, so that it sees the probes started above.
+    // An earlier outcome may have ended a pause, whose mails are then due again. This comes last, so that it sees the
+    // probes started above.
     earlier_outcomes.wake_unpaused_mails(&mut transaction, now);
     let results = transaction.run(database).await?;
     Ok(Opened {

@@ -7,7 +7,8 @@
 //!    before the family was removed, and must then be reported as a duplicate. So its errors are *deferred* in
 //!    `Intent::refusal`, and the caller reports them only if the mail is new.
 //!
-//! To tell 2 from 3, a rejected intent is validated again with a configuration that allows everything.
+//! To tell 2 from 3, a rejected intent is validated again with a configuration that allows everything. Errors from the
+//! family's template or the mail provider need no second pass: both can change, so these are always deferred.
 //!
 //! Each field is a `Member`: unvalidated JSON with its path. Validators add their errors to `Problems` and go
 //! on, so that the app gets all errors in one response.
@@ -87,12 +88,14 @@ impl<'a> Checks<'a> {
             && let Some(request) = &request
             && let Some(mut intent) = self.check_permissively(request, &sent.path)
         {
+            // The errors are deferred. If another intent fails the request, the response lists them too.
             for error in &refusal.errors {
                 problems.list_without_failing(error.clone());
             }
             intent.refusal = Some(refusal);
             return Some(intent);
         }
+        // No configuration could accept the intent.
         for error in refusal.errors {
             problems.add(error);
         }
@@ -105,7 +108,11 @@ impl<'a> Checks<'a> {
         Checks { families, ..self }.check_fields(request, path, &mut Problems::default())
     }
 
-    /// Validates every field against `self.families`. `problems` must not hold errors of other intents.
+    /// Validates an intent against `self.families`, in three stages:
+    ///
+    /// 1. Each field by itself. An invalid one adds to `problems`, and nothing returns until all have been checked.
+    /// 2. The sender and the size, if `problems` is still empty. It must therefore hold no errors of other intents.
+    /// 3. Whether the template can render the data and the provider can send the mail. This error is deferred.
     fn check_fields(self, request: &IntentRequest<'_>, path: &Pointer, problems: &mut Problems) -> Option<Intent> {
         let families = self.families;
         let (family, identity, revision) = request.mail_key.check(families, problems);
@@ -135,7 +142,9 @@ impl<'a> Checks<'a> {
         let locale = request.locale.optional(problems, |value| {
             locale::parse(fields::text(value)?).ok_or(LOCALE_INVALID)
         });
+        // While a mail with this `id` waits, another intent with the same one creates no second mail.
         let send_id = request.send.id.optional(problems, send::collapse_key);
+        // `secret` holds the mail's one-time codes and links.
         let secret = if self.is_resend_api() {
             send::secrets_of_any_shape(request.send.secret.get().unwrap_or(&Value::Null))
         } else {
@@ -148,7 +157,7 @@ impl<'a> Checks<'a> {
         };
         let attachments = attachment::check::check(&request.attachments, file_rules, problems);
 
-        // The sender and the size are checked only if all fields are valid.
+        // Stage 2: the sender and the size. Wherever `?` returns from here on, stage 1 has already recorded the error.
         let family = family?;
         if problems.found() == 0 && !families.allows_sender(family, &head) {
             let head_with_sender = head_in_content
@@ -161,7 +170,7 @@ impl<'a> Checks<'a> {
             head,
             subject,
             body: body?,
-            // The default spelling adds nothing to the stored content.
+            // Without tags the spelling does not matter, so use the default, which takes no room in the database.
             tag_spelling: if tags.is_empty() {
                 Spelling::Escaped
             } else {
@@ -181,13 +190,15 @@ impl<'a> Checks<'a> {
             return None;
         }
 
-        // If the template cannot render the data, or the provider cannot send the mail, the error is deferred.
+        // Stage 3: ask the template and the provider.
         let refusal = families
             .invalid_data(family, &content, &attachments)
             // Errors about one-time codes (`secret`) count only for revision 0. A later revision sends the mail again,
             // and may omit the codes to reuse the earlier ones.
             .filter(|error| revision == 0 || !error.path.starts_with("/secret"))
             .map(|error| refusal_for(error, request, path));
+        // A repeated intent is compared with the first by a hash, its fingerprint. Optional fields such as `cc` are
+        // captured for it now, before Sealpost adds any. `fingerprint_body: None` means that the real body is hashed.
         let optional_members = content.optional_members();
         Some(Intent {
             family: family.name.clone(),

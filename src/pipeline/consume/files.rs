@@ -1,9 +1,8 @@
-//! Loads the attachments that the consumer's requests need from the file store, and verifies each against its recorded
-//! hash.
+//! Loads attachments from the file store for the *consumer*, which leases queued mails for a limited time and sends
+//! them in requests to the mail provider. Each file is verified against its recorded hash.
 //!
 //! This happens before any attempt is recorded, so a failure or crash here never leaves it unclear whether a mail was
-//! sent. One claim (the mails that a consumer has leased) has at most 4 MiB of files, or those of a single mail. A mail
-//! whose files cannot be loaded quickly is rescheduled, so that it does not delay the others.
+//! sent.
 
 use core::pin::pin;
 use core::time::Duration;
@@ -36,7 +35,11 @@ const READ_TIME: Duration = Duration::from_secs(1);
 /// The cap on that doubling. It equals the store's own timeout, so that a slow store cannot block a mail for ever.
 const READ_TIME_MAX: Duration = Duration::from_secs(30);
 
-/// Loads each request's files. If that fails, the request is removed and its mails' new states are added to `changes`.
+/// Loads each request's files. If that fails, the request is removed and its mails' new states are added to `changes`:
+///
+/// - Other work in this Worker is using the memory that the files need (`WorkerBusy`). The mails are rescheduled.
+/// - The store fails or is too slow (`FilesUnavailable`). The mails are rescheduled, so that they delay no others.
+/// - A file is missing or corrupt, which no retry can fix. The mails become dead letters, which wait for an operator.
 ///
 /// Returns the memory reservation, which the caller must hold for as long as it keeps the requests.
 pub(super) async fn load_files(
@@ -51,33 +54,37 @@ pub(super) async fn load_files(
     }
     let mails = with_files().flat_map(|request| &request.mails);
     let times_rescheduled = mails.map(|claimed| claimed.mail.uncounted_attempts).max().unwrap_or(0);
-    let files = with_files().flat_map(ProviderRequest::stored_files);
-    let bytes = files.map(|file| file.bytes).sum();
     let clock = world.clock();
     let read_time = doubled(READ_TIME, times_rescheduled, READ_TIME_MAX);
     // Reading has a deadline only if it would delay requests without files.
     let read_by = (with_files().count() < requests.len()).then(|| clock.now().plus(read_time));
+
+    let stored_files = with_files().flat_map(ProviderRequest::stored_files);
+    let bytes = stored_files.map(|file| file.bytes).sum();
     // There is no `memory` if the platform sets no limit.
     let memory = world.memory();
     let reservation = memory.and_then(|memory| memory.share_for_consumer(bytes, clock.now()));
     let is_out_of_memory = memory.is_some() && reservation.is_none();
-    let mut live_store = world.file_store();
+
+    let mut has_store_failed = false;
     for mut request in core::mem::take(requests) {
-        let files = match request.stored_files() {
+        let store = world.file_store();
+        let loaded = match request.stored_files() {
             [] => Ok(Vec::new()),
             _ if is_out_of_memory => Err(Cause::WorkerBusy),
+            // Each further read could run into the store's timeout, and together they would use up the lease.
+            _ if has_store_failed => Err(Cause::FilesUnavailable),
             // `holding` keeps the reservation from expiring during the read.
-            files => holding(reservation.as_ref(), clock, read_all(world, live_store, files, read_by)).await,
+            files => holding(reservation.as_ref(), clock, read_all(world, store, files, read_by)).await,
         };
-        match files {
+        match loaded {
             Ok(files) => {
                 request.files = files;
                 requests.push(request);
             }
             Err(cause) => {
                 if cause == Cause::FilesUnavailable {
-                    // Fail the remaining reads at once: each could run into the timeout and use up the lease.
-                    live_store = None;
+                    has_store_failed = true;
                 }
                 changes.extend(after_failed_load(&request, cause, world, config));
             }
@@ -96,7 +103,6 @@ fn after_failed_load(request: &ProviderRequest, cause: Cause, world: &impl World
         let wait = history.backoff(UNAVAILABLE_WAIT, history.uncounted_attempts);
         NotCalled::Waits(Wait::FilesUnavailable, history.now.plus(wait))
     } else {
-        // A file is missing or corrupt, which no retry can fix.
         NotCalled::Ends(Status::DeadLetter, cause)
     };
     let mut changes = release(request, reason, &history, config);
@@ -126,6 +132,7 @@ async fn read_all(
     files
 }
 
+/// Reads and verifies one file. `store` is `None` if the deployment no longer has a file store.
 async fn read(world: &impl World, store: Option<&impl FileStore>, file: &StoredFile) -> Result<Bytes, Cause> {
     match store.ok_or(Cause::FilesUnavailable)?.get(&file.key, file.bytes).await {
         Ok(Some(bytes)) if bytes.sha256_hex() == file.sha256 => Ok(bytes),

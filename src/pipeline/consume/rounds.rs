@@ -16,8 +16,8 @@ use crate::mail::time::Millis;
 
 /// The limit on the total size of the request bodies in one plan. The first request is always allowed.
 ///
-/// Templates can render far more than was read. A call to the Durable Object is limited to 32 MiB, and a byte in it may
-/// be escaped twice.
+/// A round's transaction stores its bodies, which templates can make far larger than the mails' data. A call to the
+/// database (a Durable Object) is limited to 32 MiB, and escaping a body twice can quadruple its size.
 const BODIES_BYTES_MAX: usize = 6 * 1024 * 1024;
 
 /// The rounds in order, and the requests that exceed the invocation's subrequests or `BODIES_BYTES_MAX`.
@@ -42,7 +42,8 @@ pub(super) fn plan_with_probes_last<W>(
         return plan(ordinary.into_iter().chain(probes).collect(), budget, now, run);
     }
     let mut all = plan(ordinary, budget.saturating_sub(PROBE_BUDGET), now, run);
-    // A round costs its calls plus one transaction.
+    // `plan` treats its first transaction as free, but the probes' first is not. Counting a transaction for every
+    // ordinary round, even the free one, pays for it.
     let used: usize = all.rounds.iter().map(|round| round.len().saturating_add(1)).sum();
     let probe_plan = plan(probes, budget.saturating_sub(used), now, run);
     all.rounds.extend(probe_plan.rounds);
@@ -50,7 +51,8 @@ pub(super) fn plan_with_probes_last<W>(
     all
 }
 
-/// Puts all safe requests into one round, and the risky ones into small rounds.
+/// Puts the safe requests into one round, and the risky ones into small rounds. A request is left over if its body
+/// exceeds what remains of `BODIES_BYTES_MAX`, or if the budget runs out. Safe requests get the budget first.
 fn plan<W>(ready: Vec<ProviderRequest>, budget: usize, now: Millis, run: &Run<'_, W>) -> RoundPlan {
     let connections = run.config.timing.connections();
     let mut bytes = 0usize;
@@ -62,8 +64,9 @@ fn plan<W>(ready: Vec<ProviderRequest>, budget: usize, now: Millis, run: &Run<'_
             continue;
         }
         bytes = bytes_with_request;
-        // A retry has to wait until our lease on the mails ends, so the idempotency key must last that long. SMTP
-        // has no such key, but `handover.rs` records which of its calls got far enough to send a mail.
+        // After a crash, the retry comes once our lease on the mails has ended (`claim_time`). An HTTP request is safe
+        // if the provider still knows its idempotency key then. SMTP is safe without a key, because each call records
+        // separately when it reaches the step that sends the mail.
         if request.uses_smtp() || request.can_be_repeated(run.config, now, run.claim_time) {
             safe.push(request);
         } else {
@@ -71,13 +74,12 @@ fn plan<W>(ready: Vec<ProviderRequest>, budget: usize, now: Millis, run: &Run<'_
         }
     }
 
-    // The lease was sized by an estimate of the calls, so even the safe requests may exceed the budget.
+    // The mails were leased by an estimate of their calls, so even the safe requests may exceed the budget.
     let over_budget = safe.split_off(safe.len().min(budget));
     let mut subrequests_left = budget.saturating_sub(safe.len());
     let mut plan = RoundPlan::default();
-    // Plan a round even if there is no request, because its transaction also stores the mails that get no call.
-    let has_only_risky = safe.is_empty() && !risky.is_empty();
-    if !has_only_risky {
+    // With no request at all, plan one empty round: its transaction stores the states of the mails that get no call.
+    if !safe.is_empty() || risky.is_empty() {
         plan.rounds.push(safe);
     }
 
@@ -107,7 +109,8 @@ fn interleave_by_urgency(requests: Vec<ProviderRequest>, size: usize) -> impl It
         .enumerate()
         .chain(others.into_iter().enumerate())
         .collect();
-    // Sort by the number of the chunk within each list. The sort is stable, so urgent chunks come first.
+    // With a size of 2, the places 0, 1, 2, 3 of each list get the keys 0, 0, 1, 1. The sort is stable, so urgent (U)
+    // and other (O) requests end up as U0 U1 O0 O1 U2 U3 O2 O3.
     all.order_by_key(|(place, _)| place.checked_div(size));
     all.into_iter().map(|(_, request)| request)
 }

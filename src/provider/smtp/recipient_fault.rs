@@ -22,6 +22,8 @@ pub(super) const US_OR_THE_SERVER: &str =
 pub(super) const NO_SUCH_USER: &str = "user unknown|unknown user|recipient unknown|unknown recipient|no such|not exist|doesn t exist|\
     not found|invalid recipient|invalid mailbox|no mailbox|mailbox unavailable";
 pub(super) const GREYLISTING: &str = "greylist|graylist";
+const FULL_OR_DISABLED: &str = "full |quota|overquota|storage|disabled|inactive";
+const SENDING_POLICY: &str = "send|spam|block|polic|denied";
 
 /// What an enhanced status code (RFC 3463) says about a recipient.
 enum RecipientStatus {
@@ -40,7 +42,14 @@ fn recipient_status(reply: &Reply) -> Option<RecipientStatus> {
     }
 }
 
-/// Whether a reply to `RCPT TO`, temporary or permanent, is clearly about that address or its mailbox.
+/// Whether a reply to `RCPT TO`, temporary or permanent, is clearly about that address or its mailbox. The evidence is
+/// one of these, and all but the first count only if no other word suggests a different cause:
+///
+/// - The recipient's domain or group takes no mail from us: "556 Domain does not accept mail".
+/// - The status means a bad address: "501 5.1.3 Bad recipient address syntax".
+/// - The status and the words agree on a full mailbox: "552 5.2.2 Mailbox quota exceeded". A bare "Quota exceeded" is
+///   not enough, because it may be our sending quota.
+/// - The words alone name an unknown user or an unusable mailbox: "550 No such user", "550 Mailbox disabled".
 pub(super) fn is_about_the_recipient(reply: &Reply) -> bool {
     let words = cause_words(reply);
     // Exchange replies `RESOLVER.RST.AuthRequired` for a group that accepts no outside mail.
@@ -48,7 +57,7 @@ pub(super) fn is_about_the_recipient(reply: &Reply) -> bool {
         return true;
     }
     let is_unknown_user = words.contains_any(NO_SUCH_USER);
-    let is_full_or_disabled = words.contains_any("full |quota|overquota|storage|disabled|inactive");
+    let is_full_or_disabled = words.contains_any(FULL_OR_DISABLED);
     let is_mailbox_over_quota = is_full_or_disabled && words.contains_any("mailbox|inbox|over quota|overquota");
     let is_mailbox_unusable = is_full_or_disabled && words.contains_any("mailbox");
     // First find evidence against the recipient, and drop the words that are normal in such a reply.
@@ -63,10 +72,11 @@ pub(super) fn is_about_the_recipient(reply: &Reply) -> bool {
     // Then make sure that the other words suggest no different cause.
     !other_words.may_blame_our_account()
         && !other_words.contains_any(US_OR_THE_SERVER)
-        && !other_words.contains_any("send|spam|block|polic|denied")
+        && !other_words.contains_any(SENDING_POLICY)
 }
 
 /// Whether a reply to `RCPT TO` suggests that our side or the server is the cause, so that a later attempt may succeed.
+/// This is not the opposite of `is_about_the_recipient`: a vague "550 no" satisfies neither.
 pub(super) fn may_be_account_or_server_fault(reply: &Reply) -> bool {
     let words = match recipient_status(reply) {
         // Ignore keywords that are normal in a reply about the recipient's address or mailbox.

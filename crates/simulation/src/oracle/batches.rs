@@ -1,29 +1,31 @@
 //! The part of the simulation's oracle (its checker of invariants) that tracks batches: provider calls that carry
 //! several mails under one idempotency key.
 //!
-//! A mail's key changes when it joins or leaves a batch. Invariant `SameBytesOnRetry` allows that only if the provider
-//! certainly accepted nothing under the old key, because the mail could otherwise go out twice. A row is a mail in
-//! `outbox`, and a fact is the business event that caused it.
+//! A row is a mail in `outbox`, and a fact is the business event that caused it.
+//!
+//! A mail's key changes when it joins or leaves a batch, or when its stored request is *discarded* to build a new one.
+//! Invariant `SameBytesOnRetry` allows that only if the provider certainly accepted nothing under the old key, because
+//! the mail could otherwise go out twice. The exception is an *abandoned* key: the option `at_least_once` accepts that
+//! risk, and gives up a call with an unknown outcome in order to try another provider.
 
 use super::{Oracle, State};
 use crate::invariant::Invariant;
 use crate::store::OutboxRow;
 
 impl Oracle {
-    /// Every key under which a row was or may be sent: its own, and those of its batches.
+    /// Every key under which a row was or may be sent: its own, those of its batches, and any abandoned one.
     pub fn keys_of(&self, row: &OutboxRow) -> Vec<String> {
         self.inner.borrow().keys(row)
     }
 }
 
 impl State {
-    /// Every key under which a row was or may be sent: its own, and those of its batches.
+    /// Every key under which a row was or may be sent: its own, those of its batches, and any abandoned one.
     pub(super) fn keys(&self, row: &OutboxRow) -> Vec<String> {
         let of_batches = self.batches.iter().filter(|(_, rows)| rows.contains(&row.id));
         of_batches
             .map(|(key, _)| key.clone())
             .chain([row.key.clone()])
-            // The key of an unresolved call that was abandoned in order to try the other provider.
             .chain(self.responses.abandoned_keys.get(&row.id).cloned())
             .collect()
     }
@@ -43,7 +45,8 @@ impl State {
         let rows = self.batches.get(key)?;
         let of_fact = |id: &&String| self.fact_of.get(*id).is_some_and(|known| known == fact);
         // A batch may hold two operator-made copies of one fact. The provider accepts mails in order, so choose the
-        // first that has not been accepted yet.
+        // first that has not been accepted yet: `false` sorts before `true`, and then the position in the batch
+        // decides.
         let is_accepted = |id: &String| self.row_by_message_id.values().any(|row| row == id);
         let acceptance_order = |id: &&String| (is_accepted(id), self.rows.get(*id).and_then(|row| row.position));
         rows.iter().filter(of_fact).min_by_key(acceptance_order).cloned()
@@ -65,8 +68,13 @@ impl State {
         }
     }
 
-    /// Checks that a fact is sent under a new key only if that may replace all its earlier keys. An operator's resend
-    /// or copy is a deliberate duplicate, and exempt.
+    /// Checks a call that sends a fact under `key`. Each other key that the fact was sent under must meet two
+    /// conditions:
+    ///
+    /// 1. There was a reason to change it: the mail joined or left a batch, or its request was discarded.
+    /// 2. The provider certainly accepted nothing under it, or it was abandoned.
+    ///
+    /// A mail that an operator sends again is a deliberate duplicate, and exempt.
     pub(super) fn check_single_key(&mut self, fact: &str, key: &str) {
         let row = self.row_of_fact_under_key(key, fact).and_then(|id| self.rows.get(&id));
         if row.is_some_and(OutboxRow::is_sent_again) {
@@ -77,13 +85,11 @@ impl State {
             .or_default()
             .insert(key.to_owned());
         let keys = &self.keys_by_fact[fact];
-        // Joining or leaving a batch also replaces a key. `check_batch_change` checks the leaving.
-        let involves_batch = keys.iter().any(|key| self.batches.contains_key(key));
+        let involves_batch = keys.iter().any(|used| self.batches.contains_key(used));
         let may_be_replaced = |old_key: &String| {
-            let is_retired = involves_batch || self.discarded_keys.contains(old_key);
+            let has_reason_to_change = involves_batch || self.discarded_keys.contains(old_key);
             let is_certainly_unsent = !self.may_have_been_accepted(old_key);
-            // The option `at_least_once` accepts the risk of a duplicate when it abandons an unresolved call.
-            is_retired && (is_certainly_unsent || self.is_abandoned_key(old_key))
+            has_reason_to_change && (is_certainly_unsent || self.is_abandoned_key(old_key))
         };
         if !keys.iter().filter(|other| *other != key).all(may_be_replaced) {
             self.add_violation(

@@ -4,8 +4,11 @@
 //! - Providers accept no more from an app in a day than its quota allows.
 //! - A mail is held only by its own app's quota, and is released when quota is free.
 //!
-//! A row is a mail in `outbox`. It is "metered" if its app is the one with `per_day`, and "in doubt" if the provider
-//! may have accepted it. Its "share" is the part of the quota that its kind of mail may fill.
+//! A row is a mail in `outbox`. Only one simulated app has `per_day`, and its rows are "metered". A row is "held"
+//! (`is_over_limit`) while it waits for quota, and "in doubt" if the provider may have accepted it.
+//!
+//! A mail's "share" is how far it may fill the quota. With `per_day` = 100, bulk mail stops once 80 are used, which
+//! leaves room for more important mail.
 //!
 //! The oracle cannot know the Worker's exact count, so it keeps two bounds. Holding a mail is checked against the most
 //! that can have been used (`PossibleUse`), and sending one against the least (each accepted `Charge`).
@@ -22,7 +25,7 @@ use crate::store::OutboxRow;
 #[derive(Default)]
 pub(super) struct Tracker {
     possible_uses: Vec<PossibleUse>,
-    /// The last call for each row that was not in doubt, if it was made under `per_day`.
+    /// For each row, the latest call that counts against `per_day`. A retry in doubt does not replace it.
     pub(super) charges: BTreeMap<String, Charge>,
     /// When `per_day` first held each row.
     pub(super) held_at: BTreeMap<String, i64>,
@@ -40,7 +43,9 @@ struct PossibleUse {
 /// A provider call that counts against `per_day`.
 pub(super) struct Charge {
     day: i64,
+    /// The quota at the time of the call. A deployment may change it during the day.
     per_day: usize,
+    /// The number of the latest transaction when the call began, which orders calls and claims.
     transaction: u64,
     is_accepted: bool,
 }
@@ -55,6 +60,8 @@ impl Oracle {
             return;
         };
         let InvocationLimits { deployed, first_day } = &state.limits.invocations[&who.invocation];
+        // The relay's run began on `first_day`, and may have passed midnight. A mail may have used quota if it had an
+        // attempt on either day, or if it was released and is still on its way.
         let uses_quota = |row: &&OutboxRow| {
             let had_attempt_today = state.daily_quota.possible_uses.iter().any(|attempt| {
                 attempt.row == row.id && attempt.days.end() >= first_day && *attempt.days.start() <= day(who, now)
@@ -80,7 +87,7 @@ impl Oracle {
 }
 
 impl State {
-    /// Returns how much of `per_day` this kind of mail may fill. Bulk mail must leave a fifth. If any family is urgent,
+    /// Returns how much of `per_day` this kind of mail may fill. Bulk mail must leave a fifth. If any kind is urgent,
     /// the last tenth is reserved for urgent mail that became due on this day.
     fn share_of(&self, row: &OutboxRow, per_day: usize, day: i64) -> usize {
         let became_due_today = row.created_at.max(row.not_before.unwrap_or_default()) / DAY_MS >= day;
@@ -94,6 +101,7 @@ impl State {
         }
     }
 
+    /// Records a `PossibleUse` for each metered attempt that a transaction added. Its invocation began on `first_day`.
     pub(super) fn record_metered_attempts(&mut self, commit: Commit<'_>, first_day: i64) {
         for (id, attempt) in self.attempts.iter() {
             if !commit.attempts_before.contains_key(id) && self.is_metered(&attempt.outbox_id) {
@@ -113,6 +121,7 @@ impl State {
     pub(super) fn check_held_mails(&mut self, commit: Commit<'_>, deployed: &DeployedLimits) {
         let Commit { now, before, after, .. } = commit;
         for row in after.values().filter(|row| row.is_over_limit()) {
+            // The label only serves the report of which situations the simulation has reached.
             let event = match before.get(&row.id) {
                 Some(old) if old.is_over_limit() => continue,
                 None => "per_day: held by the intake",
@@ -139,7 +148,7 @@ impl State {
         };
         let per_day = invocation.deployed.per_day;
         let rows = self.rows_for_key(key);
-        // A member without a claim means that this call repeats an earlier batch.
+        // The call carries the rows with this idempotency key. If one has no claim, the call repeats an earlier batch.
         let is_in_doubt = rows.iter().any(|row| {
             row.claim_token
                 .as_ref()
@@ -168,6 +177,13 @@ impl State {
     }
 
     /// Checks `DailyLimitKept` for a mail that the provider has just accepted.
+    ///
+    /// A mail needs only some room in its share: with 99 of 100 used, it may still go to five recipients. So the day's
+    /// total of recipients proves nothing. But each mail costs at least 1, which leaves three certain violations:
+    ///
+    /// 1. Earlier recipients had filled the mail's share before it was claimed.
+    /// 2. The day has more mails than the highest quota that was deployed on it.
+    /// 3. The day has more mails of this share or a smaller one than fit into this share.
     pub(super) fn check_per_day(&mut self, row: &OutboxRow) {
         let Some(charge) = self.daily_quota.charges.get_mut(&row.id) else {
             return;
@@ -175,11 +191,8 @@ impl State {
         charge.is_accepted = true;
         let (day, per_day) = (charge.day, charge.per_day);
         self.report.checked(DailyLimitKept);
-        // A mail needs only some room in its share, so its own recipients may take the total over the limit.
         let sent_before_claim = self.recipients_before_claim(row, day);
         let was_share_full = sent_before_claim >= self.share_of(row, per_day, day);
-        // Each mail costs at least 1, so the number of mails may never exceed the limit. A deployment may change that
-        // limit during the day.
         let mails = self.accepted_on(day).count();
         let highest_limit = self
             .accepted_on(day)

@@ -23,7 +23,8 @@ use crate::plan::SMTP_URL;
 use crate::script::Scripted;
 use Act::{Cut, Hang, Late, Say};
 
-/// A point in the SMTP dialogue at which the server replies.
+/// What the server has to reply to next. It decides on a recipient or a mail as soon as the client writes it, so those
+/// steps also carry the decision until the client reads the reply.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Step {
     Greeting,
@@ -54,7 +55,8 @@ pub enum Act {
 pub struct SmtpFault {
     /// The name in the trace and the coverage report.
     pub name: &'static str,
-    /// Runs draw the same fault kinds for every provider. Those that only HTTP has select faults that only SMTP has.
+    /// The random draw that selects this fault. The simulation draws from one list of kinds, named after HTTP faults.
+    /// Kinds that mean nothing in SMTP are reused for unrelated faults, so the two names need not match.
     drawn_as: Kind,
     step: Step,
     act: Act,
@@ -114,13 +116,15 @@ pub const FAULTS: [SmtpFault; 25] = [
         step: Step::DotAccepted, act: Late },
 ];
 
-/// The server's state for one connection.
+/// One connection. It holds the server's state, and serves as the client's socket and clock: `write` queues a `Step`
+/// for each command, and `read` replies to the oldest.
 struct Dialogue<'a> {
     mailer: &'a SimMailer,
-    /// None for a health check.
+    /// The oracle's number for this call; `None` for a health check, which sends no mail.
     call: Option<CallId>,
     fault: Option<Kind>,
-    /// A crash that a test may have planned before the connection or before the last reply.
+    /// A test may plan a crash or stall of the Worker. It strikes in `scripted.before`, ahead of connecting, or in
+    /// `scripted.after`, between the final dot and its reply.
     scripted: Scripted,
     /// The commands that still need a reply.
     steps: RefCell<VecDeque<Step>>,
@@ -275,8 +279,8 @@ impl Socket for &Dialogue<'_> {
         if let Some(fault) = fault {
             self.mailer.record_fault(fault.name);
         }
-        let is_last = [Step::DotNotAccepted, Step::DotAccepted].contains(&step);
-        if is_last {
+        let is_final_dot = [Step::DotNotAccepted, Step::DotAccepted].contains(&step);
+        if is_final_dot {
             self.scripted.after(sim).await;
             sim.response_delay(sim.latency()).await;
         }
@@ -294,7 +298,7 @@ impl Socket for &Dialogue<'_> {
         self.is_in_the_message.set(reply.starts_with("354"));
         if step == Step::DotNotAccepted {
             self.report_outcome(Some(KnownOutcome::NotAccepted));
-        } else if is_last && reply.starts_with("250") {
+        } else if is_final_dot && reply.starts_with("250") {
             self.report_outcome(Some(KnownOutcome::Accepted));
         }
         Ok(format!("{reply}\r\n").into_bytes())
@@ -327,7 +331,8 @@ impl Socket for &Dialogue<'_> {
     fn close_after(self, _bytes: &[u8]) {}
 }
 
-/// A separate clock for the client's timeouts, so that they do not count as steps for scripted fault injection.
+/// The clock for the client's timeouts. Tests plan a crash by counting the Worker's operations, and sleeping on this
+/// clock does not count as one.
 impl Clock for Dialogue<'_> {
     fn now(&self) -> Millis {
         Millis::new(self.mailer.sim.now() + self.mailer.who.skew)

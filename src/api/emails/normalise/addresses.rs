@@ -68,7 +68,7 @@ fn mailbox(value: Value, role: Role) -> Value {
     match value {
         Value::String(text) => {
             let text = unfolded(&text);
-            // A valid mailbox stays as it is. An invalid one is split into name and address, which then need no
+            // A valid mailbox stays as it is. An invalid one becomes `{ name, email }`, in which the name needs no
             // quoting.
             if let Err(error) = address::parse(&text)
                 && let Some((display_name, email)) = split_name_and_address(&text)
@@ -114,8 +114,8 @@ fn split_name_and_address(text: &str) -> Option<(&str, &str)> {
     }
 }
 
-/// Whether the supposed display name of an invalid mailbox may really be another mailbox, which a fix would lose.
-/// `error` is why parsing failed.
+/// Whether the supposed display name of an invalid mailbox may really be another mailbox. A fix would turn that one
+/// into part of a name, and it would never get the mail. `error` is why parsing failed.
 fn may_contain_mailbox(name: &str, error: AddressError, role: Role) -> bool {
     let may_name_recipient = role == Role::Recipient && name.contains(AT);
     if error == AddressError::NameNeedsQuotes {
@@ -141,10 +141,13 @@ fn normalise_name(text: &str) -> String {
 
 /// Joins folded lines, and trims the white space and invisible characters that pasting leaves around an address.
 ///
-/// If only a line break separates two addresses, it is kept, so that validation refuses the value.
+/// If only a line break separates two addresses, as in `a@example.org\nB <b@example.org>`, joining would make the first
+/// a part of B's name. That line break is kept, so that validation refuses the value.
 fn unfolded(text: &str) -> String {
     let is_blank = |character: char| character.is_whitespace() || character == '\u{feff}';
     let text = text.trim_matches(is_blank);
+    // Only a bare address loses all invisible characters at its ends. With `<`, the text may begin with a display name,
+    // in which some of them have a meaning.
     let text = if text.contains('<') {
         text
     } else {
@@ -156,7 +159,8 @@ fn unfolded(text: &str) -> String {
         .map(str::trim)
         .filter(|line| !line.is_empty());
     let lacks_separator = |line: &str| !line.ends_with(SEPARATORS) && !line.ends_with('"');
-    let only_line_break_separates = text.matches(AT).count() > 1 && lines.rev().skip(1).any(lacks_separator);
+    let mut all_but_last_line = lines.rev().skip(1);
+    let only_line_break_separates = text.matches(AT).count() > 1 && all_but_last_line.any(lacks_separator);
     if only_line_break_separates {
         text.to_owned()
     } else {

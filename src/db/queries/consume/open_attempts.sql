@@ -9,7 +9,8 @@
 -- (`urgent_lane`) have a delay of their own.
 INSERT INTO attempts (id, outbox_id, claim_token, opened_at, planned_at, request_id, provider, ruled_out_at)
 WITH slots AS (
-  -- For each rate limit that the plan uses: when it is really free (in `pace`), minus when the plan needs it.
+  -- Each item of :slots names a rate limit (`bucket`), and the time from which the plan uses it (`begins_at`). The
+  -- table `pace` has the time at which it is really free.
   SELECT slot.value ->> 'urgent_lane' AS urgent_lane, next_free_at - (slot.value ->> 'begins_at') AS late_ms
   FROM json_each(:slots) slot
   JOIN pace ON pace.name = slot.value ->> 'bucket'
@@ -25,12 +26,13 @@ SELECT
   mail.value ->> 'attempt', o.id, :token, :now,
   (mail.value ->> 'planned_at') + iif(mail.value ->> 'urgent_lane', delay.urgent, delay.ordinary) AS starts_at,
   o.request_id, o.provider,
-  -- An SMTP attempt (`uses_smtp`) starts as "certainly not accepted", until hand_over.sql clears this column.
+  -- `ruled_out_at` means "certainly not accepted", so the mail can be retried after a crash. An SMTP server can accept
+  -- a mail only at the last step, so its attempt starts out that way, until hand_over.sql clears the column.
   iif(mail.value ->> 'uses_smtp', :now, NULL)
 FROM delay, json_each(:mails) mail
 -- CROSS JOIN fixes the join order, so that the list is read once.
 CROSS JOIN outbox o ON o.id = mail.value ->> 'id'
--- The stored request, whose bytes never change (`frozen`), must exist.
+-- The request must have been stored (`frozen`), so that a retry can send the same bytes.
 CROSS JOIN provider_requests frozen ON frozen.id = o.request_id
 -- The Worker must still have its claim (lock) on the mail.
 WHERE o.claim_token = :token
@@ -39,7 +41,8 @@ WHERE o.claim_token = :token
   AND o.request_sha256 = mail.value ->> 'sha256'
   -- Even with the delay, the call must start by the deadline :latest.
   AND starts_at <= :latest
-  -- The claim must also hold every other unfinished mail (`relay_at` is set) of a batch request.
+  -- A batch request sends all its mails at once. So it is rejected if any unfinished one (`relay_at` is set) is outside
+  -- this claim, for example because another Worker has taken it over.
   AND o.request_id NOT IN (
     SELECT batch_mail.request_id
     FROM outbox batch_mail
@@ -47,13 +50,14 @@ WHERE o.claim_token = :token
       AND batch_mail.relay_at IS NOT NULL
       AND batch_mail.claim_token IS NOT :token
   )
-  -- Sending must not be paused for all mail ('*'), this kind of mail or this provider, unless this Worker makes the
-  -- test call for that pause (`probe_token`). A pause of only bulk mail and retries ({is_partial_pause}) is not checked
-  -- again here, because a race with it does no harm.
+  -- Sending must not be paused for all mail ('*'), this kind of mail or this provider. Two pauses do not count:
+  -- - one for which this Worker tests whether sending works again (`probe_token`);
+  -- - one that stops only bulk mail and retries ({is_partial_pause}), because a race with it does no harm.
   AND NOT EXISTS (
     SELECT 1
     FROM pauses p
     WHERE p.scope IN ('*', o.family, 'provider:' || o.provider) AND p.probe_token IS NOT :token
       AND NOT {is_partial_pause}
   )
+-- If the transaction is repeated after a lost response, its attempts exist already.
 ON CONFLICT (id) DO NOTHING

@@ -5,7 +5,8 @@
 -- The view `bulk_waiting` has the bulk mails that wait to be queued, each due at `relay_at`. {bulk_by_domain} has the
 -- same rows, read through the index by family and domain.
 WITH RECURSIVE families (family) AS (
-  -- Step 1: the families with waiting bulk mails, found by stepping through the index.
+  -- Step 1: the families with waiting bulk mails. Jumping from each to the next through the index avoids reading the
+  -- whole backlog. The list ends with a NULL.
   SELECT min(family)
   FROM {bulk_by_domain}
   UNION ALL
@@ -14,8 +15,11 @@ WITH RECURSIVE families (family) AS (
   WHERE family IS NOT NULL
 ),
 domains (family, domain) AS (
-  -- Step 2: up to :domains_max of their recipient domains, wrapping around at the end. :first_domain changes every
-  -- minute, so a busy domain cannot hide the others.
+  -- Step 2: the hashes of each family's recipient domains, up to :domains_max rows in all. The walk starts after
+  -- :first_domain, a hash prefix that changes every minute so that every domain gets its turn.
+  --
+  -- For example, with the hashes 2a, 7f and c1, a start at 5 gives 5 (which matches no mail), 7f, c1 and, wrapping
+  -- around, 2a. Then 7f comes again, UNION drops it as a duplicate, and the walk ends.
   SELECT family, :first_domain
   FROM families
   WHERE family IS NOT NULL
@@ -31,7 +35,8 @@ domains (family, domain) AS (
   LIMIT :domains_max
 ),
 first_of_family (seq) AS (
-  -- Step 3: the first mails of each family. The JSON array allows a LIMIT for each of them.
+  -- Step 3: the row numbers (`seq`) of each family's longest-due mails. SQLite has no lateral join, so a subquery
+  -- with its own LIMIT packs each family's mails into a JSON array, which json_each unpacks.
   SELECT mail_seq.value
   FROM families
   JOIN json_each(
@@ -48,7 +53,7 @@ first_of_family (seq) AS (
   ) mail_seq
 ),
 first_of_domain (seq) AS (
-  -- Step 4: the same for each domain.
+  -- Step 4: the same for each domain, because step 3 may have found only mails to gmail.com.
   SELECT mail_seq.value
   FROM domains
   JOIN json_each(

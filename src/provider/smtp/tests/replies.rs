@@ -5,10 +5,16 @@
 //! script of a successful send. Constants index its replies: `SENDER` the one to MAIL FROM, `TO` and `CC` those to the
 //! first two RCPT TO, and `END` the one to the final dot.
 //!
-//! A result is a class and a code. `Refused` fails the mail, `Declined` retries it, `Unexplained` keeps it because the
-//! cause is unclear, and `Ambiguous` means that it may have been sent. `Unavailable` means that the server is down,
-//! `Throttled` that we must slow down, and `Misconfigured` that an operator must fix our set-up. The code
-//! `TestingRecipient` means that our account may mail only certain recipients.
+//! A result is a class followed by a code for the reason. Besides `Accepted`, the classes are:
+//!
+//! - `Refused`: the mail fails for good.
+//! - `Declined`: the mail is retried.
+//! - `Unexplained`: the mail is kept, because it is unclear whether it or our account is at fault.
+//! - `Ambiguous`: the mail may have been sent.
+//! - `Unavailable`: the server is down.
+//! - `Throttled`: we must slow down.
+//! - `Misconfigured`: an operator must fix our set-up. With the code `TestingRecipient`, our account may mail only
+//!   certain recipients.
 
 use super::*;
 
@@ -108,10 +114,9 @@ fn replies_are_classified_by_step_code_and_text() {
 
 #[test]
 fn refused_recipients_are_left_out_depending_on_reply_and_wait() {
-    // How long the mail has been retried: under three attempts (`JustStarted`), at least three (`SeveralAttempts`), 8
-    // minutes (`PastGreylisting`) or 80 (`LastChance`). A recipient who can never get the mail is left out at once.
-    // Otherwise the mail usually waits: longer for `to` than for `bcc`, and longer if the reply suggests that our
-    // account is the cause.
+    // A recipient who is left out never gets the mail, so the whole mail is usually retried for a while first. The
+    // stages of that wait are: under three attempts (`JustStarted`), at least three (`SeveralAttempts`), 8 minutes
+    // (`PastGreylisting`) and 80 minutes (`LastChance`).
     use RetryStage::{JustStarted, LastChance, PastGreylisting, SeveralAttempts};
     let [ok, no, unknown, deferred] = [
         "250 ok",
@@ -124,48 +129,15 @@ fn refused_recipients_are_left_out_depending_on_reply_and_wait() {
     // (replies for a and b in `to` and c in `bcc`, how long the mail has been retried, result, recipients reported as
     // refused)
     for (replies, waited, wanted, left_out) in [
+        // A recipient who can never get the mail is left out at once. If nobody remains, the mail fails.
         ([ok, ok, unknown], JustStarted, "Accepted", "c"),
         ([unknown, unknown, ok], JustStarted, "Accepted", "ab"),
-        (
-            [ok, ok, "550 5.2.2 User quota exceeded"],
-            SeveralAttempts,
-            "Accepted",
-            "c",
-        ),
-        (["553 Relay check failed", ok, ok], PastGreylisting, declined, ""),
-        (["553 Relay check failed", ok, ok], LastChance, "Accepted", "a"),
         (
             [ok, ok, "550 5.1.1 User unknown, check your spelling"],
             JustStarted,
             "Accepted",
             "c",
         ),
-        (
-            [ok, "550 5.7.1 Takes no mail from outside", ok],
-            LastChance,
-            "Accepted",
-            "b",
-        ),
-        (
-            [ok, ok, "550 5.2.2 Sender hourly quota exceeded"],
-            SeveralAttempts,
-            declined,
-            "",
-        ),
-        ([ok, ok, "550 You must be logged in"], SeveralAttempts, declined, ""),
-        ([deferred, deferred, ok], LastChance, declined, ""),
-        (
-            [ok, ok, "552 5.2.3 Message size exceeds limit"],
-            JustStarted,
-            declined,
-            "",
-        ),
-        ([ok, ok, "451 Temporary local problem"], SeveralAttempts, declined, ""),
-        ([no, ok, ok], JustStarted, "Accepted", "a"),
-        ([ok, ok, "450 Greylisted"], SeveralAttempts, declined, ""),
-        ([ok, ok, "451 4.3.0 Lookup failure"], JustStarted, declined, ""),
-        ([ok, ok, "550 5.2.0 Hourly limit"], SeveralAttempts, declined, ""),
-        ([no, unknown, ok], PastGreylisting, UNEXPLAINED, "b"),
         (
             [ok, ok, "552 5.2.2 Mailbox size limit exceeded"],
             JustStarted,
@@ -182,30 +154,72 @@ fn refused_recipients_are_left_out_depending_on_reply_and_wait() {
             REFUSED,
             "abc",
         ),
+        ([unknown, "552 Mailbox full", unknown], JustStarted, REFUSED, "abc"),
+        // A vague 5xx before an accepted recipient is specific to its address, so it needs no wait either.
+        ([no, ok, ok], JustStarted, "Accepted", "a"),
+        // A 4xx, or a vague 5xx to the last recipient, may be temporary. The mail waits until `SeveralAttempts` for a
+        // `bcc`, and until `PastGreylisting` for a `to`.
         (
-            ["554 5.7.1 Over 300 mails this hour", unknown, ok],
-            PastGreylisting,
-            UNEXPLAINED,
-            "b",
+            [ok, ok, "550 5.2.2 User quota exceeded"],
+            SeveralAttempts,
+            "Accepted",
+            "c",
         ),
-        (
-            ["554 5.7.1 Over 300 mails this hour", ok, ok],
-            PastGreylisting,
-            declined,
-            "",
-        ),
+        ([ok, ok, "451 4.3.0 Lookup failure"], JustStarted, declined, ""),
         ([ok, ok, no], JustStarted, declined, ""),
         ([ok, ok, no], SeveralAttempts, "Accepted", "c"),
         ([no, ok, deferred], JustStarted, declined, ""),
         ([ok, ok, deferred], SeveralAttempts, "Accepted", "c"),
         ([deferred, ok, ok], SeveralAttempts, declined, ""),
         ([deferred, ok, ok], PastGreylisting, "Accepted", "a"),
-        ([unknown, unknown, deferred], PastGreylisting, declined, "ab"),
-        ([no, unknown, unknown], PastGreylisting, UNEXPLAINED, "bc"),
-        ([unknown, "552 Mailbox full", unknown], JustStarted, REFUSED, "abc"),
-        ([ok, "552 Too many recipients", ok], PastGreylisting, declined, ""),
+        // If the words suggest that our account or the server is the cause, the mail waits until `PastGreylisting` for
+        // a `bcc`, and until `LastChance` for a `to`.
+        (["553 Relay check failed", ok, ok], PastGreylisting, declined, ""),
+        (["553 Relay check failed", ok, ok], LastChance, "Accepted", "a"),
+        (
+            [ok, ok, "550 5.2.2 Sender hourly quota exceeded"],
+            SeveralAttempts,
+            declined,
+            "",
+        ),
+        ([ok, ok, "550 You must be logged in"], SeveralAttempts, declined, ""),
+        (
+            [ok, ok, "552 5.2.3 Message size exceeds limit"],
+            JustStarted,
+            declined,
+            "",
+        ),
+        ([ok, ok, "451 Temporary local problem"], SeveralAttempts, declined, ""),
+        ([ok, ok, "450 Greylisted"], SeveralAttempts, declined, ""),
+        ([ok, ok, "550 5.2.0 Hourly limit"], SeveralAttempts, declined, ""),
+        (
+            ["554 5.7.1 Over 300 mails this hour", ok, ok],
+            PastGreylisting,
+            declined,
+            "",
+        ),
         ([ok, ok, "550 Hourly quota used up"], SeveralAttempts, declined, ""),
         ([ok, ok, "550 User quota exceeded"], PastGreylisting, "Accepted", "c"),
+        // The word "from" may refer to our sender.
+        (
+            [ok, "550 5.7.1 Takes no mail from outside", ok],
+            LastChance,
+            "Accepted",
+            "b",
+        ),
+        // With no `to` accepted, the mail waits for anybody who may still get it. Only unknown users are reported.
+        ([deferred, deferred, ok], LastChance, declined, ""),
+        ([no, unknown, ok], PastGreylisting, UNEXPLAINED, "b"),
+        (
+            ["554 5.7.1 Over 300 mails this hour", unknown, ok],
+            PastGreylisting,
+            UNEXPLAINED,
+            "b",
+        ),
+        ([unknown, unknown, deferred], PastGreylisting, declined, "ab"),
+        ([no, unknown, unknown], PastGreylisting, UNEXPLAINED, "bc"),
+        // A limit on the number of recipients, or a clear fault in our set-up, stops the whole mail.
+        ([ok, "552 Too many recipients", ok], PastGreylisting, declined, ""),
         (
             ["550 Relay denied", ok, ok],
             PastGreylisting,

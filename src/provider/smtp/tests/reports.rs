@@ -1,5 +1,5 @@
 //! Tests what the SMTP provider reports to its callers: capabilities, advice, quoted refusals, message ids and refused
-//! recipients. The replies are made up, and were labelled by a language model.
+//! recipients. The server's replies are made up, and the expected results are model-labelled.
 //!
 //! The helpers send one mail to a mock server that plays back `SUCCESS_REPLIES`, with some replies replaced. `SENDER`,
 //! `TO`, `CC`, `DATA` and `END` index the replies to MAIL FROM, the first two RCPT TO, DATA and the final dot. A result
@@ -14,7 +14,7 @@ fn the_provider_reports_its_capabilities() {
         has_webhook_secrets: false,
         has_queue: false,
     };
-    // An SMTP call has several steps (a dialogue), and a server may allow one sender of a domain and refuse another.
+    // A server may allow one sender of a domain and refuse another.
     assert!(Smtp.uses_smtp() && Smtp.authorises_each_sender());
     // SMTP has no delivery events, so nothing needs to be configured for them.
     assert!(!Smtp.reports_delivery() && Smtp.has_events_configured(&ProviderSettings::default(), channels));
@@ -59,7 +59,8 @@ fn refusals_are_quoted_once_except_for_the_login() {
         (END, "554 spam", Some("554 spam")),
         (CC, "450 later", Some("bo@example.net: 450 later")),
     ] {
-        assert_eq!(Smtp.error_text(&send_with_reply(step, reply).0).as_deref(), wanted);
+        let (response, _) = send_with_reply(step, reply);
+        assert_eq!(Smtp.error_text(&response).as_deref(), wanted);
     }
 }
 
@@ -78,23 +79,23 @@ fn the_servers_id_is_kept_only_if_it_is_a_short_plain_word() {
 
 #[test]
 fn a_deferred_cc_is_reported_only_if_the_mail_is_sent() {
-    // (reply for the `cc`, reply to the final dot, result, number of recipients reported as refused). The mail has had
-    // three attempts (`RetryStage::SeveralAttempts`), which is enough to stop waiting for this `cc`.
-    for (copy, end, wanted, left_out) in [
+    // A 4xx defers the `cc`. After three attempts (`SeveralAttempts`), the client stops waiting and goes on without it.
+    // If the mail is then not accepted, a retry may still reach the `cc`, so it must not be reported as refused.
+    for (cc_reply, end_reply, wanted, refused_count) in [
         ("400 no", "250 ok", "Accepted", 1),
         ("400 no", "400 no", "Unexplained RefusalUnexplained", 0),
         ("450 4.1.1 Address verification in progress", "250 ok", "Accepted", 1),
         ("354 out of step", "250 ok", "Unexplained Unreachable", 0),
     ] {
         let mut script = SUCCESS_REPLIES;
-        (script[CC], script[END]) = (copy, end);
+        (script[CC], script[END]) = (cc_reply, end_reply);
         // Send the test mail (`frozen`) once, and allow `TIMEOUT` for the final reply.
         let (responses, _) = converse(&script, &frozen(&Smtp), 1, RetryStage::SeveralAttempts, Some(TIMEOUT));
         let found = (
             &*classification(&responses[0]),
             Smtp.refused_recipients(&responses[0]).len(),
         );
-        assert_eq!(found, (wanted, left_out), "{copy}, {end}");
+        assert_eq!(found, (wanted, refused_count), "{cc_reply}, {end_reply}");
     }
 }
 
@@ -105,6 +106,7 @@ fn one_keyword_or_status_can_decide_the_classification() {
         (SENDER, "452 no room", unexplained),
         (SENDER, "550 Authenticate first", "Unexplained Unauthorized"),
         (SENDER, "550 Domain not allowed", sender),
+        // The statuses 5.1.7 and 5.1.8 mean a bad sender address.
         (TO, "553 5.1.7 no", sender),
         (TO, "553 5.1.8 no", sender),
         (TO, "550 Sender address is over its limit", unexplained),
@@ -114,12 +116,14 @@ fn one_keyword_or_status_can_decide_the_classification() {
             "550 5.1.1 User unknown, check your spelling",
             "Refused RecipientUnknown",
         ),
+        // Each of these three could be about our account as well as the recipient's.
         (TO, "550 5.1.1 You may not write here", unexplained),
         (TO, "552 5.2.2 Quota exceeded", unexplained),
         (TO, "550 Disabled", unexplained),
         (DATA, "421 closing", "Unexplained ServiceUnavailable"),
         (DATA, "554 spam", unexplained),
         (END, "554 Message rejected as spam: SPF failed", unexplained),
+        // `identity/` is Amazon SES's wording when our account may mail only certain recipients.
         (END, "554 Not identity/a.example", "Misconfigured TestingRecipient"),
     ] {
         // Repeat the reply, because the mail has three recipients.
