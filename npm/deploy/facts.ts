@@ -14,10 +14,14 @@ import { type Health, type JsonResponse, requestJson } from './worker.ts';
 import { describeVersion, findRunning, type WorkerVersion } from './worker-version.ts';
 
 export interface Facts {
-  /** Its PUBLIC_URL is already filled in if wrangler.toml has a placeholder there; `isAddressNew` is then true. */
+  /** The environment of wrangler.toml that is being deployed, such as staging. */
   environment: Environment;
+  /** Whether PUBLIC_URL is still a placeholder in wrangler.toml. In `environment` it is already filled in. */
   isAddressNew: boolean;
-  /** The user's choice to abandon the mails in the earlier database, or to refuse mail until a backup is restored. */
+  /**
+   * The flag with which the user lets the Worker start without the mails of its earlier database. `--leave-mails` gives
+   * them up, and `--await-backup` refuses new mail until a backup is restored.
+   */
   abandonFlag: 'leave-mails' | 'await-backup' | undefined;
   /** The command's environment variables, and the secrets that the user has typed at a prompt. */
   shell: Record<string, string | undefined>;
@@ -29,23 +33,26 @@ export interface Facts {
   /** The project's queues that exist already. */
   queues: string[];
   /**
-   * Whether the environment's R2 bucket exists; always false if another environment shares it. Undefined if that could
-   * not be read; `bucketFault` has the reason.
+   * Whether an R2 bucket exists that only this environment uses. Such a bucket without a Worker is evidence that the
+   * Worker was deleted, while a shared one proves nothing. Undefined if unreadable; `bucketFault` has the reason.
    */
   hasOwnBucket: boolean | undefined;
   bucketFault?: string;
-  /** The response of `/health` at the address of `running`, or else at the project's. */
+  /** The response of `/health` at the deployed Worker's address, or at PUBLIC_URL if none is known. */
   health: JsonResponse<Health>;
   /** The bindings of the Worker with the project's name; undefined if there is no such Worker. */
   bindings: Binding[] | undefined;
   secretNames: string[];
-  /** The Sealpost that reads the project's queues, has its name, or was last deployed from this machine, if any. */
+  /**
+   * The deployed version of the project's Worker, if any. The user may have changed its name in wrangler.toml, so it is
+   * sought first as the consumer of the queues, then by that name, then by the name last deployed from this machine.
+   */
   running: WorkerVersion | undefined;
   /** That Worker's last upload. It is not the deployed version after a rollback or `wrangler versions upload`. */
   newest: WorkerVersion | undefined;
   /** The facts about the user's app that contains this Sealpost project. */
   app: AppFacts;
-  /** The database in wrangler.toml, if that is at Turso. It is added after `readFacts`. */
+  /** The database in wrangler.toml, if the service Turso hosts it. A later stage sets this and `tursoFault`. */
   turso?: Turso;
   /** Why that database cannot be used. */
   tursoFault?: string;
@@ -57,7 +64,7 @@ export async function readFacts(
   abandonFlag: Facts['abandonFlag'],
 ): Promise<Facts> {
   await account.checkLogin(process.stdin.isTTY && !isCi(process.env));
-  // This goes first, because wrangler's error explains a login that reaches several accounts.
+  // This precedes the API calls, because it runs wrangler, whose error explains a login that reaches several accounts.
   const secretNames = await account.secretNames();
   const api = await account.api();
   const saved = readDeployedFile(environment);
@@ -98,7 +105,6 @@ function readHealth(environment: Environment, running: WorkerVersion | undefined
   return requestJson<Health>(`${trimUrl(url)}/health`);
 }
 
-/** A leftover bucket is evidence of a deleted Worker, unless another environment uses it too. */
 async function readBucket(environment: Environment, api: Api) {
   const { bucket_name: name, jurisdiction } = environment.bucket ?? {};
   if (!name || environment.others().some((other) => other.bucket?.bucket_name === name)) return { hasOwnBucket: false };

@@ -3,12 +3,13 @@
 //
 // Each webhook setting is a list whose items may begin with an app's name. For example, `APP_WEBHOOK_URL =
 // "https://a.example,shop:https://b.example"` defines two endpoints. The second has the name `shop`. The first, the
-// common endpoint, is not tied to one app, and has the name ''.
+// shared endpoint, is not tied to one app, and has the name ''. `parseSettings` reads such lists with the Worker's own
+// parser.
 import { bindingsAsSettings, parseSettings } from './parser.mjs';
 import { Failure } from './say.mjs';
 import { newSigningSecret } from './secrets.mjs';
 
-/** The URL for an endpoint that has a service binding, but no URL of its own. */
+/** The stand-in URL of an endpoint that has only a service binding: a direct link to the app's Worker. */
 const BOUND_URL = 'https://app/';
 
 /** @typedef {{ name: string, url?: string }} Endpoint It has no `url` if only its service binding is set. */
@@ -47,12 +48,16 @@ export function withSecrets(endpoints, existingSecrets = '') {
 }
 
 /**
- * Returns the endpoints for the local stack, which must never call a real host. Each URL is replaced by `overrideUrl`
- * (`SEALPOST_WEBHOOK_URL`), or else keeps its path and moves to `appPort` on localhost. Only the common endpoint and
- * the endpoints of apps with a local token are kept: `app`, and the names in `apps`.
+ * Returns the endpoints for `sealpost dev`, which must never call a real host. It keeps the shared endpoint and those
+ * of the apps that have a token there: the one called `app`, and those in `apps`. The first matching case sets the URL:
+ *
+ * - `overrideUrl` (`SEALPOST_WEBHOOK_URL`) replaces every URL. If there is no endpoint, it becomes the shared one.
+ * - A URL on this machine stays as it is.
+ * - Any other keeps its path, and moves to `appPort` on localhost.
  * @returns {Endpoint[]}
  */
 export function localEndpoints(config, appPort, overrideUrl, apps = []) {
+  // A comma or line break would start a second item in the setting's list.
   if (overrideUrl && (!isOnThisMachine(overrideUrl) || /[,\n]/.test(overrideUrl))) {
     throw new Failure(
       'SEALPOST_WEBHOOK_URL must be one address on this machine, such as http://localhost:3000/webhooks/sealpost.',
@@ -76,8 +81,8 @@ export function localEndpoints(config, appPort, overrideUrl, apps = []) {
  * The Worker's settings for endpoints that share one secret. An empty value counts as not set.
  * @param {Endpoint[]} endpoints
  * @param {string} secret
- * @param {unknown} [types] The project's `APP_WEBHOOK_EVENTS`, which may name further endpoints.
- * @param {Endpoint[]} [handlers] The `onEvent` endpoints, whose event types must be kept too.
+ * @param {unknown} [types] The project's `APP_WEBHOOK_EVENTS`: the event types that each endpoint wants.
+ * @param {Endpoint[]} [handlers] The result of `handlersOf`, whose event types must be kept too.
  */
 export function webhookVariables(endpoints, secret, types, handlers = []) {
   return {
@@ -87,12 +92,16 @@ export function webhookVariables(endpoints, secret, types, handlers = []) {
   };
 }
 
-/** Reduces a value of `APP_WEBHOOK_EVENTS` to the items of these endpoints. */
+/**
+ * Reduces a value of `APP_WEBHOOK_EVENTS` to the items of these endpoints, because the Worker rejects an item for an
+ * endpoint that it lacks. Without `shop`, `email.*,shop:email.bounced` becomes `email.*`.
+ */
 function eventsSettingFor(endpoints, APP_WEBHOOK_EVENTS) {
   // The Worker's parser returns event types only for the names in APP_WEBHOOK_URL, so each endpoint needs some URL.
   const APP_WEBHOOK_URL = formatSetting(endpoints.map(({ name, url = BOUND_URL }) => [name, url]));
   const subscribers = parseSettings({ APP_WEBHOOK_URL, APP_WEBHOOK_EVENTS }).endpoints;
-  // The common endpoint's event types have no name prefix, so they must come first. Its name '' sorts first.
+  // In this setting a name applies until the next one, so the shared endpoint's types, which have none, must come
+  // first. Sorting puts its name '' there.
   subscribers.sort((a, b) => a.name.localeCompare(b.name));
   return formatSetting(subscribers.flatMap(({ name, types }) => types.map((type) => [name, type])));
 }

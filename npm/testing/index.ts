@@ -89,16 +89,19 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
   const { producerToken: token, webhookSecret: providerSecret, appWebhookSecret } = host.secrets;
   const secret = settings.secret ?? appWebhookSecret;
   const mails: TestMail[] = [];
+  // A request and the delivery that follows it run under this lock, so that concurrent calls do not interleave.
   const withLock = oneAtATime();
+  // An app calls Sealpost either with a token, or through a service binding if BINDING_APPS lists it. The test acts as
+  // the first listed app, and uses the token if there is none.
   const [boundApp] = parseSettings({ BINDING_APPS: host.setting('BINDING_APPS') }).boundApps;
   // This client bypasses the lock, because `deliver` uses it while the lock is already held.
   const unlockedClient = createClient({
     token,
     fetcher: { fetch: (url, init) => respond(core, new Request(url, init), boundApp) },
   });
-  // Each loop over this feed continues where the previous one ended.
-  const handlersFeed = settings.onEvent ? unlockedClient.events() : [];
-  const handlerQueue = eventQueue(settings);
+  // A feed lists Sealpost's events in order. Each loop over it continues where the previous one ended.
+  const onEventFeed = settings.onEvent ? unlockedClient.events() : [];
+  const onEventQueue = eventQueue(settings);
 
   /** Sends the mails that are due, adds them to `mails`, and collects the new events for `onEvent`. */
   async function deliver(): Promise<void> {
@@ -106,9 +109,13 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
     const newMails = host.accepted.slice(mails.length);
     const families = new Map((await unlockedClient.status(newMails.map(idOf))).map(({ id, family }) => [id, family]));
     mails.push(...newMails.map((mail) => testMail(mail, families.get(idOf(mail)) as FamilyName)));
-    for await (const event of handlersFeed) handlerQueue.pending.push(event);
+    for await (const event of onEventFeed) onEventQueue.pending.push(event);
   }
 
+  /**
+   * Returns a `fetch` that calls through the binding of `app`, or as plain HTTP if that is undefined. Before it
+   * resolves, due mails are sent and `onEvent` has run, so that a test never has to poll.
+   */
   function fetchAs(app: string | undefined): TestClient['fetch'] {
     return async (input, init) => {
       const response = await withLock(async () => {
@@ -117,19 +124,21 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
         if (request.method !== 'GET') await deliver();
         return result;
       });
-      await handlerQueue.drain();
+      await onEventQueue.drain();
       return response;
     };
   }
 
   const fetch = fetchAs(undefined);
-  // Without BINDING_APPS, requests through this binding are refused, as they are in production.
+  // Without BINDING_APPS, the name 'app' is only a stand-in: requests through the binding are refused, as in
+  // production.
   const binding = { fetch: fetchAs(boundApp ?? 'app') };
   const client = createClient(boundApp ? { fetcher: binding } : { token, fetcher: { fetch } });
+  // This uses the real time, because the app checks a signature's age by its own clock.
   const sign = (event: MailEvent): Request =>
     signedRequest(WEBHOOK_URL, event.id, webhookBody(event), secret, Date.now());
 
-  /** Posts a signed Resend event to Sealpost's webhook, and returns the event that Sealpost creates from it. */
+  /** Posts an event to Sealpost as the provider Resend would. Returns the resulting webhook request for the app. */
   async function report({ id }: { id: string }, type: ReportType, details?: unknown): Promise<Request> {
     const mail = host.accepted.find((each) => idOf(each) === id);
     if (!mail)
@@ -145,7 +154,7 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
     const response = await fetch(
       signedRequest('http://localhost/v1/receipts/resend', randomUUID(), providerEvent, providerSecret, host.nowMs()),
     );
-    handlerQueue.throwNextError();
+    onEventQueue.throwNextError();
     for await (const event of feed) if (event.type === type && event.data.email_id === id) return sign(event);
     throw new Error(`Sealpost created no event "${type}" from this report: ${await response.text()}`);
   }
@@ -156,7 +165,7 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
       host.pass(ms);
       return deliver();
     });
-    return delivered.then(handlerQueue.drain).then(handlerQueue.throwNextError);
+    return delivered.then(onEventQueue.drain).then(onEventQueue.throwNextError);
   }
 
   return { ...client, mails, secret, token, binding, fetch, advance, report, sign };
@@ -194,7 +203,7 @@ async function respond(core: Core, request: Request, app: string | undefined): P
   return new Response(body || null, { status, headers });
 }
 
-/** Holds the events for the test's `onEvent`, and its errors. As in the Worker, those fail no request. */
+/** Holds the events for the test's `onEvent`, and its errors. As in the Worker, an error fails no request. */
 function eventQueue(settings: TestSettings) {
   const pending: MailEvent[] = [];
   const errors: unknown[] = [];

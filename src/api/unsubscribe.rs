@@ -1,9 +1,11 @@
 //! `/v1/unsubscribe/{token}`: the target of a mail's unsubscribe link. The signed token names the mail and authorises
-//! the request, so there is no cookie, sign-in or redirect.
+//! the request, so there is no cookie, sign-in or redirect. Unsubscribing creates a *suppression*, which blocks one
+//! *family* (kind of mail, such as a newsletter) for the recipient.
 //!
-//! GET changes nothing, because scanners open every link of a mail. POST unsubscribes whatever its body is: a mail program sends
-//! `List-Unsubscribe=One-Click` in either form encoding (RFC 8058, section 3.2), and our page sends an empty form. The one
-//! exception is the button on the final page, which resubscribes.
+//! - GET only asks for confirmation, because scanners open every link of a mail.
+//! - POST from the button on the final page resubscribes.
+//! - Any other POST unsubscribes, whatever its body. A mail program sends `List-Unsubscribe=One-Click` in either form
+//!   encoding (RFC 8058, section 3.2), and our page sends an empty form.
 
 use super::unsubscribe_page::{Step, page};
 use crate::config::Config;
@@ -22,15 +24,16 @@ use crate::ports::{Field, Level, Log as _, World};
 pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>, token: &str) -> Response {
     // The mail's id, or `None` if the token's signature is invalid.
     let outbox_id = verify(&config.recipient_secret, token);
-    // The subject is not the mail's subject line. It is the signed family and recipient hash, with which the link still
-    // works after the mail has been deleted.
-    let subject = request.parameter(SUBJECT_PARAMETER).unwrap_or_default();
-    let subject = outbox_id.and_then(|id| verify_subject(&config.recipient_secret, id, &subject));
-    let subject = subject.map(|(family, recipient_hash)| SuppressionKey { recipient_hash, family });
+    // A link's *subject* says who unsubscribes from what: it is the signed recipient hash and family. With it, the link
+    // still works after the mail has been deleted. Links from older releases have none.
+    let signed_subject = request.parameter(SUBJECT_PARAMETER).unwrap_or_default();
+    let subject = outbox_id
+        .and_then(|id| verify_subject(&config.recipient_secret, id, &signed_subject))
+        .map(|(family, recipient_hash)| SuppressionKey { recipient_hash, family });
     let subscriber = Subscriber { outbox_id, subject };
     let family = match outbox_id {
-        // The page names the mail's family (its kind, such as a newsletter). An ordinary id starts with its family's
-        // prefix, but a UUID needs a lookup. If that fails, the page only lacks the family's title.
+        // The page names the mail's family. An ordinary id starts with its family's prefix, but a UUID, which the
+        // Resend-compatible API can give a mail, needs a lookup. If that fails, the page only lacks the family's title.
         Some(id) if is_uuid(id) => {
             let name = family_of(world.database(), subscriber).await;
             name.ok().flatten().and_then(|name| family::find(&name))
@@ -51,9 +54,10 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
     };
     if request.body == Some(RESUBSCRIBE_BODY.as_bytes()) {
         return match resubscribe(world.database(), subscriber, world.now()).await {
+            // No suppression is left.
             Ok(None) => page(Step::Resubscribed),
             // Another suppression, such as one after a bounce, still blocks the recipient.
-            Ok(Some(_)) => page(Step::Blocked),
+            Ok(Some(_reason)) => page(Step::Blocked),
             Err(error) => failure_page(Step::ResubscribingFailed, error),
         };
     }
@@ -75,6 +79,7 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
             }
             page(Step::Done)
         }
+        // The link has no subject and its mail cannot be found, so the recipient is unknown.
         Ok(None) => page(Step::Invalid),
         Err(error) => failure_page(Step::Failed, error),
     }

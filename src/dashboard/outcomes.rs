@@ -24,14 +24,15 @@ pub(super) enum Tense {
 
 /// Describes the response of an operation, or of its dry run. `params` has the form fields that the operator submitted.
 pub(super) fn describe(params: &Fields, response: &OperationResponse, tense: Tense) -> Markup {
-    let (be, be_plural) = match tense {
+    // The sentences below are written in the past tense. For a dry run, these two words turn them into the future.
+    let (was, were) = match tense {
         Tense::Future => ("will be", "will be"),
         Tense::Past => ("was", "were"),
     };
     let count_sentence = |count: i64, thing: &str, participle: &str| match count {
         0 => format!("There is no {thing} to be {participle}."),
-        1 => format!("1 {thing} {be} {participle}."),
-        _ => format!("{} {be_plural} {participle}.", counted(count, thing)),
+        1 => format!("1 {thing} {was} {participle}."),
+        _ => format!("{} {were} {participle}.", counted(count, thing)),
     };
     let new_mail_link = |id: &Option<String>| {
         html! { @if tense == Tense::Past { " " (link(&mail_url(or_empty(id)), "Open the new mail")) } }
@@ -42,7 +43,7 @@ pub(super) fn describe(params: &Fields, response: &OperationResponse, tense: Ten
     html! {
         @match response {
             OperationResponse::SendAgain(copy) => {
-                "A new mail " (be) " queued for "
+                "A new mail " (was) " queued for "
                 @let copy_recipients = copy.recipients.as_deref().unwrap_or_default();
                 @let reached = copy_recipients.iter().filter(|addressee| !addressee.left_out).count();
                 @if params.has("to") {
@@ -57,22 +58,24 @@ pub(super) fn describe(params: &Fields, response: &OperationResponse, tense: Ten
                 "."
                 // The setting `ALLOWED_RECIPIENTS` restricts the addresses that may get mail.
                 @if reached == 0 && !copy_recipients.is_empty() { " ALLOWED_RECIPIENTS keeps it from them." }
+                // A dead letter is an unsent mail that is stuck until an operator acts.
                 @if copy.replaces_dead_letter {
                     " It takes the place of the dead letter, which goes to nobody any more."
                 }
                 (new_mail_link(&copy.id))
             }
-            OperationResponse::Cancel(done) if done.canceled => { "The mail " (be) " canceled." }
+            OperationResponse::Cancel(done) if done.canceled => { "The mail " (was) " canceled." }
             // The mail was replaced by a copy, which has not ended yet.
             OperationResponse::Cancel(done) if done.status.phase() == Phase::Open => {
                 "Its copy goes on. Cancel that by its own id."
             }
-            OperationResponse::Cancel(_) => { "The mail " (be) " stopped, but it may have gone out already." }
+            OperationResponse::Cancel(_) => { "The mail " (was) " stopped, but it may have gone out already." }
             OperationResponse::TryNow(done) => (count_sentence(
                 done.woken.saturating_as(),
                 "mail",
                 "queued for a retry"
             )),
+            // A purge cancels many mails at once.
             OperationResponse::Purge(done) => {
                 (count_sentence(done.purged.saturating_as(), "mail", "canceled"))
                 @let counts = Vec::from_iter(done.items.iter().map(|group| grouped(group.count) + " " + &group.family));
@@ -84,11 +87,13 @@ pub(super) fn describe(params: &Fields, response: &OperationResponse, tense: Ten
                 @if let Some(undo) = &done.undo { " To undo it, add your --env to: " code { (undo) } }
             }
             OperationResponse::RetryDead(done) => {
-                @let RetryCounts { retried, ended, unreadable } = count_retries(done);
+                @let RetryCounts { retried, closed, unreadable } = count_retries(done);
                 (count_sentence(retried, "mail", "retried"))
-                @if ended > 0 { " " (count_sentence(ended, "expired, suppressed or replaced mail", "closed")) }
+                @if closed > 0 { " " (count_sentence(closed, "expired, suppressed or replaced mail", "closed")) }
                 @if unreadable > 0 { " This version still cannot send " (counted(unreadable, "mail")) "." }
             }
+            // If nobody knows whether a mail went out, `LookUp` asks the provider, and `Resolve` records an operator's
+            // decision: send it again, or count it as sent or as not sent.
             OperationResponse::LookUp(found) => @match found.result {
                 "not_asked" => "Sealpost will look for this mail in the provider's list.",
                 "sent" => "The provider has this mail, so it is marked as sent.",
@@ -96,13 +101,13 @@ pub(super) fn describe(params: &Fields, response: &OperationResponse, tense: Ten
             },
             OperationResponse::Resolve(done) if is_duplicate(done) => "This decision was recorded before.",
             OperationResponse::Resolve(Resolved::SentAgain(mail)) => {
-                "A new mail " (be) " queued for the same recipients. Anybody who is suppressed is left out."
+                "A new mail " (was) " queued for the same recipients. Anybody who is suppressed is left out."
                 (new_mail_link(&mail.id))
             }
-            OperationResponse::Resolve(_) if params.get("verdict") == "sent" => { "The mail " (be) " marked as sent." }
-            OperationResponse::Resolve(_) => { "The mail " (be) " marked as not sent, and counts as failed." }
+            OperationResponse::Resolve(_) if params.get("verdict") == "sent" => { "The mail " (was) " marked as sent." }
+            OperationResponse::Resolve(_) => { "The mail " (was) " marked as not sent, and counts as failed." }
             OperationResponse::Suppress(entry) => {
-                (recipient(&entry.recipient_hash)) " " (be) " suppressed for " (scope_text(&entry.family))
+                (recipient(&entry.recipient_hash)) " " (was) " suppressed for " (scope_text(&entry.family))
                 (entry.until.map(until).unwrap_or_default()) "."
             }
             OperationResponse::ImportSuppressions(done) => {
@@ -116,7 +121,7 @@ pub(super) fn describe(params: &Fields, response: &OperationResponse, tense: Ten
             }
             OperationResponse::LiftSuppression(entry) => {
                 (recipient(&entry.recipient_hash)) ": the suppression for " (scope_text(&entry.family))
-                " " (be) " lifted. Its reason: " (phrase(&entry.reason)) "."
+                " " (was) " lifted. Its reason: " (phrase(&entry.reason)) "."
             }
             OperationResponse::Forget(done) => {
                 @let kinds = erased(&done.removed);
@@ -132,15 +137,16 @@ pub(super) fn describe(params: &Fields, response: &OperationResponse, tense: Ten
                 @if kinds.is_empty() {
                     "nothing can be erased"
                 } @else {
-                    "the following " (be) " erased: " (kinds.join(", "))
+                    "the following " (was) " erased: " (kinds.join(", "))
                 }
                 ". " (or_empty(&done.warning))
             }
-            OperationResponse::ReplayQuarantined(_) => { "This version understands the input. It " (be) " processed." }
-            OperationResponse::DiscardQuarantined(_) => { "The input " (be) " discarded." }
+            // The quarantine holds input that Sealpost could not read, until an operator replays or discards it.
+            OperationResponse::ReplayQuarantined(_) => { "This version understands the input. It " (was) " processed." }
+            OperationResponse::DiscardQuarantined(_) => { "The input " (was) " discarded." }
             OperationResponse::DiscardMany(done) => (count_sentence(done.discarded.saturating_as(), "input", "discarded")),
             OperationResponse::Pause(set) => {
-                "Sending " (be) " paused for " (scope_text(&set.pause.scope)) (until(set.pause.until)) "."
+                "Sending " (was) " paused for " (scope_text(&set.pause.scope)) (until(set.pause.until)) "."
                 @if set.longer_one_stays {
                     " That is the end of a longer pause, which stays. To shorten it, lift it first."
                 }
@@ -149,7 +155,7 @@ pub(super) fn describe(params: &Fields, response: &OperationResponse, tense: Ten
                 }
             }
             OperationResponse::LiftPause(done) => {
-                "The pause for " (scope_text(&done.scope)) " " (be) " lifted."
+                "The pause for " (scope_text(&done.scope)) " " (was) " lifted."
                 @let waiting = done.remaining.saturating_add(done.woken.saturating_as());
                 @if waiting > 0 { " " (count_sentence(waiting, "waiting mail", "released")) }
             }
@@ -159,9 +165,9 @@ pub(super) fn describe(params: &Fields, response: &OperationResponse, tense: Ten
                 "queued for a retry"
             )),
             OperationResponse::AcceptMissing(done) => {
-                "The loss of " (counted(done.accepted, "mail")) " " (be) " accepted."
+                "The loss of " (counted(done.accepted, "mail")) " " (was) " accepted."
             }
-            // These change nothing.
+            // These operations only read, so there is no result to describe.
             OperationResponse::Alarms(_) | OperationResponse::Causes(_) | OperationResponse::Queues(_)
             | OperationResponse::Stats(_) | OperationResponse::Mails(_) | OperationResponse::Search(_)
             | OperationResponse::RevealMails(_) | OperationResponse::Rates(_) | OperationResponse::DeadLetters(_)
@@ -198,7 +204,7 @@ pub(super) fn has_effect(response: &OperationResponse) -> bool {
         || matches!(response, OperationResponse::DiscardMany(done) if done.discarded == 0)
         || matches!(response, OperationResponse::ImportSuppressions(done) if done.suppressed == 0)
         || matches!(response, OperationResponse::RetryEvents(done) if done.retried == 0)
-        || matches!(response, OperationResponse::RetryDead(done) if matches!(count_retries(done), RetryCounts { retried: 0, ended: 0, .. }))
+        || matches!(response, OperationResponse::RetryDead(done) if matches!(count_retries(done), RetryCounts { retried: 0, closed: 0, .. }))
         || matches!(response, OperationResponse::Resolve(done) if is_duplicate(done));
     !changes_nothing
 }
@@ -253,7 +259,7 @@ fn erased(removed: &Removed) -> Vec<String> {
 struct RetryCounts {
     retried: i64,
     /// The mails that were closed instead of retried, because they are expired, suppressed or replaced.
-    ended: i64,
+    closed: i64,
     unreadable: i64,
 }
 
@@ -263,8 +269,9 @@ fn count_retries(response: &RetriedMails) -> RetryCounts {
         match mail.result {
             "retried" => counts.retried += 1,
             "still_unreadable" => counts.unreadable += 1,
+            // The retry left these mails unchanged.
             "not_dead" | "not_found" | STAYS_ENDED => {}
-            _ => counts.ended += 1,
+            _ => counts.closed += 1,
         }
     }
     counts
@@ -289,7 +296,7 @@ mod tests {
                 next: None,
             });
             assert_eq!(
-                (counts.retried, counts.ended, counts.unreadable),
+                (counts.retried, counts.closed, counts.unreadable),
                 (0, closed, 0),
                 "{result}"
             );

@@ -44,16 +44,20 @@ struct Part<T> {
     now: Millis,
 }
 
+/// What the leader hands to every member.
 struct Outcome<R> {
     result: Result<Rc<R>, DatabaseError>,
     /// The position of each member's first item.
     first_positions: Vec<usize>,
 }
 
-/// Writes `items` together with those of concurrent callers who give the same `lane` name, or alone if there is no
-/// lane.
+/// Writes `items` together with those of concurrent callers who give the same `lane`: a name for the writes that may
+/// share a transaction. `run` is that transaction. The leader calls it with the joined list and the latest `now`.
 ///
-/// Only the leader's `run` is called, with the joined list and the latest `now` of all callers.
+/// - The group's transaction succeeds: every member gets its result.
+/// - It fails for a reason common to all, such as a busy database: every member gets the error.
+/// - One member's items may have failed it, or the leader crashes: each member calls `run` with its own items.
+/// - There is no lane, or no group can be joined: the caller does so from the start.
 pub(super) async fn run_batched<T: Item, R: 'static>(
     world: &impl World,
     lane: Option<String>,
@@ -111,6 +115,7 @@ async fn write_in_group<T: Item, R: 'static>(
         // The leader has crashed, possibly after its commit.
         Turn::LeaderLost => return Ok(GroupWrite::MaybeWritten),
     };
+    // The type differs only if callers with different result types have used one lane.
     let Some(outcome) = outcome.downcast_ref::<Outcome<R>>() else {
         return Ok(GroupWrite::MaybeWritten);
     };

@@ -1,5 +1,10 @@
-//! Builds the errors with which filters reject a value of a mail's data. Each is an error of the template engine with
-//! a `Refusal` as its source, so that `blame` can find the value's path.
+//! Builds the errors with which a template's filters reject a value of a mail's data, such as a text where a number is
+//! needed. Each is an error of the template engine with a `Refusal` as its source, from which the module `blame` later
+//! finds the field at fault. A refusal reports one of these:
+//!
+//! - `DataIncomplete`: the value is missing, which means undefined or null (the engine's `none`).
+//! - `DataInvalid`: the value is there, but cannot be used.
+//! - `TemplateFailed`: no value is at fault.
 
 use minijinja::{Error, ErrorKind, Value};
 
@@ -16,11 +21,12 @@ pub(super) struct Refusal {
     pub(super) site: String,
 }
 
-/// Builds the error that rejects a value. A missing or null value is reported as `DataIncomplete`, unless the template
-/// itself has failed.
+/// Builds the error that rejects a value. If the value is missing, `DataIncomplete` replaces `error`, so that no filter
+/// has to test for that itself. `TemplateFailed` is never replaced, because its value is only a placeholder.
 pub(super) fn refuse(error: RenderError, value: &Value, site: &str) -> Error {
     let is_missing = (value.is_undefined() || value.is_none()) && error != RenderError::TemplateFailed;
-    // Provoke the engine's own error for a missing value, because that error names the expression.
+    // Reading any attribute of an undefined value fails. That is done on purpose here, to get the engine's own error,
+    // which names the undefined expression.
     let cause = if value.is_undefined()
         && let Err(cause) = value.get_attr("")
     {
@@ -45,8 +51,8 @@ pub(super) fn template_failed() -> Error {
     refuse(RenderError::TemplateFailed, &Value::from(()), "")
 }
 
-/// Builds the error of the filter `refuse`, with which a template itself rejects a value. Unlike in [`invalid`],
-/// null counts as invalid rather than missing.
+/// Builds the error for `value|refuse`, which a template's author writes to reject a value, typically in the `else`
+/// after the expected ones. Here null counts as invalid, so it bypasses [`invalid`], which would report it as missing.
 pub(super) fn rejected_by_template(value: &Value) -> Error {
     if !value.is_none() {
         return invalid(value);

@@ -27,6 +27,10 @@ const NONE: [bool; 3] = [false; 3];
 const BOTH_REQUESTED: [bool; 3] = [false, true, true];
 const ONLY_SECOND_REQUESTED: [bool; 3] = [false, false, true];
 
+// The values of an import request's `undo`.
+const IMPORT: bool = false;
+const UNDO: bool = true;
+
 /// A person who has got one mail of each family.
 struct Person {
     world: TestWorld,
@@ -53,7 +57,8 @@ impl Person {
         self.keys.replace(self.keys.get() + 1)
     }
 
-    /// Sends a new mail of each family, and returns which went out. A dry run of `/v1/replays` must predict as many.
+    /// Sends a new mail of each family, and returns which went out. Also checks that a dry run of the same mails,
+    /// through `/v1/replays`, predicts how many are suppressed.
     async fn receives(&self) -> Vec<bool> {
         let intents = FAMILIES.map(|family| {
             let mut intent = notice_with_key(&self.next_key().to_string());
@@ -93,7 +98,8 @@ impl Person {
         assert!(operator_post(&self.world, "/v1/suppressions", &body).await.status < 300);
     }
 
-    /// Imports the person twice, and returns how many the first import suppressed.
+    /// Imports a list of addresses to suppress that has only this person, and asserts that a repetition changes
+    /// nothing. Returns the first import's count: 1 if it stops more of the person's mail than before, and else 0.
     async fn import_twice(&self, reason: &str) -> Json {
         let body = json!({ "addresses": ["Ada@example.com"], "reason": reason });
         let first = operator_post(&self.world, "/v1/suppressions/import", &body).await.body;
@@ -249,7 +255,8 @@ async fn an_undo_takes_back_its_import_and_nothing_else() {
     // - `unnamed` is an import without an id, which cannot be undone.
     // - `operator` and `for-an-hour` are an operator's suppressions, `lift` ends one, and `wait` lets an hour pass.
     // - `email.…` is a provider event about the newsletter.
-    // - `many` imports eight more lists and undoes them, which is more than a suppression can track separately.
+    // - `many` imports eight more lists and undoes them. A suppression remembers at most eight imports, so with `a`
+    //   there is one too many, and it can no longer be undone.
     for (steps, receives) in [
         ("a+manual a-", ALL),
         ("a+complained a+bounced a-", ALL),
@@ -261,6 +268,7 @@ async fn an_undo_takes_back_its_import_and_nothing_else() {
         ("a+manual b+manual b-", NONE),
         ("a+manual b+manual a- b-", ALL),
         ("a+manual unnamed a-", NONE),
+        // An import skips an address whose suppression was lifted.
         ("a+manual lift a- a+manual", ALL),
         ("operator a+manual a-", NONE),
         ("a+manual operator a-", NONE),
@@ -283,14 +291,14 @@ async fn an_undo_takes_back_its_import_and_nothing_else() {
                 ("unnamed", _) => drop(person.import_twice("manual").await),
                 ("lift", _) => drop(lift_suppression(&person.world, "ada@example.com").await),
                 ("many", _) => {
-                    for undo in [false, true] {
+                    for undo in [IMPORT, UNDO] {
                         for list in 0..8 {
                             person.named_import(&list.to_string(), "manual", undo).await;
                         }
                     }
                 }
-                (_, Some((name, ""))) => person.named_import(name, "manual", true).await,
-                (_, Some((name, reason))) => person.named_import(name, reason, false).await,
+                (_, Some((name, ""))) => person.named_import(name, "manual", UNDO).await,
+                (_, Some((name, reason))) => person.named_import(name, reason, IMPORT).await,
                 (kind, None) => person.report_event(kind, NEWSLETTER).await,
             }
         }

@@ -34,17 +34,17 @@ pub(crate) struct Plural {
     pub(crate) forms: Vec<String>,
 }
 
-/// The formats and plural forms that a family's template uses in one language.
+/// The formats and plural forms that a template uses in one language.
 pub(crate) struct LanguageUse {
     language: String,
-    /// The file or family that introduces this language, to name in a warning.
+    /// The file or family (kind of mail) that introduces this language, to name in a warning.
     origin: String,
     has_formats: bool,
     plurals: Vec<Plural>,
 }
 
-/// Warns of untranslated subjects in the template of a family (a kind of mail). Returns what the template uses in each
-/// language, for `warn_of_languages`.
+/// Warns of untranslated subjects in a family's template. Returns what the template uses in each language, for
+/// `warn_of_languages`.
 pub(crate) fn check_translations(
     family: &str,
     default_language: &str,
@@ -52,6 +52,9 @@ pub(crate) fn check_translations(
     warnings: &mut BTreeSet<String>,
 ) -> Vec<LanguageUse> {
     let folder = format!("{}/", template.name);
+    // The template was analysed once for each `key`: a language in its file names (`de` for `body.de.html`), or
+    // `DEFAULT_FILES` for the files without one (`body.html`). Those are in the default language, unless that has files
+    // of its own.
     let key_of_default_language = default_key(default_language, |key| template.languages.contains_key(key));
     let mut language_uses = Vec::new();
     for (key, parts) in &template.part_features {
@@ -60,12 +63,13 @@ pub(crate) fn check_translations(
         } else if key_of_default_language.as_ref() == Some(key) {
             default_language
         } else {
-            // No reader gets the untranslated files: with English as the default, `body.en.html` replaces them.
+            // No recipient gets these files: with English as the default, `body.en.html` replaces `body.html`.
             continue;
         };
         let [subject, bodies @ ..] = parts;
         let body_file = translated_body_file(bodies, &folder);
         let is_subject_untranslated = subject.has_words && subject.translations.is_empty() && !subject.reads_language;
+        // An untranslated subject is in the default language, so it suits a body in that language.
         if let Some(file) = body_file
             && is_subject_untranslated
             && !is_same_language(language, default_language)

@@ -3,8 +3,8 @@
 // `BINDING_APPS` lists the apps that may send through a service binding. A handler is a binding in the other direction,
 // through which an app gets its events. It has that app's name, or the name '' if all apps share it.
 //
-// An app can lose its handler by accident. While `BINDING_APPS` is only `shop`, the binding `APP_EVENTS` is shop's own.
-// Adding a second app turns it into the shared handler, and shop then needs `APP_EVENTS_SHOP`.
+// An app can lose its handler by accident. While `BINDING_APPS` is only `shop`, the binding `APP_EVENTS` serves shop.
+// With a second app it is only the shared handler, and shop then needs `APP_EVENTS_SHOP`.
 import { bindingsAsSettings, type Parsed, parseSettings } from '../../lib/parser.mjs';
 import { Failure } from '../../lib/say.mjs';
 import { isHandler } from '../environment.ts';
@@ -13,7 +13,10 @@ import type { Facts } from '../facts.ts';
 /** The name of a handler that all apps share. */
 const SHARED = '';
 
-/** Fails on such an accident, and returns warnings about other removals. */
+/**
+ * Throws if an app would lose its handler while the binding stays, as in that example. Returns a warning for any other
+ * handler that is removed, and for each app that leaves `BINDING_APPS`.
+ */
 export function checkRemovedBindings({
   environment: { config },
   bindings: deployedBindings = [],
@@ -24,6 +27,7 @@ export function checkRemovedBindings({
   if (!running?.vars.BINDING_APPS && !oldBindings.some(isHandler)) return [];
   const before = parseSettings({ ...running?.vars, ...bindingsAsSettings(oldBindings) });
   const after = parseSettings({
+    // With `keep_vars`, an upload keeps the deployed variables that wrangler.toml does not set.
     ...(config.keep_vars && running?.vars),
     ...config.vars,
     ...bindingsAsSettings(newBindings),
@@ -47,13 +51,20 @@ function getsEvents(name: string, { handlers, endpoints: webhooks }: Parsed): bo
   return [...handlers, ...webhooks].some((each) => each.name === name);
 }
 
-/** A handler is gone although its binding is still there. Fails if that binding was an app's, and now is nobody's. */
+/**
+ * Checks a handler that is gone although its binding is still in wrangler.toml:
+ *
+ * - It was the shared handler: allowed, because no app loses its own.
+ * - The binding is now another app's handler, as after renaming the only app: allowed.
+ * - The binding is now only the shared handler, or no handler at all: this throws.
+ */
 function checkKeptBinding({ name: app, binding }: Parsed['handlers'][number], after: Parsed): void {
   const hasNewOwner = after.handlers.some((each) => each.binding === binding && each.name !== SHARED);
   if (app === SHARED || hasNewOwner) return;
   const ownBindingName = `APP_EVENTS_${app.toUpperCase().replaceAll('-', '_')}`;
-  // An app that is still listed needs a binding of its own name. For a removed app, the binding must go too.
-  // `mails=own` is the token rule that limits an app to the mails that it submitted itself.
+  // For a removed app, the binding must go too. An app that is still listed needs a binding of its own name. The old
+  // binding must stay beside that one if it has also been serving as the shared handler. It has not if the app may see
+  // only its own mails (`mails=own`), or if a webhook takes the shared events.
   const remedy = after.boundApps.includes(app)
     ? `rename that binding to ${ownBindingName} if ${app} has mails=own in \`token list\`, or if APP_WEBHOOK_URL has a shared address. Otherwise keep it, and add a copy of it named ${ownBindingName}`
     : `remove that binding too, with every other APP_EVENTS binding that leads to its Worker, or put ${app} back into BINDING_APPS`;

@@ -38,15 +38,15 @@ pub const INCOMPLETE: Guard = Guard("restore_incomplete");
 const ROWS_MAX: u32 = 2_000;
 /// The same limit for tables with long bodies.
 const BODIES_MAX: u32 = 200;
-/// The value of `serves_from`, the lowest Worker version that may write, in an open database. `CLOSED` is above every
-/// release.
+/// `serve_from` sets the lowest Worker version that may write. `OPEN` admits every version, and `CLOSED` none.
 const OPEN: i64 = 1;
 
 fn table_names() -> Value {
     json(&Vec::from_iter(TABLES.iter().map(|table| table.name)))
 }
 
-/// Closes the database and drops its triggers, which would treat restored rows as new ones. Two round trips.
+/// Closes the database and drops its triggers, which would treat restored rows as new ones. Their definitions are saved
+/// for `complete`. Here and below, `backup` is the backup's id.
 pub async fn begin(database: &impl Database, state: &State, backup: &str) -> Result<(), DatabaseError> {
     #[derive_with(row)]
     struct Trigger {
@@ -59,6 +59,7 @@ pub async fn begin(database: &impl Database, state: &State, backup: &str) -> Res
     transaction.add(serve_from(CLOSED));
     let definitions = json(&Vec::from_iter(triggers.iter().map(|trigger| trigger.sql.as_str())));
     transaction.add(query!("backup/begin_loading", backup, triggers = definitions));
+    // The temporary triggers of a backup are not among `triggers`, because they must not come back.
     drop_change_triggers(&mut transaction);
     for Trigger { name, .. } in &triggers {
         let sql = format!("DROP TRIGGER IF EXISTS \"{}\"", name.replace('"', "\"\""));
@@ -78,10 +79,10 @@ pub async fn clear(database: &impl Database, backup: &str, table: &Table) -> Res
 }
 
 /// Inserts rows. `columns` go into the SQL unescaped, so the caller must have validated them. Safe to repeat: an
-/// existing row stays, unless it is an older suppression (blocked recipient).
+/// existing row stays, except that a suppression (blocked recipient) may be replaced by the backup's.
 ///
-/// With `deletes_old_mails`, the index that deletion needs is created before the rows, because one
-/// transaction could not build it on a large table.
+/// `deletes_old_mails` says that the Worker is set to delete old mails, for which it needs an index. That is created
+/// before the rows, because one transaction could not build it on a large table.
 pub async fn insert(
     database: &impl Database,
     backup: &str,
@@ -94,33 +95,36 @@ pub async fn insert(
     struct Item<'a> {
         row: &'a [Json],
     }
-    // Rows are passed to SQL as JSON arrays. A long `body` is taken out of its row first, so that `lists` can pass it
-    // as the item's `text` or, if it is very long, as the separate argument `:long_text`.
+    // `lists` packs the rows into JSON lists, one for each statement. A row becomes an item in one of three ways:
+    //
+    // - In a table without long bodies, the item's `row` has all its values.
+    // - Otherwise the column `body` is null in `row`, and its value is the item's `text`.
+    // - A very long `body` is not in the JSON at all, but in the statement's parameter `:long_text`.
     let body_index = columns
         .iter()
         .position(|column| column == "body" && table.has_long_bodies());
     let take_body = |row: &mut Vec<Json>| Some(row.get_mut(body_index?)?.take());
     let bodies = Vec::from_iter(rows.iter_mut().map(take_body));
-    let texts = bodies
+    let body_texts = bodies
         .iter()
         .map(|body| body.as_ref().and_then(Json::as_str).unwrap_or_default());
-    let items = rows.iter().map(|row| Item { row }).zip(texts);
+    let items = rows.iter().map(|row| Item { row }).zip(body_texts);
     // The table `letters` holds the mails' contents. Their special parameter names make a Durable Object compress them.
-    let parameters: &[&str] = match body_index {
+    let parameter_names: &[&str] = match body_index {
         Some(_) if table.name == "letters" => CONTENT_PARAMETERS,
         Some(_) => &["items", "long_text"],
         None => &["items"],
     };
-    let sql = insert_sql(table, columns, body_index, parameters.first().unwrap_or(&""));
+    let sql = insert_sql(table, columns, body_index, parameter_names.first().unwrap_or(&""));
     let mut transaction = while_running(Job::Restore, backup);
     if deletes_old_mails && let Some(create_index) = create_deletion_index(table.name) {
         transaction.add(create_index);
     }
-    // The table `letterbox`, into which apps write mail requests, refuses inserts while the database is closed. So the
-    // database is opened and closed again within this transaction.
+    // The table `letterbox`, into which apps write mail requests, refuses all inserts while the database is closed,
+    // even ours. So the database is opened and closed again within this transaction, where nobody else can see it.
     transaction.add(serve_from(OPEN));
     for list in lists(items) {
-        transaction.add(list.bind(Statement::new(sql.clone(), Vec::new()), parameters));
+        transaction.add(list.bind(Statement::new(sql.clone(), Vec::new()), parameter_names));
     }
     transaction.add(serve_from(CLOSED));
     transaction.run(database).await.map(drop)
@@ -168,9 +172,11 @@ fn on_conflict(table: &Table, columns: &[String]) -> String {
     )
 }
 
-/// Checks each table's row count against the backup's, and restores the triggers and `AUTOINCREMENT` counters.
+/// Checks each table's row count against the backup's `counts`, and restores the triggers and the `AUTOINCREMENT`
+/// counters (`sequences`).
 ///
-/// Repeatable: a second run fails on a trigger that exists, and the caller's next attempt finds none to restore.
+/// Repeatable: with the same `state`, a second run fails harmlessly, because the triggers exist. With a newly read
+/// `state`, it does nothing.
 pub async fn complete(
     database: &impl Database,
     state: &State,
@@ -214,6 +220,7 @@ pub async fn mark_unknown(
     skew: Duration,
 ) -> Result<u64, DatabaseError> {
     let mut transaction = while_running(Job::Restore, backup);
+    // The waiting requests in `letterbox` may have been sent too, so they are set aside for an operator.
     transaction.add(query!("backup/quarantine_letterbox", now));
     let mails = query!(
         "backup/doubt_mails",
@@ -249,7 +256,8 @@ pub async fn pause(
     transaction.run(database).await.map(drop)
 }
 
-/// The statements that merge a restore's pauses of families into one global pause, so that `lift-pause '*'` ends all.
+/// The statements that run first when an operator resumes sending with `lift-pause '*'`. That command lifts only the
+/// pause of all mail, so they merge the families' pauses from `pause` into one, and bring back the saved ones.
 pub(in crate::db) fn merge_restore_pauses(now: Millis) -> Vec<Statement> {
     vec![
         query!("backup/merge_restore_pauses"),
@@ -259,8 +267,10 @@ pub(in crate::db) fn merge_restore_pauses(now: Millis) -> Vec<Statement> {
     ]
 }
 
-/// Opens the database, and writes `backup` and `result` to the operator log. `open_since_ids` replaces
-/// [`State::open_since_ids`].
+/// Opens the database, and writes `backup` and `result` to the operator log.
+///
+/// `open_since_ids` is stored as the new [`State::open_since_ids`]. Among its ids are the backups after which the
+/// database has been open, so that a later restore knows that they may lack writes.
 pub async fn open(
     database: &impl Database,
     state: &State,

@@ -27,7 +27,7 @@ use crate::ports::{Log as _, World};
 
 /// The last step needs at least the provider timeout divided by this. With less time for the server's reply, the mail
 /// would more likely end as `unknown` than as `sent`.
-const LAST_REPLY_SHARE: u32 = 5;
+const LAST_REPLY_DIVISOR: u32 = 5;
 
 /// The state through which concurrent dialogues share handover transactions.
 #[derive(Default)]
@@ -43,7 +43,8 @@ pub(super) struct Handovers {
 pub(super) struct Group {
     /// The ids of the attempts to mark as "possibly sent".
     attempts: Vec<String>,
-    /// The results of the dialogues that have ended since the last transaction, which are stored too.
+    /// The results of the dialogues that have ended since the last transaction. The code that runs the dialogues adds
+    /// them here, so that they are stored early and survive a crash of this Worker.
     pub(super) finished: Vec<Change>,
     /// The ids of the attempts that were marked; `None` until the transaction has run.
     recorded: Rc<Mutex<Option<Vec<String>>>>,
@@ -53,21 +54,27 @@ pub(super) struct Group {
 pub(super) struct Dialogue<'a, W> {
     pub(super) world: &'a W,
     pub(super) timing: &'a Timing,
+    /// This Worker's exclusive right to send the mail, for a limited time.
     pub(super) lease: &'a Lease,
     pub(super) handovers: &'a Handovers,
+    /// The mail being sent, and the id of this attempt.
     pub(super) claimed: &'a ClaimedMail,
     /// Whether we aborted the dialogue before its last step. Its result must then be ignored.
     pub(super) is_aborted: Cell<bool>,
 }
 
 impl<W: World> Handover for Dialogue<'_, W> {
-    /// Records the handover. Returns the timeout for the server's final reply, or `None` if the client must abort.
+    /// Records the handover, and returns the timeout for the server's reply to the last step.
+    ///
+    /// Returns `None` if the client must abort: either the handover was not recorded, or the lease ends too soon to
+    /// wait for that reply.
     async fn before_last_step(&self) -> Option<Duration> {
         let is_recorded = self.record_with_group().await;
-        let claim_time_left = self.lease.expires_at.minus(self.timing.skew).since(self.world.now());
-        let may_proceed = is_recorded && claim_time_left >= self.timing.provider_timeout / LAST_REPLY_SHARE;
+        // Another Worker's clock may be ahead by `skew`, so that it sees the lease end earlier.
+        let lease_time_left = self.lease.expires_at.minus(self.timing.skew).since(self.world.now());
+        let may_proceed = is_recorded && lease_time_left >= self.timing.provider_timeout / LAST_REPLY_DIVISOR;
         self.is_aborted.set(!may_proceed);
-        may_proceed.then(|| claim_time_left.min(self.timing.last_reply_time()))
+        may_proceed.then(|| lease_time_left.min(self.timing.last_reply_time()))
     }
 
     /// How long the server has been deferring some of the mail's recipients, for example by greylisting. The client
@@ -108,6 +115,7 @@ impl<W: World> Dialogue<'_, W> {
         // The first member to get this lock runs the transaction, and the others find its result.
         let mut recorded = group_result.lock().await;
         if recorded.is_none() {
+            // Wait for the previous group's transaction. Meanwhile, further dialogues can still join this group.
             let _running = handovers.running.lock().await;
             // Close the group, and leave an empty one for later arrivals.
             let group = handovers.next.take();

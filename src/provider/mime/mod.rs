@@ -1,13 +1,14 @@
 //! Builds raw MIME messages for SES and SMTP, in two stages.
 //!
-//! First, `encode` *freezes* a message: it writes JSON that is stored, so that every retry sends the same mail. The
-//! JSON has the envelope, and the message as a list of parts:
+//! First, `encode` *freezes* a message: it writes JSON that is stored, so that every retry sends the same mail. This
+//! *frozen body* has the envelope, and the message as a list of parts:
 //!
 //! ```text
 //! "parts": [{"text": "Date: …"}, …, {"text": "<the file's headers>"}, {"file": "<base64>"}, …]
 //! ```
 //!
-//! Each file is a part of its own, because a large one stays in R2, and its part is then only a reference.
+//! Each attached file is a part of its own. A small one is *inline*, as base64. A large one is *stored* in R2,
+//! Cloudflare's object storage, and its part is only a reference.
 //!
 //! Second, for each attempt, `Mime::of` joins the parts and inserts the files. Only now are the bytes of all files at
 //! hand, so it also rewrites the headers that depend on them, such as a text file's charset.
@@ -178,12 +179,18 @@ fn written_headers(members: &Json) -> Option<Vec<(String, String)>> {
 }
 
 impl<'a> Mime<'a> {
-    /// Parses a frozen body and inserts its files. Returns `None` unless [`encode`] wrote the body.
+    /// Parses a frozen body and turns its parts into the segments to send. Returns `None` unless [`encode`] wrote it.
+    ///
+    /// - A text part stays as it is.
+    /// - A file with metadata gets new headers, which replace the text part before it.
+    /// - Any other stored file is encoded as base64 while it is sent.
+    /// - Any other inline file is base64 already, and only needs line breaks.
     pub(super) fn of(body: Assembled<'a>) -> Option<Self> {
-        // The frozen JSON, and the bytes of the R2 files that it refers to, in order.
-        let (text, files) = body.apart();
-        let mut frozen: Frozen = serde_json::from_str(text).ok()?;
-        let mut files = files.iter();
+        // Both lists follow the order of the parts: `stored_files` has the bytes of each stored file, and
+        // `file_metadata` has an entry for each file, stored or inline.
+        let (json, stored_files) = body.apart();
+        let mut frozen: Frozen = serde_json::from_str(json).ok()?;
+        let mut stored_files = stored_files.iter();
         let mut file_metadata = frozen.file_metadata.iter();
         let mut segments = Vec::new();
         for part in core::mem::take(&mut frozen.parts) {
@@ -196,7 +203,7 @@ impl<'a> Mime<'a> {
             };
             // A leading NUL marks a reference to a stored file.
             let stored_bytes = if content.starts_with('\0') {
-                Some(Cow::Borrowed(files.next()?))
+                Some(Cow::Borrowed(stored_files.next()?))
             } else {
                 None
             };
@@ -211,7 +218,8 @@ impl<'a> Mime<'a> {
                 segments.push(Segment::Text(file::wrap_base64(&content)));
             }
         }
-        // Merge adjacent text segments, because each segment costs a write to the socket.
+        // Merge adjacent text segments, because each segment costs a write to the socket. Returning true removes
+        // `next`, whose text is then in `last`.
         segments.dedup_by(|next, last| {
             let (Segment::Text(next), Segment::Text(last)) = (next, last) else {
                 return false;

@@ -1,5 +1,5 @@
-// The Durable Object ("the object") compresses each mail's content, which is JSON in the table `letters`. These tests
-// check that queries give the same results as on libSQL, which does not compress.
+// Sealpost runs on two database engines. The Durable Object ("the object") compresses each mail's content, which is
+// JSON in the table `letters`. These tests check that queries give the same results as on uncompressed libSQL.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { describe, test } from 'node:test';
@@ -10,6 +10,7 @@ import { startObject } from '../object-server.mjs';
 import { statements } from '../statements.mjs';
 import { libsql, object, queryRows, runScript, seededRandom, transact } from './setup.mjs';
 
+/** Pieces of text that could be mistaken for JSON syntax or an address, or be damaged by encoding. */
 const FRAGMENTS = [
   '"',
   '\\',
@@ -82,11 +83,12 @@ describe('a compressed content in the object', () => {
     JSON.stringify({ content: { html: mailHtml(seed, bytes), subject: 'News' }, v: 1 });
 
   /**
-   * Inserts the contents on both engines, and asserts that the statements `reads` return the same. Returns their
+   * Inserts the contents on both engines, and asserts that the `queries` return the same. Returns their
    * results, and the object's stored size divided by libSQL's.
    */
-  async function compareEngines(contents, reads, what) {
-    // Cover both ways to pass content: in the JSON list, and separately as `:long_text` for an item that is null.
+  async function compareEngines(contents, queries, what) {
+    // The insert takes contents in a JSON list, except that a very long one is null there and comes as `:long_text`.
+    // The last content always goes that way, so that both ways are tested.
     const allButLast = toContentList([...contents.slice(0, -1), null]);
     const write = [insertContentsSql, { letters: allButLast, long_text: contents.at(-1) }];
     const steps = [
@@ -94,14 +96,14 @@ describe('a compressed content in the object', () => {
       write,
       ['SELECT sum(length(CAST(body AS BLOB))) FROM letters'],
       ['SELECT body FROM letters'],
-      ...reads,
+      ...queries,
     ];
     const runOn = async (engine) => {
-      const [_mails, _contents, size, bodies, ...readResults] = await transact(engine, steps, {
+      const [_mails, _contents, size, bodies, ...queryResults] = await transact(engine, steps, {
         end: 'ROLLBACK',
         version: 1,
       });
-      return { storedBytes: size.rows[0][0], bodies: bodies.rows, results: readResults.map(({ rows }) => rows) };
+      return { storedBytes: size.rows[0][0], bodies: bodies.rows, results: queryResults.map(({ rows }) => rows) };
     };
     const onObject = await runOn(object);
     const onLibsql = await runOn(libsql);
@@ -114,7 +116,7 @@ describe('a compressed content in the object', () => {
   test('gives the same query and update results as on libSQL, for random and damaged JSON', async () => {
     // SQL must still see inside compressed JSON: to list mails with or without their template data, to read single
     // fields, and to change one.
-    const reads = [
+    const queries = [
       ...[5_000, 500_000].map((max) => [listMailsSql, { ids: JSON.stringify([0, 1].map(idOf)), data_bytes_max: max }]),
       [
         `SELECT instr(body, '"secret":') > 0, body -> '$.secret', body -> '$.data.secret' <> 'null' IS 1, body -> '$.content.from' FROM letters`,
@@ -124,7 +126,7 @@ describe('a compressed content in the object', () => {
     for (let seed = 1; seed <= 40; seed += 1) {
       const randomBelow = seededRandom(seed);
       const contents = randomContents(randomBelow);
-      const { sizeRatio } = await compareEngines(seed % 2 ? contents : contents.toReversed(), reads, `seed ${seed}`);
+      const { sizeRatio } = await compareEngines(seed % 2 ? contents : contents.toReversed(), queries, `seed ${seed}`);
       assert.ok(sizeRatio < 0.2);
       const damaged = contents.flatMap((json) => damagedCopies(json, randomBelow));
       await compareEngines(damaged, [], `seed ${seed}, damaged`);
@@ -154,6 +156,8 @@ describe('a compressed content in the object', () => {
       {
         recipient_hash: 'ann',
         team_hash: 'team',
+        // This search takes every compressed content as a match. On libSQL, these two words match the first two
+        // contents, which fill the page, so both engines return the same.
         local_word: 'subject',
         domain_label: 'example',
         after_kind: '',
@@ -192,7 +196,8 @@ describe('a compressed content in the object', () => {
         fullObject,
         contents.map((body, index) => ['INSERT INTO letters VALUES (:id, :body)', { id: idOf(index), body }]),
       );
-      // 0.4.0 cannot read compressed content, and starts only if `object_mark` has one row. Compression adds a second.
+      // Release 0.4.0 cannot read compressed content, so it must not start after a rollback. It starts only if the
+      // table `object_mark` has one row, and compression therefore adds a second.
       const countMarks = async () => (await queryRows(fullObject, 'SELECT mark FROM object_mark')).length;
       assert.equal(await countMarks(), 1);
       const { before: bytesBefore, after: bytesAfter } = (await request(`${fullObject.url}/compress-when-full`)).body;

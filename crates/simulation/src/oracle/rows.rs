@@ -7,7 +7,8 @@
 //! - No row disappears, and a fact has only one, apart from an operator's resends and copies.
 //! - No state means "not sent" for a mail that may have gone out.
 //! - A `sent` row has its own message id, and stays `sent`.
-//! - A request's bytes and idempotency key do not change while the provider may have accepted it.
+//! - A request's bytes and idempotency key do not change while the provider may have accepted it, unless the mail's
+//!   family (its kind) has the option `at_least_once`, which prefers a duplicate to a lost mail.
 //! - Mails that cannot be sent do not hold back others.
 
 use std::collections::BTreeMap;
@@ -62,7 +63,7 @@ impl State {
         }
     }
 
-    /// Finds a new row's fact by the recipients in its content, and checks that the row is no duplicate.
+    /// Finds a new row's fact by the recipients in its content (its "letter"), and checks that the row is no duplicate.
     fn check_new_row(&mut self, row: &OutboxRow, before: &BTreeMap<String, OutboxRow>, store: &Store) {
         let content = store
             .one_text("SELECT body FROM letters WHERE outbox_id = ?1", &row.id)
@@ -103,9 +104,10 @@ impl State {
             self.check_key_change(who, old, row);
         }
         self.check_batch_change(old, row);
-        // A frozen request may change only by being discarded, which shows as a new key or as leaving a batch.
-        let given_up = old.key != row.key || (old.batch.is_some() && row.batch.is_none());
-        if old.request_hash.is_some() && old.request_hash != row.request_hash && !given_up {
+        // A frozen request may change only by being discarded. A single mail then gets a new idempotency key, and a
+        // mail of a batch (one request for several mails) leaves that batch.
+        let is_discarded = old.key != row.key || (old.batch.is_some() && row.batch.is_none());
+        if old.request_hash.is_some() && old.request_hash != row.request_hash && !is_discarded {
             self.add_violation(Invariant::SameBytesOnRetry, format!("{} was frozen again", row.id));
         }
     }
@@ -134,8 +136,12 @@ impl State {
         }
     }
 
-    /// Checks a change of idempotency key. The frozen request must be discarded with it, and must certainly not have
-    /// been accepted, unless `at_least_once` applies.
+    /// Checks and records a change of idempotency key. To a provider, a new key means a new mail, so only two cases
+    /// are allowed, and both must discard the frozen request:
+    ///
+    /// - The request was certainly not accepted.
+    /// - It is *in doubt*: it may have been accepted, as after a timeout. A mail with `at_least_once` may *abandon*
+    ///   such a request, once, to try the fallback provider.
     fn check_key_change(&mut self, who: Invocation, old: &OutboxRow, row: &OutboxRow) {
         self.report.count_situation("request: of one mail given up");
         let is_discarded = old.request_hash.is_some() && row.request_hash.is_none();
@@ -146,7 +152,7 @@ impl State {
         } else if is_in_doubt {
             self.check_abandons_only_once(old);
         }
-        // If an attempt may have been accepted, the next may be a duplicate.
+        // Remember the mails that `at_least_once` now allows to arrive twice.
         if self.unclear_attempts(row) > 0 && self.settings.at_least_once_families.contains(&row.family.as_str()) {
             self.fallback.second_copies.insert(row.id.clone());
         }
@@ -154,7 +160,8 @@ impl State {
         self.row_by_key.insert(row.key.clone(), row.id.clone());
     }
 
-    /// Checks that the relay, the periodic job that queues mails, skips a paused or held row until it is nearly due.
+    /// Checks that the relay, the periodic job that queues mails, skips a paused or held row until it is nearly due. A
+    /// pause is an entry in the database, while a hold comes from the Worker's configuration.
     fn check_not_queued_early(&mut self, old: &OutboxRow, row: &OutboxRow) {
         const NEARLY_DUE_MS: i64 = 5 * 60_000;
         let is_early = row.next_attempt_at > Some(row.updated_at + NEARLY_DUE_MS);
@@ -166,7 +173,7 @@ impl State {
         }
     }
 
-    /// Checks that a row is deferred only by a pause or hold of its own family (kind of mail) or of all mail.
+    /// Checks that a row is deferred only by a pause or hold of its own family or of all mail.
     fn check_deferral(&mut self, old: &OutboxRow, row: &OutboxRow, store: &Store) {
         if row.status != "retry" || (old.cause == row.cause && old.next_attempt_at == row.next_attempt_at) {
             return;
@@ -174,8 +181,8 @@ impl State {
         let is_justified = match row.cause.as_str() {
             "paused" => store.one_number("SELECT count(*) FROM pauses WHERE scope IN ('*', ?1)", &row.family) > 0,
             "held" if self.settings.removed_families.contains(&row.family.as_str()) => true,
-            // The simulation configures the first two families not to send in some versions. A rolled-back version
-            // lacks the third.
+            // The simulation deploys several versions of the Worker. Some are configured not to send `HELD_FAMILY` or
+            // `SWITCHED_FAMILY`, and a rolled-back one does not know "invitation".
             "held" => [HELD_FAMILY, SWITCHED_FAMILY, "invitation"].contains(&row.family.as_str()),
             _ => return,
         };
@@ -198,6 +205,7 @@ impl State {
             );
             return;
         };
+        // Accepted mails are listed by *obligation*: a fact, or an operator's request to send its mail again.
         let obligation_name = self.obligation(row);
         let accepted = self.accepted.get(&obligation_name).is_some_and(|ids| ids.contains(id));
         if !accepted {

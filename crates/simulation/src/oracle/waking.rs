@@ -2,10 +2,14 @@
 //! once.
 //!
 //! A pause is a circuit breaker for a scope: one family (kind of mail), one provider, or all mail (`*`). When its time
-//! is up, a single *probe* tests whether it can end, while other mails keep waiting.
+//! is up, one Worker takes the *probe*: the right to test with one call whether the pause can end. Other mails keep
+//! waiting. A Worker that makes no call after all *releases* the probe.
 //!
 //! Invariant `PausesRespected` requires that the transaction that ends a pause or releases its probe also wakes the
-//! waiting mails, unless another pause holds them. The pauses of providers are not checked for this.
+//! waiting mails, unless another pause holds them. The pauses of providers (`PAUSE_PREFIX`) are not checked for this.
+//!
+//! A mail's `cause` says why it waits or was woken. `count_situation` checks nothing: it only counts the cases that the
+//! simulation has reached.
 
 use sealpost::mail::providers::PAUSE_PREFIX;
 
@@ -23,22 +27,22 @@ impl State {
             .iter()
             .filter(|(scope, _)| !scope.starts_with(PAUSE_PREFIX))
         {
-            let is_lifted = match pauses.after.get(scope) {
+            let must_wake = match pauses.after.get(scope) {
                 None => true,
                 // If the reason has changed, the scope is still paused, so no mail has to wake.
                 Some(after) if is_operator => after.until < before.until && after.reason == before.reason,
                 Some(after) => self.was_probe_released(before, after, pauses.worker_now),
             };
-            if is_lifted {
+            if must_wake {
                 self.check_mails_woken(scope, commit, pauses);
             }
         }
     }
 
-    /// Whether a probe was released without a result, so that another claim may probe at once.
+    /// Whether a probe was released without a result, so that another Worker may probe at once.
     fn was_probe_released(&mut self, before: &PauseRow, after: &PauseRow, worker_now: i64) -> bool {
-        // A changed reason or failure count (`strikes`) means that the probe failed instead. After a delayed write, the
-        // renewed pause may already have expired.
+        // A failed probe renews the pause. If that write is delayed, the renewed pause may already have expired, which
+        // looks like a release. Only a changed reason or failure count (`strikes`) tells them apart.
         let is_released = before.probe.is_some()
             && after.probe.is_none()
             && after.until <= worker_now
@@ -51,6 +55,8 @@ impl State {
         is_released
     }
 
+    /// Reports each mail that still waits for the pause of `scope`. When a used-up quota is to be probed, waking one
+    /// mail is enough.
     fn check_mails_woken(&mut self, scope: &str, commit: Commit<'_>, pauses: PauseChange<'_>) {
         self.report.checked(Invariant::PausesRespected);
         let is_by_probe = commit.who.role.sends();
@@ -84,9 +90,11 @@ fn woke_mail_for_quota_probe(pause: &PauseRow, commit: Commit<'_>) -> bool {
     pause.reason.ends_with("quota") && pause.strikes > 0 && commit.after.values().any(was_woken)
 }
 
+/// Whether a mail is not yet due, for no other reason than the pause of `scope`.
 fn waits_only_for(scope: &str, row: &OutboxRow, pauses: PauseChange<'_>) -> bool {
     let is_waiting = row.status == "retry" && row.next_attempt_at.is_some_and(|at| at > pauses.worker_now);
-    // A family's pause may have held only some mails, which wait with `provider_refuses`. A pause of `*` never does.
+    // When a provider refuses several mails in a row, a family's pause holds only its bulk mails and retries. These
+    // wait with the cause `provider_refuses`, and must wake once that pause is deleted.
     let has_family_pause_ended = scope != "*" && !pauses.after.contains_key(scope);
     let is_for_pause = row.cause == "paused" || (has_family_pause_ended && row.cause == "provider_refuses");
     let has_other_pause = pauses.after.keys().any(|other| other != scope && covers(other, row));

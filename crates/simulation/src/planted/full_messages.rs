@@ -1,24 +1,25 @@
-//! Planted bugs in mails with several recipients or stored files, in suppressions, and in the idempotency keys of the
-//! Resend-compatible API.
+//! Planted bugs: each is introduced on purpose, to prove that the simulation detects it. These concern attachments,
+//! mails with several recipients, suppressions (blocks on mail to an address), and idempotency keys.
 //!
-//! The "sweep" deletes stored files that no mail refers to. "Requested" mail is mail that its recipient asked for,
-//! which a spam complaint about another family (kind of mail) must not stop. In the SQL, `report` is a provider event.
-//!
-//! Each bug is introduced on purpose, to prove that the simulation detects it. `in_sql` takes the bug's name, the
-//! invariant that it must violate, and (old, new) replacements in the Worker's SQL.
+//! `in_sql` takes the bug's name, the invariant that it must violate, and (old, new) replacements in the Worker's SQL.
+//! These replace plain text, so they may begin or end in the middle of an expression.
 
 use super::{BASE, Planted, in_sql};
 use crate::invariant::Invariant::{NoPersonalDataLeak, NothingLost, OneMailPerFact, SuppressionsRespected};
 use crate::store::Rewrite;
 
-/// The sweep's condition that no attachment refers to a stored file.
+/// The *sweep* deletes each stored file that meets this condition: no attachment refers to it.
 const IS_UNREFERENCED: &str = "NOT EXISTS (SELECT 1 FROM attachments a WHERE a.object = j.value)";
-/// From when requested mail is exempt from a suppression: at once (0) if only complaints caused it, else never (NULL).
+/// *Requested* mail, such as a password reset, must not be stopped by a spam complaint about another family (kind of
+/// mail). This is the time from which it is exempt from a suppression: at once (0) if only complaints caused that, and
+/// else never (NULL).
 const REQUESTED_EXEMPT_FROM: &str = "iif(has_only_complaints, 0, NULL)";
 
-/// `is_exact` means that a bounce or complaint identifies one recipient.
+/// A bounce or complaint is *exact* if it says which of a mail's recipients it is about. With this bug, one that does
+/// not say so suppresses a recipient too.
 const EVERY_EVENT_IS_EXACT: Rewrite = ("(r.is_exact OR ", "(true OR ");
 
+/// The opposite bug: it no longer counts that an event names its recipient.
 const NO_EVENT_IS_EXACT: Rewrite = ("(r.is_exact OR ", "(");
 
 pub static ALL: [Planted; 13] = [
@@ -81,13 +82,15 @@ pub static ALL: [Planted; 13] = [
             ),
         ],
     ),
-    // Empties the list of families that the recipient complained about, which stay blocked even if requested.
+    // The families that the recipient complained about stay blocked even if requested. The bug empties their list,
+    // which is collected from the provider's events (`report`).
     in_sql(
         "a complaint spares its own family",
         SuppressionsRespected,
         &[("group_concat(DISTINCT report.family)", "''")],
     ),
-    // Every idempotency key counts as expired, because the timestamp alone is always true.
+    // The Resend-compatible API lets old idempotency keys expire. The bug replaces the test of their age by a bare
+    // timestamp, which SQL takes as true, so a repeated request creates a second mail.
     in_sql(
         "a key of Resend's API is forgotten at once",
         OneMailPerFact,

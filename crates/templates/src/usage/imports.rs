@@ -2,6 +2,9 @@
 //!
 //! A mail's data can choose the file, as in `{% include "parts/" ~ name %}`. A name therefore resolves to a list of
 //! possible files, and all of them are analysed.
+//!
+//! The analysis finds out which data a template needs. It binds each variable to a `Referent`, which says what the
+//! variable stands for. `Computed` is a value that it cannot trace, and a *module* is an imported file.
 
 use minijinja::machinery::Span;
 use minijinja::machinery::ast::{Expr, FromImport, Import, Include};
@@ -45,8 +48,12 @@ impl<'a> Analyser<'a, '_> {
         }
     }
 
-    /// Analyses an imported file, and stores the names that it defines. Returns its path, unless it has errors or the
-    /// data chooses among several files.
+    /// Analyses each file that an import may mean, and stores the names that it defines (its exports). The translation
+    /// for the current language takes a file's place: in German, `words.txt` is stored as `words.de.txt` if that
+    /// exists.
+    ///
+    /// Returns that path, or `None` if the exports are uncertain: the file is missing or does not parse, or the data
+    /// chooses among several.
     fn load_module(&mut self, name: &'a Expr<'a>) -> Option<&'a str> {
         let candidates = self.required_files_named(name);
         for candidate in &candidates {
@@ -62,8 +69,10 @@ impl<'a> Analyser<'a, '_> {
         self.parsed.get(file)?.is_ok().then_some(file)
     }
 
-    /// A subject or body that directly imports a translated file counts as translated in the build's warnings.
+    /// Records that a subject or body itself imports a translated file, so that the build's warnings count it as
+    /// translated. An import in a shared file, such as a layout, does not count.
     fn note_translated_import(&mut self, file: &str) {
+        // The analysis starts at the subject or body, and `self.file` is the file that it has reached.
         let is_in_subject_or_body = self
             .visit_stack
             .first()
@@ -89,13 +98,18 @@ impl<'a> Analyser<'a, '_> {
         })
     }
 
-    /// As `files_named`, where a missing file is an error.
+    /// Returns the files that a name may mean, and reports an error if it names one that is missing.
     pub(super) fn required_files_named(&mut self, name: &'a Expr<'a>) -> Vec<&'a str> {
         self.files_named(name, false)
     }
 
-    /// The files that an `extends`, `include` or `import` may mean. A name in quotation marks is rewritten to its whole
-    /// path.
+    /// Returns the files that an `extends`, `include` or `import` may mean. The name has one of four forms:
+    ///
+    /// - A list, `["a", "b"]`: the files of every item.
+    /// - A choice, `"a" if x else "b"`: the files of both sides.
+    /// - A computed name, `"parts/" ~ name`: every file that it could match.
+    /// - A literal, `"a"`: that file. It may be relative to the current file, so this function also rewrites it in the
+    ///   compiled template to the whole path.
     fn files_named(&mut self, name: &'a Expr<'a>, may_be_missing: bool) -> Vec<&'a str> {
         // Of a list of names, Jinja uses the first file that exists, so each may be missing.
         if let Some(names) = items_of(name) {
@@ -107,7 +121,7 @@ impl<'a> Analyser<'a, '_> {
             return names.flat_map(|name| self.files_named(name, may_be_missing)).collect();
         }
         let (Expr::Const(_), Some(written)) = (name, literal_text(name)) else {
-            return self.candidate_files(name);
+            return self.files_with_prefix_of(name);
         };
         let (span, found) = (name.span(), self.files.resolve(&written, self.file));
         match found {
@@ -125,7 +139,7 @@ impl<'a> Analyser<'a, '_> {
     }
 
     /// The files that a computed name such as `"parts/" ~ name` may mean: all that begin with its literal prefix.
-    fn candidate_files(&mut self, name: &'a Expr<'a>) -> Vec<&'a str> {
+    fn files_with_prefix_of(&mut self, name: &'a Expr<'a>) -> Vec<&'a str> {
         self.visit_expression(name, Use::Required, Kind::Printable);
         let mut first = name;
         while let Expr::BinOp(joined) = first {

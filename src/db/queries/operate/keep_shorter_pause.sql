@@ -1,12 +1,15 @@
--- Runs before set_pause.sql when an operator pauses a :scope (a family, or all mail) that is already paused for another
--- reason. `pauses` has one row per scope, so the shorter pause is saved in `pauses_behind`.
+-- Runs before set_pause.sql when an operator pauses a :scope (one kind of mail, or all mail) that is already paused for
+-- another reason. `pauses` has one row per scope, which the longer pause gets. The shorter is saved in `pauses_behind`.
 --
 -- Example: mail is paused until 14:00 for a migration, and somebody pauses it until 18:00 for an incident. The
 -- migration's pause is saved, and applies again if the incident's is lifted at 13:00.
 --
--- A family is a kind of mail, such as a password reset.
+-- The columns (`until`, `reason`) are the existing pause, and the parameters (:until, :reason) are the new one:
+--
+-- - The new pause ends no later than the existing one: the new one is saved.
+-- - The existing pause ends first, and an operator set it: it is saved.
+-- - The existing pause ends first, and Sealpost set it automatically: nothing is saved.
 INSERT INTO pauses_behind (scope, reason, until, created_at)
--- Each value is that of the existing pause (a column) if it ends sooner, and otherwise that of the new one.
 SELECT
   scope,
   iif(until < :until, reason, :reason),
@@ -16,9 +19,9 @@ FROM pauses
 WHERE scope = :scope
   AND reason <> :reason
   AND until > :now
-  -- A pause that a test call to the provider is checking is simply replaced.
+  -- While a test call checks whether a pause can end (`probe_token`), set_pause.sql replaces it whatever its length.
   AND probe_token IS NULL
-  -- Only an operator's pause is saved: the new one, or an existing one that an operator set.
+  -- The shorter pause is an operator's: either the new one, or an existing one that an operator set.
   AND (until >= :until OR set_by = 'operator')
 ON CONFLICT (scope, reason) DO UPDATE
 SET until = max(until, excluded.until)

@@ -1,9 +1,8 @@
--- Logs an operator's operation on a quarantine entry, if the entry exists.
---
--- - `parking` is the quarantine for unreadable input, and 'parked' marks an open entry.
--- - `was` records the state before the operation.
+-- Logs that an operator is about to view or replay an entry of `parking`, the quarantine for unreadable input. Nothing
+-- is logged if the entry does not exist.
 INSERT INTO operator_log (at, operator, action, subject, was, result, note)
--- This runs before the operation. An entry that was closed in this very millisecond still counts as open.
+-- `was` is the entry's state just before :now, the time of the operator's request: 'parked' while it is open, and
+-- 'replayed' or 'discarded' once it is closed. An entry that was closed exactly at :now was still open before.
 SELECT :now, :operator, :action, hash, iif(closed_at = :now, 'parked', state), :result, :note
 FROM parking
 WHERE hash = :hash

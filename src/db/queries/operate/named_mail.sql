@@ -1,8 +1,9 @@
--- Reads one mail with its content (`letters`), given :texts that may each be our id for the mail or a provider's.
+-- Finds the mail that an unreadable provider event is about, with its content (`letters`) if that is still stored.
+-- :texts lists the event's strings that could be our id for the mail, or a provider's. Any one match is returned.
 --
--- Searching by a provider's id also requires our account at that provider, so the WITH lists every account that has
--- sent a mail. {accounts} expands to the recursive query that builds this list, `account (provider, scope)`. It takes
--- the providers from a table that must be named `event`, although no events are involved here.
+-- The index of providers' ids is on (provider, our account there, id), so an id must be tried under every account.
+-- {accounts} defines the table `account (provider, scope)`, with a row for each account (`scope`) that has sent a mail.
+-- It reads the providers' names from a table that must be called `event`, which here just holds :providers.
 WITH RECURSIVE event (provider) AS (SELECT value FROM json_each(:providers)), {accounts}
 -- {stored_mail} is the columns needed to display the mail `o`, such as its id and template.
 SELECT {stored_mail}, l.body AS content
