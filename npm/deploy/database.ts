@@ -16,12 +16,16 @@ const STATE_QUERIES = {
   hasMails: 'SELECT 1 FROM intent_keys LIMIT 1',
   // `object` is a key in R2.
   hasFiles: 'SELECT 1 FROM attachments WHERE object IS NOT NULL LIMIT 1',
-  // Closing a database raises `serves_from` above 1.
+  // A database is closed to mail during a restore or a move, by raising `serves_from` above 1.
   isOpen: 'SELECT 1 FROM schema_migrations WHERE version = 1 AND serves_from = 1',
   createdAt: 'SELECT applied_at FROM schema_migrations WHERE version = 1',
 };
 
-/** These show which hashing secrets the mails need. They may scan a table, so they run only if the Worker lacks one. */
+/**
+ * Idempotency keys and addresses are stored as keyed hashes, which a Worker with other secrets would not recognise.
+ * These queries read samples against which the secrets can be tested. They may scan a table, so they run only if the
+ * Worker lacks one of those secrets (`lacksSecret`).
+ */
 const SECRET_QUERIES = {
   // The secrets that hashed the newest mail's key. `resend = 0` skips the mails that an operator sent again.
   keyIds:
@@ -62,7 +66,12 @@ export function execute(environment: Environment, token: string | undefined, sta
   });
 }
 
-/** Returns the facts, or why the database cannot be used. Returns neither if the project uses the Durable Object. */
+/**
+ * Returns one of:
+ * - `{ turso }`, the database's state;
+ * - `{ tursoFault }`, a message for the user, if the database cannot be read or belongs to another environment;
+ * - `{}`, if the project keeps its mails in a Durable Object instead.
+ */
 export async function readTurso(
   environment: Environment,
   token: string,
@@ -73,6 +82,7 @@ export async function readTurso(
   const { status, body, error } = await execute(environment, token, Object.values(queries));
   if (networkAdvice(error))
     return { tursoFault: `Nothing was uploaded: the database cannot be reached (${error}). ${networkAdvice(error)}.` };
+  // The results are in the order of the queries, and each has at most one value.
   const names = Object.keys(queries);
   const results = names.map((_, at) => body.results?.[at]);
   if (!results.every(isConclusive)) {

@@ -1,7 +1,10 @@
 // Chooses the steps of a deployment, and describes each for the plan that `deploy` prints.
 //
-// An ordinary update saves the secrets, uploads the Worker and connects the providers' events. A first deployment also
-// reserves the Worker's name and creates its queues. Other steps prepare the database, or deploy the user's app.
+// An ordinary update saves the secrets, uploads the Worker and connects the providers' events. The other steps follow
+// from comparing wrangler.toml (`environment`) with the deployed version (`running`).
+//
+// The Worker passes delivery events to the user's app over a service binding. If that app is not deployed yet, the
+// binding is `deferred`: the Worker is uploaded without it, then the app is deployed, and then the Worker once more.
 import { isReservation } from './api.ts';
 import type { AppPlan } from './app/plan.ts';
 import { type DatabasePlan, isFirstDeployment, variablesOf } from './database-plan.ts';
@@ -33,9 +36,11 @@ export function chooseSteps(
   const deferredBindings = listOf(deferred, 'binding');
   const usesTurso = !environment.durableObjectBinding;
   const migration = `bring the schema of ${database} up to date`;
-  // If the database was wiped, creating its tables before the upload would let the running version accept mail.
+  // A wiped database must refuse mail until its backup is restored, and only the new version knows that. Creating the
+  // tables before the upload would let the running version accept mail.
   const migratesLast = running?.database === database && awaitsBackup(databasePlan.startCondition);
-  // A variable with a binding's name is the stand-in that an earlier upload left for a deferred binding.
+  // An upload that defers a binding sets a variable of the same name in its place. If the running version has such a
+  // variable, it has been unable to pass events to the app.
   const haveEventsWaited = environment.handlers.some(({ binding }) => running?.vars[binding]);
 
   const steps: Plan['steps'] = [];
@@ -45,9 +50,12 @@ export function chooseSteps(
   if (isAddressNew) add('address', `write ${environment.variable('PUBLIC_URL')} into wrangler.toml as PUBLIC_URL`);
   if (usesTurso && !migratesLast) add('migrate', migration);
   add('secrets', describeSecrets(facts, secrets));
+  // Queues without a Worker look as if it had been deleted with its mails. So a first deployment, which may be
+  // interrupted, uploads an empty Worker (the reservation) before it creates them.
   if (isFirstDeployment(facts, databasePlan) && !isReservation(bindings))
     add('reserve', `reserve the name ${config.name} with an empty Worker`);
   if (missingQueues) add('queues', `create the queues ${missingQueues}`);
+  // If the old database stayed open beside the new one, both could send the waiting mails.
   if (databasePlan.retireCondition) add('retire', `close ${running?.database} to this and all earlier versions`);
   add('upload', describeUpload(facts, databasePlan, deferred));
   if (usesTurso && migratesLast) add('migrate', migration);
@@ -76,16 +84,17 @@ function describeSecrets({ environment, secretNames }: Facts, secrets: SecretPla
   return `give the Worker ${joinClauses([...uploads, replaced && `this replaces its ${replaced}`])}`;
 }
 
-/** `deferred` are the bindings that this upload omits, because the app that they lead to is not deployed yet. */
 function describeUpload(facts: Facts, databasePlan: DatabasePlan, deferred: Service[]): string {
   const { environment, running } = facts;
   const { config, bucket, database } = environment;
   // Without `keep_vars`, an upload also removes the variables that wrangler.toml lacks.
-  const names = Object.keys({ ...config.vars, ...(!config.keep_vars && running?.vars) });
+  const names = Object.keys(config.keep_vars ? { ...config.vars } : { ...config.vars, ...running?.vars });
+  // The variables that `deploy` sets itself are not the user's changes. Their names do not depend on the id.
   const setByDeploy = Object.keys(variablesOf(databasePlan, 'any id'));
   const changed = names.filter(
     (name) => !setByDeploy.includes(name) && (running?.vars[name] ?? '') !== (environment.trimmedVariable(name) ?? ''),
   );
+  // The epoch is a number that grows with each change of database.
   const changesDatabase = databasePlan.epoch !== runningEpoch(facts);
   const region = addedPlacement(environment)?.region;
   const deferredBindings = listOf(deferred, 'binding');

@@ -1,8 +1,10 @@
 // Plans `sealpost deploy`: turns the facts that facts.ts has read into a list of steps, or throws if deploying is
 // unsafe. It changes nothing, so `--dry-run` ends here, and steps.ts carries the steps out.
 //
-// The plan compares wrangler.toml (`environment`) with the deployed version (`running`). The database is a Durable
-// Object, or hosted at Turso.
+// The plan compares wrangler.toml (`environment`) with the version of the Worker that has the mails (`running`). The
+// database is a Durable Object, or hosted at Turso. A closed database accepts and sends no mail.
+//
+// Each `check…` function throws if it finds a danger. Some also return warnings about lesser risks.
 import { Failure } from '../lib/say.mjs';
 import { checkSubdomain } from './address.ts';
 import { type AppPlan, planApp } from './app/plan.ts';
@@ -39,7 +41,8 @@ type SettingsParser = (secrets: Record<string, string>) => Settings;
 /** Checks that deploying is safe, and returns the plan. */
 export function makePlan(facts: Facts, settingsWith: SettingsParser): Plan {
   checkWorkerIsOurs(facts);
-  // After a rollback, the mails may be in the database of a newer version than the deployed one.
+  // Usually the deployed version has the mails. But if they were moved to another database and the Worker was then
+  // rolled back, a newer version has them. Planning from the deployed one would lose mails, or send some twice.
   return planTakeover({ ...facts, running: versionWithMails(facts) }, settingsWith);
 }
 
@@ -57,8 +60,10 @@ function planTakeover(facts: Facts, settingsWith: SettingsParser): Plan {
   const hasFiles = mayHaveFiles(facts);
   if (hasFiles) checkFilesStay(facts, databasePlan);
 
-  // Stored mails are found by keyed hashes, so the secrets for those hashes must stay the same once there are mails.
-  secrets.addHashSecrets(describeEarlierMails(facts, databasePlan));
+  // Stored mails are found by keyed hashes, so with new secrets a repeated request would become a second mail. Missing
+  // secrets are therefore generated only if there are no earlier mails. Otherwise this throws, quoting the reason.
+  const whyNoNewSecrets = describeEarlierMails(facts, databasePlan);
+  secrets.addHashSecrets(whyNoNewSecrets);
   const hashWarnings = turso?.hasMails ? checkHashSecrets(facts, secrets.upload, turso) : [];
   const tokenWarnings = checkTokens(facts, secrets);
 
@@ -105,6 +110,7 @@ function takeoverWarnings(facts: Facts, databasePlan: DatabasePlan): string[] {
     warnings.push(
       `PUBLIC_URL did not tell whether another Sealpost runs there (${health.error ?? health.status}). If one does, this one lacks its mails`,
     );
+  // `lossEvidence` says why mails seem to be lost, for example because the database no longer has its tables.
   if (lossEvidence) warnings.push(`${lossEvidence}. So it stays closed until a backup is restored`);
   // A new Worker takes over existing mails. It gets "the first two tokens": one for an app, and one for an operator.
   if (!running && (turso?.hasMails || awaitsBackup(startCondition)))
@@ -114,7 +120,10 @@ function takeoverWarnings(facts: Facts, databasePlan: DatabasePlan): string[] {
   return warnings;
 }
 
-/** Warns if the deployed Worker or its database is not given up as the user may expect. */
+/**
+ * Warns if the old Worker or its database stays usable, although the user may expect it to be gone. That can happen
+ * after renaming the Worker, or giving up the database with `--leave-mails` or `--await-backup` (`abandonFlag`).
+ */
 function leftBehindWarnings({ environment, running, abandonFlag }: Facts, { retireCondition }: DatabasePlan): string[] {
   if (!running) return [];
   if (running.name !== environment.workerName)
@@ -122,7 +131,8 @@ function leftBehindWarnings({ environment, running, abandonFlag }: Facts, { reti
   if (!abandonFlag) return [];
   if (running.databaseReport?.move)
     return [`--${abandonFlag} has no effect in this run, which only finishes an earlier move`];
-  const staysOpen = running.database !== environment.database && !retireCondition;
+  const closesOldDatabase = Boolean(retireCondition);
+  const staysOpen = running.database !== environment.database && !closesOldDatabase;
   return staysOpen ? [`${running.database} is not closed, so a rollback would send its waiting mails`] : [];
 }
 

@@ -1,5 +1,8 @@
 // Warns if an app's dev server would serve Sealpost's secrets or backups. Vite serves any file in an app or its
 // workspace, unless Sealpost's plugin denies it.
+//
+// The project is the folder with Sealpost's configuration, often inside the app. Its "home" is the folder with its
+// secrets: `.sealpost` in the project, or an "outer home" under ~/.local/state, which no dev server reaches.
 import { dirname, join, relative, sep } from 'node:path';
 import { appAround, MAIL_FOLDER } from '../lib/folders.mjs';
 import { hasOuterHome, homeOf } from '../lib/home.mjs';
@@ -15,8 +18,12 @@ export function pluginCall(app: string, projectFolder: string): string {
   return `sealpost(${dir === MAIL_FOLDER ? '' : `{ dir: '${dir}' }`})`;
 }
 
-/** Both parameters default to those of the current project. */
+/**
+ * With the secrets in an outer home, warns only of secrets and backups that were left in the project. Otherwise warns
+ * of each app that needs the plugin. Both parameters default to those of the current project.
+ */
 export function servedWarnings(projectFolder = project, secretsFolder = stackHome): string[] {
+  // `SEALPOST_HOME` can put the secrets elsewhere, even if the project has an outer home.
   const areSecretsOutsideApp = hasOuterHome(projectFolder) && secretsFolder === homeOf(projectFolder);
   if (!areSecretsOutsideApp) return missingPluginWarnings(projectFolder, secretsFolder);
   const strayFiles = globIn(projectFolder, '{.sealpost/deployed*.json,*.db}');

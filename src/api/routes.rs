@@ -1,5 +1,8 @@
 //! The router, through which every HTTP request passes. It finds the endpoint, authenticates the caller, and calls the
 //! handler.
+//!
+//! An *app* submits mails, and an *operator* is a person who administers them. An app identifies itself with a token,
+//! or by calling through a service binding, Cloudflare's private link between two Workers.
 
 use super::endpoints::{Access, Endpoint, endpoint, methods};
 use super::{
@@ -58,6 +61,7 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
         );
         return Ok(refusal.with_header("allow", allowed));
     };
+    // Each returns the caller or a refusal. Neither has side effects, so they are called wherever the caller matters.
     let require_app = || auth::app(&config.app_tokens, request);
     let require_operator = || auth::operator(&config.operators, request);
     // `bound_app` is set if the request came through a service binding, which offers only the apps' endpoints.
@@ -87,7 +91,8 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
     let app_config = require_app().ok().map(|name| config.for_app(name));
     let app_config = app_config.as_ref().unwrap_or(config);
     Ok(match endpoint {
-        // Both apps and operators may call these operations.
+        // Both apps and operators may call these operations on a mail, so the caller is tried as each in turn. One who
+        // is neither is refused as an app, unless an invalid setting is what keeps an operator out.
         Endpoint::Operation(operation, id) if operation.for_apps => match require_app() {
             Ok(_) if is_outbox_id(id) => run_for_app(world, app_config, request, operation, id).await?,
             Ok(_) => no_such_intent(),

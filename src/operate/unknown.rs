@@ -2,7 +2,10 @@
 //! retry them, because that could send a duplicate.
 //!
 //! An operator can list them, search for one through the provider's API (a *look-up*), or resolve it with a *verdict*:
-//! `sent`, `not_sent` or `send_again`.
+//!
+//! - `sent`: the operator has found the provider's id for the mail, which becomes `sent`.
+//! - `not_sent`: the mail becomes `failed`.
+//! - `send_again`: a new mail is sent in its place, at the risk of a duplicate. The original stays `unknown`.
 
 use core::time::Duration;
 
@@ -10,7 +13,7 @@ use serde::Deserialize;
 
 use super::handler::{Context, Done, Failure, no_such_intent, time};
 use super::run::NoArguments;
-use crate::db::provider_events::unknown::{self, Account, Resend, UnknownRow, VerdictResult};
+use crate::db::provider_events::unknown::{self, Account, Resend as NewMail, UnknownRow, VerdictResult};
 use crate::db::publish::{InlineSend, MailToPublish};
 use crate::http::lists::{Page, note, query_invalid};
 use crate::http::message::Request;
@@ -109,7 +112,7 @@ fn to_stored_form(id: String) -> String {
     }
 }
 
-/// Stores a verdict. For `send_again`, this records a new mail (`resend`) with the same content.
+/// Stores a verdict. For `send_again`, this records a new mail with the same content.
 pub(crate) async fn resolve<W: World>(context: Context<'_, W>) -> Result<Done<Resolved>, Failure> {
     let Context { world, config, .. } = context;
     let id = context.mail_id()?;
@@ -117,7 +120,7 @@ pub(crate) async fn resolve<W: World>(context: Context<'_, W>) -> Result<Done<Re
     let attribution = context.attribution(Some(&verdict.note))?;
     let database = world.database();
     let message_id = verdict.message_id.as_deref().unwrap_or_default();
-    let (outcome, resend) = match verdict.verdict {
+    let (outcome, new_mail) = match verdict.verdict {
         VerdictWord::Sent => {
             let account = Account {
                 provider: config.providers.usual,
@@ -143,7 +146,7 @@ pub(crate) async fn resolve<W: World>(context: Context<'_, W>) -> Result<Done<Re
         Applied::Now
     };
     match outcome {
-        VerdictResult::Done => Ok(verdict_response(id, verdict, resend, applied)),
+        VerdictResult::Done => Ok(verdict_response(id, verdict, new_mail, applied)),
         VerdictResult::NotUnknown => respond_to_late_verdict(world, id, verdict).await,
         VerdictResult::MessageIdConflict => Err(Failure::refused(
             RefusalCode::MessageIdConflict,
@@ -172,11 +175,14 @@ enum Applied {
     Before,
 }
 
-/// Builds the response to a verdict. In it, `duplicate` means that this verdict was already recorded, whereas
-/// `may_duplicate` warns that the recipient may get the mail twice.
-fn verdict_response(id: &str, verdict: &Verdict, resend: Option<Resend>, applied: Applied) -> Done<Resolved> {
+/// Builds the response to a verdict. It describes the original mail after `sent` or `not_sent`, and `new_mail` after
+/// `send_again`.
+///
+/// `duplicate` means that this verdict was already recorded, whereas `may_duplicate` warns that the recipient may get
+/// the mail twice.
+fn verdict_response(id: &str, verdict: &Verdict, new_mail: Option<NewMail>, applied: Applied) -> Done<Resolved> {
     let duplicate = applied == Applied::Before;
-    let (VerdictWord::SendAgain, Some(resend)) = (verdict.verdict, resend) else {
+    let (VerdictWord::SendAgain, Some(new_mail)) = (verdict.verdict, new_mail) else {
         let is_sent = verdict.verdict == VerdictWord::Sent;
         let closed = Closed {
             id: id.to_owned(),
@@ -189,18 +195,18 @@ fn verdict_response(id: &str, verdict: &Verdict, resend: Option<Resend>, applied
     // A dry run returns no id, because its new mail was rolled back.
     let shows_id = applied != Applied::InDryRun;
     let response = SentAgain {
-        id: shows_id.then(|| resend.id.clone()),
-        seq: shows_id.then_some(resend.seq),
-        status: resend.status,
+        id: shows_id.then(|| new_mail.id.clone()),
+        seq: shows_id.then_some(new_mail.seq),
+        status: new_mail.status,
         duplicate,
         may_duplicate: true,
         resend_of: id.to_owned(),
     };
-    // The caller queues the new mail after responding, which `publish_count` already includes. Only a bulk mail is
-    // queued later, as the rate limit allows.
-    let is_bulk = resend.publish_count == 0;
-    let to_publish = (!duplicate && !is_bulk).then_some(MailToPublish {
-        id: resend.id,
+    // `to_publish` is put into the queue after the response. Recording the new mail has reserved it for that, by
+    // setting `publish_count` to 1. A bulk mail is not reserved: it is queued later, as the rate limit allows.
+    let is_reserved = new_mail.publish_count != 0;
+    let to_publish = (!duplicate && is_reserved).then_some(MailToPublish {
+        id: new_mail.id,
         publish_count: 1,
         claim_count: 0,
         due_at: 0,
@@ -217,16 +223,16 @@ fn verdict_response(id: &str, verdict: &Verdict, resend: Option<Resend>, applied
 /// Handles a verdict on a mail that is already resolved or not unknown. A repeated verdict gets the same response, and
 /// any other is refused.
 async fn respond_to_late_verdict<W: World>(world: &W, id: &str, verdict: &Verdict) -> Result<Done<Resolved>, Failure> {
-    let (row, resend) = unknown::verdict_state(world.database(), id)
+    let (row, new_mail) = unknown::verdict_state(world.database(), id)
         .await?
         .ok_or_else(no_such_intent)?;
     let is_same_verdict = match verdict.verdict {
         VerdictWord::Sent => row.status == Status::Sent && row.provider_message_id == verdict.message_id,
         VerdictWord::NotSent => row.status == Status::Failed && row.cause == "verdict_not_sent",
-        VerdictWord::SendAgain => resend.is_some(),
+        VerdictWord::SendAgain => new_mail.is_some(),
     };
     if is_same_verdict {
-        Ok(verdict_response(id, verdict, resend, Applied::Before))
+        Ok(verdict_response(id, verdict, new_mail, Applied::Before))
     } else {
         Err(not_unknown(row.status, &row.cause))
     }

@@ -79,18 +79,19 @@ for (const { name, vars, overrides, minMails } of [
   });
 }
 
+// These tests share one object and must run in order: the first fills it with mails that are not due until tomorrow.
 describe('a full object', async () => {
   const { stack, asOperator, asApp } = await startObjectStack({ TEST_PAGES, DATABASE_LIMIT_MB: 3 });
   after(() => stack.stop());
   const [sent] = await record(stack, notices('sent', 1, { content: { subject: 'News', html: mailHtml(2) } }));
   await settled(stack, [sent]);
   const tomorrow = { notBefore: new Date(Date.now() + DAY_MS).toISOString() };
-  let waiting;
+  let bulkIds;
 
   test('refuses bulk mails first and urgent ones last', async () => {
     // Bulk mails may fill 80% of the limit, ordinary ones 90% and urgent ones 95%, so each later kind still finds
     // space.
-    waiting = await submitUntilFull(stack, 'bulk', { ...BULK, ...tomorrow });
+    bulkIds = await submitUntilFull(stack, 'bulk', { ...BULK, ...tomorrow });
     assert.deepEqual(statusAndCode(await stack.intents([...notices('mixed', 1), ...notices('mixed', 1, BULK)])), FULL);
     assert.ok((await submitUntilFull(stack, 'ordinary', tomorrow)).length > 30);
     // The test project has no urgent family, so a trigger gives new mails the urgent priority.
@@ -119,7 +120,7 @@ describe('a full object', async () => {
   });
 
   test('accepts repeated requests, even while it refuses concurrent new ones', async () => {
-    // "bulk-0" repeats the first 20 mails that `submitUntilFull` submitted above.
+    // `submitUntilFull` named its first 20 bulk mails "bulk-0". Each is repeated here, beside a request for a new mail.
     const requests = notices('bulk-0', 20, { ...BULK, ...tomorrow }).flatMap((known, index) => [
       [known],
       notices(`beside-${index}`, 1),
@@ -127,12 +128,12 @@ describe('a full object', async () => {
     const responses = await Promise.all(requests.map((intents) => stack.intents(intents)));
     assert.deepEqual(
       responses.map(({ body }) => body.code ?? body.intents[0].id),
-      waiting.slice(0, 20).flatMap((id) => [id, 'database_full']),
+      bulkIds.slice(0, 20).flatMap((id) => [id, 'database_full']),
     );
   });
 
   test('cancels, and prunes finished mails early only when its size alone is near the limit', async () => {
-    assert.equal((await asOperator(`/v1/intents/${waiting[0]}/cancel`, {})).status, 200);
+    assert.equal((await asOperator(`/v1/intents/${bulkIds[0]}/cancel`, {})).status, 200);
     const tickAndListPruned = async () => {
       await stack.tick();
       const rows = await stack.sql('SELECT id FROM outbox WHERE pruned_at > 0 ORDER BY seq');
@@ -143,7 +144,7 @@ describe('a full object', async () => {
     // Pad the database to 95% of its limit.
     await stack.sql(`CREATE TABLE weight AS SELECT zeroblob(${limitBytes * 0.95 - bytes})`);
     await until(async () => (await tickAndListPruned()).length > 0);
-    assert.deepEqual(await tickAndListPruned(), [sent, waiting[0]]);
+    assert.deepEqual(await tickAndListPruned(), [sent, bulkIds[0]]);
   });
 
   test('is backed up, and moves even to an object that has no space for new mails', async () => {
@@ -154,7 +155,7 @@ describe('a full object', async () => {
     await stack.configure({ ...newObjectVars, AWAITED_BACKUP: id });
     assert.match((await runCommand(stack, 'restore --file full.db')).stdout, /waiting mails go on/);
     await stack.configure(newObjectVars);
-    assert.equal((await stack.intent(waiting.at(-1))).status, 'pending');
+    assert.equal((await stack.intent(bulkIds.at(-1))).status, 'pending');
     assert.deepEqual(statusAndCode(await stack.intents(notices('moved', 1))), FULL);
   });
 });
@@ -201,10 +202,10 @@ test('an object that 0.4.0 has filled with tiny mails is backed up with all thei
 });
 
 // Before it calls the provider, the Worker locks (claims) the mails, and then stores the requests. With little space
-// the first step fails (`claim_failed`), and with more the second (`open_failed`).
-for (const { bytesLeft, failure } of [
-  { bytesLeft: 200_000, failure: 'claim_failed' },
-  { bytesLeft: 550_000, failure: 'open_failed' },
+// the first step fails (`claim_failed`), so there is no claim to release. With more, the second fails (`open_failed`).
+for (const { bytesLeft, failure, releasesClaim } of [
+  { bytesLeft: 200_000, failure: 'claim_failed', releasesClaim: false },
+  { bytesLeft: 550_000, failure: 'open_failed', releasesClaim: true },
 ]) {
   test(`with ${bytesLeft} bytes free, the object sends nothing, and its mails go out after a move`, async (context) => {
     const { stack, asOperator } = await startObjectStack({ TEST_PAGES });
@@ -215,11 +216,11 @@ for (const { bytesLeft, failure } of [
     await fillFreeSpace(stack, bytesLeft);
     await stack.tick();
     await until(() => new RegExp(`${failure}.*database_full`).test(stack.workerLog()));
-    // The mails must be released. A claim that is left to expire counts as a crash, and several crashes stop a mail.
+    // No mail may stay claimed. A claim that is left to expire counts as a crash, and several crashes stop a mail.
     await until(async () => !(await states(stack, ids)).processing);
     assert.deepEqual(await stack.requests(), []);
     const released = await stack.sql("SELECT id FROM outbox WHERE cause = 'database_full'");
-    assert.equal(released.length > 0, failure === 'open_failed');
+    assert.equal(released.length > 0, releasesClaim);
     assert.ok((await asOperator('/v1/alarms')).body.items.some(({ alarm }) => alarm === 'database_full'));
 
     await skipWaits(stack);

@@ -1,4 +1,8 @@
 // The steps of `deploy` that deploy the user's app after Sealpost's Worker, and then bind the Worker to it.
+//
+// The app calls the Worker to send mail, and the Worker calls the app to pass on delivery events, each over a service
+// binding. A binding needs its target to exist, so the Worker is first uploaded without its bindings to a new app,
+// which are `deferred`. All steps share the object `deploying`, and update it for those that follow.
 import { randomUUID } from 'node:crypto';
 import { Failure, sayPart } from '../../lib/say.mjs';
 import { uploadWithBucket } from '../bucket.ts';
@@ -12,14 +16,14 @@ import { deployApp } from './script.ts';
 
 /**
  * Deploys the user's app, if one needs it (`pendingApp`). The app can then send mail, but gets its delivery events
- * only after `bindApp`. The next run does not deploy it again.
+ * only after `bindApp`.
  */
 export async function deployPendingApp(deploying: Deploying): Promise<void> {
   await untilItWorks(deploying);
   const { pendingApp, app, api } = deploying;
   if (!pendingApp || !(await deployApp(deploying, pendingApp))) return;
-  // A script that succeeds does not prove that the deployed app has its bindings. So look again: `bindApp` and the
-  // closing instructions tell the user about an app that is still pending.
+  // The app's deploy script may succeed without giving the app its bindings. So refresh `app.workers`, from which
+  // `findPendingApp` judges that. If the app is still pending, later steps tell the user how to deploy it.
   app.workers[pendingApp.worker] = await api.deployed(pendingApp.worker);
   deploying.pendingApp = findPendingApp(deploying);
 }
@@ -41,6 +45,7 @@ export async function bindApp(deploying: Deploying): Promise<void> {
       `The Worker was uploaded, but without ${binding}, since Cloudflare has no Worker ${service}. Its events wait. ${remedy} Then run:\n  ${deployCommand}`,
     );
   }
+  // Each upload carries its id in `DEPLOYMENT_ID`. Another id means that we would overwrite somebody else's upload.
   const bindings = await api.bindings(environment.workerName);
   if (bindings?.find(({ name }) => name === 'DEPLOYMENT_ID')?.text !== deploying.id)
     throw new Failure(`The Worker was uploaded, but somebody has replaced it since. Run \`${deployCommand}\` again.`);
@@ -51,7 +56,10 @@ export async function bindApp(deploying: Deploying): Promise<void> {
   await pollHealth(deploying);
 }
 
-/** Retries the events that the Worker gave up after a day. If this is skipped, an alarm asks an operator to do it. */
+/**
+ * The Worker gives up on an event that it could not pass to the app for a day, so this retries those. A failure does
+ * not stop the deployment: an alarm then asks an operator to retry them.
+ */
 export async function retryEvents({ environment, url, secrets }: Deploying): Promise<void> {
   const { status } = await requestWithTokens(`${url}/v1/webhook/retry`, adminTokens(secrets.nextFile), {
     note: 'deploy has bound the app',

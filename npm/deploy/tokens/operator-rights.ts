@@ -3,6 +3,9 @@
 // An entry in the setting OPERATOR_RULES overrides the role of the token with that name. If the token `ada` has no
 // role, which means admin, then removing the entry `ada: role=support` makes her an admin.
 //
+// An entry can also name the address or `@domain` of people who sign in through Cloudflare Access. A placeholder is
+// what remains of a removed token, and admits nobody.
+//
 // `before` and `after` are the deployed and the new settings. `listing` has the Worker's tokens, if they could be read.
 import { type Parsed, parseSettings } from '../../lib/parser.mjs';
 import type { Review } from './findings.ts';
@@ -10,7 +13,12 @@ import { idOf, isPlaceholder, ownRulesOf, type Token } from './token.ts';
 
 type Entry = Parsed['operators'][number];
 
-/** Warns of each operator whose role rises. Refuses if a token's role would rise only because its rule is removed. */
+/**
+ * Checks what becomes of each deployed entry:
+ * - A new entry gives a higher role. Somebody wrote that role down, so this only warns.
+ * - A token's entry is removed. This refuses if the token's own role is higher, and warns if that is unknown.
+ * - An entry that matches no token is removed. It may be a typo, so this refuses if another token would become admin.
+ */
 export function checkOperatorRoles(review: Review): void {
   const { before, after, listing, warnings } = review;
   const operatorTokens = listing?.items.filter(({ kind }) => kind === 'operator') ?? [];
@@ -45,6 +53,7 @@ function checkRoleWithoutEntry(
   const ownRoles = [];
   for (const token of tokens) {
     if (isPlaceholder(token)) continue;
+    // This is '' if the secret has no role, and undefined if the Worker is too old (0.4.0) to report it.
     const rules = ownRulesOf(token);
     if (rules === undefined) isAnyRoleUnknown = true;
     else ownRoles.push(...parseSettings({ OPERATOR_RULES: `${name}: ${rules || 'role=admin'}` }).operators);
@@ -74,9 +83,9 @@ function checkMistypedEntry({ after, refusals }: Review, { name, role }: Entry, 
   for (const token of operatorTokens) {
     // The token that the first deployment creates is exempt. It has no name, and so is listed under its id.
     const isInitialToken = token === firstInList && token.name === idOf(token.hash);
-    // A placeholder is what remains of a removed token, and admits nobody.
     if (isInitialToken || isPlaceholder(token)) continue;
-    const hasNoRoleYet = ownRulesOf(token) === '' && token.namedIn.length === 0;
+    const isNamedInDeployedSettings = token.namedIn.length > 0;
+    const hasNoRoleYet = ownRulesOf(token) === '' && !isNamedInDeployedSettings;
     if (hasNoRoleYet && !operatorEntry(after, token.name))
       refusals.push(
         `the deployed OPERATOR_RULES names ${name}, which has no token. Without that rule, the token ${token.name} would be let in as admin. Write "${token.name}: role=${role}", or the role that it should have`,

@@ -3,6 +3,9 @@
 // It cannot always just delete the hash. If the app `shop` has the rule `mails=own`, that must go on hiding its stored
 // mails from other apps. So `token remove shop` leaves a placeholder: the same name and rules, with a hash that no
 // token has. `token remove shop.removed` deletes that too.
+//
+// A secret holds either one token with its own rules, or a list of tokens. Settings in wrangler.toml can also refer to
+// a token by name, and its `namedIn` lists those. Without `--env`, the command acts on the local development Worker.
 import { droppedRules } from '../../lib/parser.mjs';
 import { Failure } from '../../lib/say.mjs';
 import { formatTable, REMOVED } from './list.ts';
@@ -32,13 +35,15 @@ export async function removeToken({ name = '', env, wait = '0' }: Options): Prom
   const remainingTokens = items.filter(({ hash }) => hash !== token.hash);
   // Several secrets may hold the same token, which is then listed once for each.
   let entries = items.filter(({ hash }) => hash === token.hash);
-  // The local Worker ignores settings that name a missing token, unless its app also sends over a service binding.
+  // The local Worker ignores settings that name a missing token, so they need not affect the removal. They still apply
+  // to an app with a service binding, which can send without a token.
   if (!env) entries = entries.map((entry) => (hasServiceBinding(entry) ? entry : { ...entry, namedIn: [] }));
   for (const entry of entries) checkRemovable(store, entry, remainingTokens, secretNames);
 
   const placeholders = [];
   for (const entry of entries) {
     if (!needsPlaceholder(entry, remainingTokens)) continue;
+    // If the user removes a placeholder that is still needed, warn instead of making another.
     if (isPlaceholder(entry)) report(placeholderWarning(store, entry, remainingTokens));
     else placeholders.push(placeholderOf(entry));
   }
@@ -94,8 +99,13 @@ function checkRemovable(store: TokenStore, token: Token, remainingTokens: Token[
 }
 
 /**
- * Whether deleting the token outright would change anybody else's rights. Tokens of the same name share their rules,
- * so removing the only `shop` token that has `per_day=100` would lift that limit for the others.
+ * Whether deleting the token outright would change anybody else's rights. For a token `shop`, there are three ways:
+ *
+ * - Other tokens are called `shop`, and only this one has a rule such as `per_day=100`. Tokens of the same name share
+ *   their rules, so the others would lose that limit.
+ * - It is the last `shop`, and a setting has that name. The Worker would take the name for a typo, and refuse the
+ *   tokens that may have been meant.
+ * - It is the last `shop`, and its rules hide its stored mails (`mails`) or limit its waiting ones (`per_day`).
  */
 function needsPlaceholder(token: Token, remainingTokens: Token[]): boolean {
   const sameName = tokensOfSameName(token, remainingTokens);
@@ -104,8 +114,6 @@ function needsPlaceholder(token: Token, remainingTokens: Token[]): boolean {
   const lostRules = droppedRules(ownRules, remainingRules);
   if (sameName.length > 0) return lostRules.length > 0;
 
-  // This is the last token of its name. If a setting still had that name, the Worker would take it for a typo, and
-  // refuse the tokens that may have been meant.
   const isNamedInSetting = token.namedIn.length > 0;
   const affectsStoredMails = lostRules.some((rule) => /^(mails|per_day)=/.test(rule));
   return isNamedInSetting || affectsStoredMails;
@@ -125,14 +133,18 @@ function placeholderWarning(store: TokenStore, token: Token, remainingTokens: To
 async function rewriteSecrets(store: TokenStore, { token, entries, remainingTokens, placeholders }: Removal) {
   for (const secretName of new Set(entries.map((each) => each.secret))) {
     const keptEntries = [...remainingTokens, ...placeholders].filter((each) => each.secret === secretName);
-    if (isList(secretName) || !keptEntries[0]) {
-      // This rewrites a list without the token, or deletes the token's own secret.
+    if (isList(secretName)) {
+      // The list is written back with only these entries.
       await store.remove(secretName, keptEntries);
-    } else {
+    } else if (keptEntries[0]) {
+      // The secret held only this token, so all that it can keep is the placeholder.
       const placeholder = keptEntries[0];
       await store.put(secretName, `${placeholder.name}:${placeholder.hash} ${ownRulesOf(placeholder) ?? ''}`.trimEnd());
+    } else {
+      await store.remove(secretName, []);
     }
   }
+  // Drop this machine's copy of the token, if it has one.
   store.forget?.(token.hash);
 }
 

@@ -58,7 +58,7 @@ pub(super) async fn send<W: World>(
     endpoint: Emails<'_>,
 ) -> Result<Response, Failure> {
     let mut left_out = Vec::new();
-    let response = record_request(world, config, request, endpoint, &mut left_out).await;
+    let response = handle_request(world, config, request, endpoint, &mut left_out).await;
     if let Ok(response) | Err(Failure::Refused(response)) = &response {
         let layout = BodyLayout {
             body_bytes_max: BODY_BYTES_MAX,
@@ -73,7 +73,7 @@ pub(super) async fn send<W: World>(
 
 /// Validates and records the request. Appends to `left_out_codes` the position and error code of each mail that a
 /// permissive batch leaves out.
-async fn record_request<W: World>(
+async fn handle_request<W: World>(
     world: &W,
     config: &Config,
     request: &Request<'_>,
@@ -143,7 +143,12 @@ struct WellFormed {
     refused_by_settings: Vec<AtPosition<Intent>>,
 }
 
-/// Returns the well-formed mails, and a problem for each mail that is malformed or that the settings refuse.
+/// Returns the well-formed mails, and the problems. Each mail is one of these:
+///
+/// - Valid: it goes into `valid`.
+/// - Malformed: it gets a problem.
+/// - Refused by the settings: it gets a problem, in case the request is new. It also goes into `refused_by_settings`,
+///   in case the request is a repetition and the mail has an id already.
 fn translate<W: World>(
     world: &W,
     config: &Config,
@@ -194,8 +199,11 @@ struct Recorded {
     to_publish: Vec<MailToPublish>,
 }
 
-/// Records the valid mails. If the request is refused or has none, but succeeded under earlier settings, returns the
-/// ids that it got then.
+/// Records the valid mails, or returns the ids that an earlier request with this key got. The cases are:
+///
+/// - Recording returns ids, which are the result. It recognises an ordinary repetition by itself.
+/// - A single mail or a strict batch is refused. That stands unless the earlier request recorded all its mails.
+/// - A permissive batch is refused, or has no valid mail. That stands unless the earlier request recorded any mail.
 async fn record_or_find_earlier<W: World>(
     world: &W,
     config: &Config,
@@ -205,8 +213,9 @@ async fn record_or_find_earlier<W: World>(
     mode: Mode,
 ) -> Result<Recorded, IntakeError> {
     let is_permissive = mode == Mode::PermissiveBatch;
-    // An earlier request's mails may have to be matched to their positions by recipient. Valid mails come first, so
-    // they are preferred if several have the same recipient.
+    // The response must show which mails of a permissive batch were recorded, but older releases did not store their
+    // positions. If such a batch was for Ann and Bob and only Bob's mail is stored, its recipient reveals position 1.
+    // Valid mails come first, so they are preferred if several have the same recipient.
     let candidates = mails.valid.iter().chain(&mails.refused_by_settings);
     let recipient_hashes = Vec::from_iter(candidates.map(|mail| AtPosition {
         position: mail.position,
@@ -215,7 +224,7 @@ async fn record_or_find_earlier<W: World>(
 
     let result = match problems.first() {
         Some(problem) if !is_permissive => Err(problem.value.clone().into()),
-        _ => record(world, config, keyed_request, mails.valid).await,
+        _ => record_all(world, config, keyed_request, mails.valid).await,
     };
     let is_refused = matches!(result, Err(IntakeError::Request(_)));
     let has_no_valid_mail = result.as_ref().is_ok_and(|recorded| recorded.ids.is_empty());
@@ -233,7 +242,7 @@ async fn record_or_find_earlier<W: World>(
 }
 
 /// Records all or none of the mails.
-async fn record<W: World>(
+async fn record_all<W: World>(
     world: &W,
     config: &Config,
     keyed_request: &KeyedRequest,

@@ -4,6 +4,9 @@
 //! The queue may deliver one mail's id to two consumers, and only one may send it. So each tries to *claim* the mail,
 //! by writing its own random token and an expiry time into the mail's row. Only the first succeeds. If that consumer
 //! crashes, its claim expires and the mail is queued again.
+//!
+//! A mail that is suspected of causing such crashes is *poison*. It is claimed apart from the other mails, so that a
+//! further crash can be blamed on it.
 
 use std::collections::BTreeMap;
 
@@ -26,9 +29,9 @@ use crate::ports::database::{Database, DatabaseError, TransactionKind};
 /// claimed whole even if it has more.
 const MAILS_MAX: i64 = 500;
 
-/// The threshold for `ClaimRequest::slot_by`. If other consumers hold this many mails, those are about to use the next
-/// calls that the rate limit allows.
-const CLAIMED_MAILS_MAX: i64 = 4;
+/// A claim for mails that must go out promptly takes none if other consumers hold this many mails, because those are
+/// about to use the next calls that the rate limit allows.
+const HELD_BY_OTHERS_MAX: i64 = 4;
 
 /// The mails to claim, and the limits of the claim.
 pub struct ClaimRequest<'a> {
@@ -46,19 +49,17 @@ pub struct ClaimRequest<'a> {
     /// The most provider calls that the claim may need. A hundred mails of a family (kind of mail) that is sent in
     /// batches count as one.
     pub calls_max: usize,
-    /// Replaces `calls_max` if one of the mails is *poison*: suspected of crashing an earlier consumer.
-    ///
-    /// Such a mail is claimed separately (`alone`). This limit leaves capacity for it in the same invocation, or a
-    /// steady stream of other mails would starve it.
+    /// Replaces `calls_max` if one of the mails is poison. It leaves the invocation enough calls for that mail's
+    /// separate claim, or a steady stream of other mails would starve it.
     pub calls_beside_poison: usize,
     /// The most bytes of contents, attachments and stored requests. The first request is claimed even if it is larger.
     pub bytes_max: usize,
-    /// If true, only the mails suspected of crashing a consumer are claimed. If false, only the other mails are.
+    /// If true, only poison mails are claimed. If false, only the other mails are.
     pub alone: bool,
     /// JSON array of the families whose mails go out in batch calls.
     pub batch_families: &'a str,
     /// If set, mails are claimed only if they can go out promptly: the rate limit for ordinary mail allows a call by
-    /// this time, and other consumers hold fewer than `CLAIMED_MAILS_MAX` mails.
+    /// this time, and other consumers hold fewer than `HELD_BY_OTHERS_MAX` mails.
     pub slot_by: Option<Millis>,
     /// The apps that have a daily quota (`per_day`).
     pub daily_limits: &'a [DailyLimit],
@@ -131,8 +132,7 @@ pub struct Claimed<'a> {
 
 /// Claims those of the mails that are due, and reads everything that the consumer needs for them.
 ///
-/// `settings` is the deployed configuration. Its `isolated_crashes_max` is how often a mail may crash a consumer on its
-/// own before it is set aside.
+/// `settings.isolated_crashes_max` is how often a poison mail may crash a consumer before it is set aside.
 ///
 /// Repeatable: a second run finds what the first one took by its token, and takes no more.
 pub async fn claim<'a>(
@@ -175,7 +175,7 @@ pub async fn claim<'a>(
         mails_max = MAILS_MAX,
         slot_by,
         provider_buckets = json(&provider_buckets),
-        claimed_max = CLAIMED_MAILS_MAX
+        claimed_max = HELD_BY_OTHERS_MAX
     ));
     let contents = transaction.fetch(query!("consume/contents", token, isolated_crashes_max));
     let files = transaction.fetch(query!("consume/attachments", token, isolated_crashes_max));

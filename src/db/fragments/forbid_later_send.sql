@@ -1,5 +1,5 @@
--- Notes a cancellation (in `called_off_at`) on mails whose state cannot change to `canceled` now, but which might still
--- be sent later. The including statement lists the mails in the table `mail`.
+-- Puts a cancellation mark (`called_off_at`) on mails whose state cannot change to `canceled` now, but which might
+-- still be sent later. The including statement lists the mails in the table `mail`.
 UPDATE outbox
 SET called_off_at = :now
 WHERE id IN (
@@ -10,11 +10,12 @@ WHERE id IN (
     -- Operators can retry a mail that failed, or that they canceled in bulk ('purged'). The mark prevents that.
     o.status = 'failed'
     OR o.cause = 'purged'
-    -- With :also_claimed, a mail that a Worker has locked for sending is marked too. If that Worker does not send it,
-    -- the next Worker to pick it up cancels it.
+    -- An app may cancel or correct a mail while a Worker has claimed it (locked it for sending). :also_claimed marks
+    -- such a mail too. If that Worker does not send it, the next Worker to pick it up cancels it.
     OR (
       :also_claimed
-      -- This excludes a mail that shares a batch request with others: only then does `request_id` differ.
+      -- The mail has no provider request yet (NULL), or one of its own, whose id is the mail's key. A request shared
+      -- with other mails may have to be repeated unchanged, so no mail can be taken out of it.
       AND coalesce(o.request_id = o.idempotency_key, 1)
       AND o.status = 'processing'
       AND o.claim_expires_at > :now

@@ -5,8 +5,7 @@
 --   arrive twice. Most of the cases below check that.
 -- - No other mail can be retried ('not_dead').
 --
--- `send_id` is the hash of an optional label, such as "digest", with which an app marks mails as interchangeable. A
--- unary plus keeps SQLite from using an index on that column.
+-- A unary plus keeps SQLite from using an index on that column.
 CASE
   WHEN o.status = 'dead_letter' THEN NULL
   WHEN o.status <> 'failed' AND o.cause <> 'purged' THEN 'not_dead'
@@ -14,14 +13,17 @@ CASE
   WHEN o.called_off_at IS NOT NULL THEN 'called_off'
   -- Its content, in `letters`, has been deleted.
   WHEN NOT EXISTS (SELECT 1 FROM letters WHERE outbox_id = o.id) THEN 'letter_gone'
-  -- The provider may have accepted it after all: it failed only by an operator's judgement, or it is part of a batch
-  -- request that may have been accepted (NOT {is_in_no_batch_in_doubt}).
+  -- The provider may have accepted it after all. Either its outcome was unknown and an operator judged it unsent, or
+  -- it is in a "batch in doubt": a request for several mails that may have been accepted, as after a timeout.
   WHEN o.cause = 'verdict_not_sent' OR NOT {is_in_no_batch_in_doubt} THEN 'was_unknown'
-  -- Another mail has taken its place. Either an operator made a copy, and no operator has canceled that.
+  -- Another mail has taken its place, in one of three ways.
+  -- 1. An operator made a copy, and no operator has canceled that.
   WHEN EXISTS (SELECT 1 FROM outbox WHERE copy_of = o.id AND +cause <> 'canceled_by_operator')
-    -- Or a mail with the same label is waiting or being sent (`relay_at` is set).
+    -- 2. The app marked another mail as interchangeable with it, by giving both a label such as "digest" (`send_id`).
+    --    That mail is waiting or being sent (`relay_at` is set).
     OR EXISTS (SELECT 1 FROM outbox WHERE send_id = o.send_id AND relay_at IS NOT NULL)
-    -- Or this person has another mail from the same original (`first_id`), which is newer, sent or unfinished.
+    -- 3. This person has another mail from the same original (`first_id`), which is newer, sent or unfinished. A mail
+    --    is finished once it has ended (`settled_at`), or an operator has resolved its unknown outcome (`resolved_at`).
     OR EXISTS (
       SELECT 1
       FROM outbox other

@@ -33,8 +33,9 @@ pub async fn explanation_data<'a>(
     settings: SendSettings<'a>,
 ) -> Result<Option<ExplanationData<'a>>, DatabaseError> {
     let mut transaction = TransactionBuilder::read();
-    // `FactsHandle` reads the mail, pauses and suppressions as a sending Worker does. `None`: no mails are selected by lease.
-    let facts = FactsHandle::fetch(&mut transaction, &[id], None);
+    // Read the mail, pauses and suppressions as a sending Worker does, but by id, without claiming (locking) the mail.
+    let claim_token = None;
+    let facts = FactsHandle::fetch(&mut transaction, &[id], claim_token);
     let attempts = transaction.fetch(attempts_of(id));
     let row = transaction.fetch(intent_of(id));
     let content = transaction.fetch(query!("operate/dead_letter_text", id));

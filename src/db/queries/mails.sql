@@ -1,28 +1,28 @@
 -- Reads the columns from which Rust decides whether to send, postpone or end a mail. It covers the mails :ids, and
 -- those that the calling Worker has claimed (locked for sending) with :token, the most urgent first.
---
--- The last two columns keep a person from getting a mail twice after an operator has sent a new mail in its place.
 SELECT
   o.id, o.seq, o.family, o.template, o.recipient_hash, o.domain_hash, o.idempotency_key, o.status, o.cause,
   o.delivery,
-  -- Only another Worker's claim is reported.
+  -- The caller's own claim does not keep it from sending, so only another Worker's is reported.
   iif(o.claim_token IS :token, NULL, o.claim_expires_at) AS claim_expires_at,
   o.next_attempt_at, o.not_before, o.not_after,
   -- When a cancellation was requested, and when an operator resent the mail because its outcome was unknown.
   o.called_off_at, o.resolved_at,
   -- Whether it is part of a mass mailing, and whether it must stay out of batch calls.
   o.bulk, o.goes_alone,
-  -- A mail suspected of crashing Workers is run in isolation (`lone_claim`), and `lone_deaths` counts its crashes
-  -- there. An isolated run that another Worker has left unfinished counts as one more.
+  -- A mail suspected of crashing Workers is claimed on its own (`lone_claim`), and `lone_deaths` counts the crashes
+  -- during such claims. A Worker cannot record its own crash, so an unfinished claim of another Worker adds one.
   o.lone_deaths + (o.status = 'processing' AND o.lone_claim = 1 AND o.claim_token IS NOT :token) AS lone_deaths,
   o.attempt_count,
-  -- Earlier claims that ended without a counted attempt, which lengthen the backoff. `claims_before` is the number of
-  -- claims to ignore, and the 1 is the current claim.
+  -- Some failures use up none of the mail's limited attempts, but must still lengthen the retry delay. Their number
+  -- is that of all claims, less those that must not lengthen it (`claims_before`, as when the mail merely had to
+  -- wait), the counted attempts, and the current claim.
   max(0, o.claim_count - o.claims_before - o.attempt_count - 1) AS uncounted_attempts,
   o.claim_count, o.last_error,
   -- {ambiguous_attempts} counts the attempts with the mail's current request that may have been accepted.
   {ambiguous_attempts} AS doubts,
-  -- Set if the mail is deliberately sent a second time after such an attempt.
+  -- The setting `at_least_once` sends the mail again after such an attempt, preferring a duplicate to a loss. This is
+  -- then the provider that may have sent it the first time.
   o.first_copy_provider,
   -- How often each provider has refused the mail.
   o.refusals,
@@ -55,7 +55,8 @@ SELECT
       AND +earlier.resolved_at IS NOT NULL
       AND +earlier.status = 'sent'
   ) AS earlier_was_sent,
-  -- How many of its recipients are already served by a copy that an operator made.
+  -- An operator can also copy a mail for some of its recipients. This counts those who are served by such a copy, and
+  -- would get the mail twice.
   ({copied_recipients}) AS copied_recipients
 FROM outbox o
 WHERE o.id IN (SELECT value FROM json_each(:ids)) OR o.claim_token = :token

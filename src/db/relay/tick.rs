@@ -15,6 +15,13 @@ use crate::mail::alarm::Alarm;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
+/// How long a rate limit's row (*bucket*) must be idle before it is deleted, in ms. It exceeds any clock skew, so a
+/// Worker with a slow clock cannot reuse a time slot.
+const BUCKET_IDLE_MS: i64 = 3_600_000;
+/// How many buckets one tick deletes at most. Recipient domains have a bucket each, and a tick's mails have fewer
+/// domains.
+const BUCKETS_MAX: i64 = 1_000;
+
 /// What the tick has done and observed.
 pub struct TickRecord {
     /// The number of mails that were queued.
@@ -27,7 +34,8 @@ pub struct TickRecord {
     pub alarm_settings: AlarmSettings,
 }
 
-/// The removal of old data that is left for further transactions.
+/// The removal of old data that is left for further transactions. *Pruning* removes a mail's content and history, and
+/// *deletion* removes the mail itself.
 #[derive(Default)]
 pub struct Cleanup {
     /// How many mails the next transaction may prune; `None` if nothing is past its retention.
@@ -48,7 +56,7 @@ pub struct TickFollowUp {
     pub alarms: Vec<ActiveAlarm>,
     /// Alarms that are over.
     pub over: Vec<Alarm>,
-    /// Lines of the operator log that have yet to be added to its hash chain.
+    /// Lines of the operator log that have yet to be linked into the hash chain that makes tampering evident.
     pub unlinked: Vec<Linked>,
     /// The id of a backup that was started and then abandoned. Its change tracking still slows every write.
     pub abandoned_backup: Option<String>,
@@ -90,6 +98,7 @@ pub async fn record_tick(
         full_since = now.get().saturating_sub(BUCKET_IDLE_MS),
         rows_max = BUCKETS_MAX
     ));
+    // Events are kept until they are posted to the apps. If no app has a webhook any more, they would pile up.
     if config.app_endpoints.is_empty() {
         transaction.add(query!("app_events/stop_webhook"));
     }
@@ -106,7 +115,7 @@ pub async fn record_tick(
         .delete_after
         .map(|_| transaction.fetch(delete::reserve_pass(now)));
 
-    // Delete the pauses of all providers but these.
+    // Delete the pauses of providers that are no longer in use (not in `scopes`), and those that were lifted.
     transaction.add(query!(
         "relay/forget_provider_pauses",
         scopes = json(&config.providers.pause_scopes()),
@@ -134,11 +143,15 @@ pub async fn record_tick(
 
     let results = transaction.run(database).await?;
     let (alarms, over) = alarms.read(&results)?;
+    let is_deletion_due = match deletion {
+        Some(reservation) => results.count(&reservation)? > 0,
+        None => false,
+    };
     Ok(TickFollowUp {
         remaining: results.one(&remaining)?,
         cleanup: Cleanup {
             mails_to_prune: pruned.next_mails_max(&results)?,
-            deletes: deletion.map_or(Ok(0), |leased| results.count(&leased))? > 0,
+            deletes: is_deletion_due,
         },
         is_reconciliation_due: results.count(&reconciliation_due)? > 0,
         alarms,
@@ -147,10 +160,3 @@ pub async fn record_tick(
         abandoned_backup: results.first(&abandoned)?,
     })
 }
-
-/// How long a rate limit's row (*bucket*) must be idle before it is deleted, in ms. It exceeds any clock skew, so a
-/// Worker with a slow clock cannot reuse a time slot.
-const BUCKET_IDLE_MS: i64 = 3_600_000;
-/// How many buckets one tick deletes at most. Recipient domains have a bucket each, and a tick's mails have fewer
-/// domains.
-const BUCKETS_MAX: i64 = 1_000;

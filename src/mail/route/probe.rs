@@ -33,27 +33,36 @@ enum Risk {
     PartiallyPaused,
     /// Its pause has expired, and a real mail should probe it from this time on (Unix ms). Sooner is safer.
     AwaitsProbe(i64),
-    /// Its pause blocks the mail, or its health checks fail.
+    /// Its pause blocks the mail, or has expired but is left to health checks, which have not ended it.
     Down,
 }
 
 impl<'a> Route<'_, 'a> {
     /// Judges a provider whose pause would let this mail through. `candidates` are all providers that the mail may use.
+    /// The first case that applies decides:
+    ///
+    /// 1. Another provider is safer, and has not failed this mail. The mail passes over this one, unless it volunteers
+    ///    for a probe that is due.
+    /// 2. A probe is due, or the mail has no other provider. The mail uses this one.
+    /// 3. The pause is for a failure such as a timeout, so a call could leave the mail in doubt. The mail waits for a
+    ///    health check. If those cannot detect the fault, it waits only during its first few claims.
+    /// 4. Otherwise the mail uses this provider. After a clear failure, such as a rate limit, that risks little.
     pub(super) fn probe_verdict(&self, pause: &'a Pause, provider: &str, candidates: &[&str]) -> Verdict<'a> {
-        let is_probe_needed = self.needs_mail_as_probe(pause);
+        let is_probe_due = self.needs_mail_as_probe(pause);
         let has_safer_provider = candidates
             .iter()
             .any(|other| !has_failed(self.mail, other) && self.risk(other) < self.risk(provider));
         if has_safer_provider {
             // Some mail has to probe, but each volunteers only the first time that a consumer picks it up. Probes are
             // sent last and may miss their turn, so a mail that always volunteered might never be sent.
-            let volunteers = is_probe_needed && self.mail.claim_count <= 1;
+            let volunteers = is_probe_due && self.mail.claim_count <= 1;
             return if volunteers { Verdict::Use } else { Verdict::PassOver };
         }
-        if is_probe_needed || candidates.len() == 1 {
+        if is_probe_due || candidates.len() == 1 {
             return Verdict::Use;
         }
         let could_end_in_doubt = self.conditions.settings.providers.is_for_ambiguous_failure(pause);
+        // A pause has no fixed time for a probe (`mail_probes_at`) if health checks are expected to detect its fault.
         let checks_detect_fault = pause.mail_probes_at.is_none();
         let can_put_off_probe = checks_detect_fault || self.mail.claim_count <= CLAIMS_BEFORE_RISKY_PROBE;
         if could_end_in_doubt && can_put_off_probe {
@@ -68,7 +77,6 @@ impl<'a> Route<'_, 'a> {
 
     /// Whether it is time to test a paused provider with a real mail instead of health checks.
     fn needs_mail_as_probe(&self, pause: &Pause) -> bool {
-        // This time is set if health checks cannot detect the fault.
         if let Some(at) = pause.mail_probes_at {
             return at <= self.now.get();
         }

@@ -1,9 +1,11 @@
 //! The part of the simulation's oracle (its checker of invariants) that checks each call to a mail provider.
 //!
 //! A fact is a business event that should cause one mail, a row is that mail in `outbox`, and `key` is the call's
-//! idempotency key. The invariants are:
+//! idempotency key. A batch call carries several rows. A call is *unclear* if the Worker cannot tell whether the
+//! provider accepted it, as after a timeout. Its mails are then *in doubt*, until a late response or an event proves
+//! them sent. The invariants are:
 //!
-//! - An operator's resend stops once its original is proved sent.
+//! - A resend (a new mail that an operator sends in place of one in doubt) stops once its original is proved sent.
 //! - Every call under one key sends the bytes that were frozen, that is, stored before the first call. Violation
 //!   messages call this stored request "the seal".
 //! - A call needs a live claim (a lease on the mail), the right account and a permitted time.
@@ -41,7 +43,7 @@ pub struct Call {
 }
 
 impl Call {
-    /// Whether the Worker cannot tell if the provider accepted the call. Its mails are then "in doubt".
+    /// Whether the Worker cannot tell if the provider accepted the call.
     pub fn is_unclear(&self) -> bool {
         matches!(self.learned, None | Some(KnownOutcome::Doubt))
     }
@@ -109,8 +111,8 @@ impl Oracle {
         state.calls.len() - 1
     }
 
-    /// Checks that the calling version sends only families (kinds of mail) that its `policy` enables. For a family that
-    /// it lacks, it may only retry a mail that may already have gone out.
+    /// Checks that the calling version of the Worker sends only families (kinds of mail) that its `policy` enables. If
+    /// it lacks a family that another version has, it may only retry those mails of it that may have gone out.
     pub fn check_families_live(&self, policy: &Policy, key: &str) {
         let mut state = self.inner.borrow_mut();
         for row in state.rows_for_key(key) {
@@ -171,6 +173,20 @@ impl State {
         }
     }
 
+    /// Returns the token of this invocation's claim, if the row became `sent` while the invocation had an attempt open.
+    ///
+    /// For example, a call times out, and a Worker claims the mail to retry it. A delivery event then proves that the
+    /// first call succeeded, which ends the claim. The Worker does not notice, and calls. That is harmless, because it
+    /// repeats the same bytes under the same key, so the call is checked against the claim that ended.
+    fn token_of_claim_ended_by_proof(&self, who: Invocation, row: &OutboxRow) -> Option<String> {
+        let mut open = self
+            .attempts
+            .values()
+            .filter(|attempt| row.status == "sent" && attempt.outbox_id == row.id && attempt.outcome.is_none())
+            .map(|attempt| &attempt.claim_token);
+        open.find(|token| self.made_claim(who, token)).cloned()
+    }
+
     fn check_call_allowed(&mut self, call: NewCall<'_>) {
         self.report.checked(Invariant::OnlyPermittedCalls);
         let rows = self.rows_for_key(call.key);
@@ -189,20 +205,6 @@ impl State {
             }
             self.check_call_allowed_for(call, &row);
         }
-    }
-
-    /// Returns the token of this invocation's claim, if the row became `sent` while the invocation had an attempt open.
-    ///
-    /// Proof that an earlier call succeeded ends any claim, and the holder cannot notice without reading the database
-    /// again. Its call is harmless, because it repeats the same bytes under the same key, so it is checked against the
-    /// claim that ended.
-    fn token_of_claim_ended_by_proof(&self, who: Invocation, row: &OutboxRow) -> Option<String> {
-        let mut open = self
-            .attempts
-            .values()
-            .filter(|attempt| row.status == "sent" && attempt.outbox_id == row.id && attempt.outcome.is_none())
-            .map(|attempt| &attempt.claim_token);
-        open.find(|token| self.made_claim(who, token)).cloned()
     }
 
     /// Checks a call for one of its rows: the claim, the account, the bytes, the time and the suppressions.
@@ -283,16 +285,17 @@ impl State {
         problems
     }
 
-    /// Returns the ways in which a call could duplicate an earlier one whose outcome is unknown.
+    /// Returns the ways in which a call could duplicate an earlier, unclear one.
     fn retry_violations(&self, call: NewCall<'_>) -> Vec<&'static str> {
         let NewCall { now, key, provider, .. } = call;
         let mut problems = Vec::new();
-        let in_doubt = |call: &&Call| call.key == key && call.is_unclear();
-        if self.calls.iter().filter(in_doubt).any(|call| call.provider != provider) {
+        let unclear_calls = || self.calls.iter().filter(|call| call.key == key && call.is_unclear());
+        if unclear_calls().any(|call| call.provider != provider) {
             problems.push("that another provider may have taken");
         }
-        let first_unclear_at = self.calls.iter().filter(in_doubt).map(|call| call.at).min();
-        // A call with an unknown outcome may be retried only while the provider remembers its key.
+        let first_unclear_at = unclear_calls().map(|call| call.at).min();
+        // An unclear call may be retried only during the window in which the provider remembers its key. A provider
+        // without a window would send the mail again, however soon the retry came.
         let is_forgotten = |called_at: i64| match self.settings.windows_ms.get(provider) {
             None | Some(0) => now >= called_at,
             Some(window_ms) => now - called_at > window_ms + self.settings.skew_ms,
@@ -303,10 +306,14 @@ impl State {
         problems
     }
 
-    /// Checks that an operator's resend stops once the original is proved sent. But a resend that may itself have gone
-    /// out is retried under its key, because only that reveals its outcome.
+    /// Checks that a resend stops once its original is proved sent. The cases are:
+    ///
+    /// - The proof came after the claim: the call is allowed, because the Worker decides from what the claim read.
+    /// - The resend was itself in doubt under this key: the call is allowed, because only a retry reveals its outcome.
+    /// - Otherwise the call is a needless duplicate.
     fn check_resend_is_needed(&mut self, call: NewCall<'_>, row: &OutboxRow, token: Option<&String>) {
         let claim = self.claim_made_by(call.who, token);
+        // Transactions are numbered in order.
         let was_sent_before_claim = |id: &str| match (self.sent_in_transaction.get(id), claim) {
             (Some(sent_in_transaction), Some(claim)) => *sent_in_transaction < claim.transaction,
             _ => false,

@@ -35,10 +35,14 @@ SELECT
 FROM new_blocks
 -- `WHERE true` lets SQLite parse ON CONFLICT after a SELECT.
 WHERE true
--- The recipient already has a block. {is_newer_event} is true if this event is newer than all those applied to it.
+-- The recipient already has a block. Bare column names refer to that old block, and `excluded` to the new one. An
+-- operator may have lifted the old block (`lifted_at`) or given it an end (`until`), and events can arrive late.
+--
+-- - {is_newer_event} is true if this event is newer than all those applied to the old block.
+-- - {suppression_in_force} is true if the old block has neither ended nor been lifted.
 ON CONFLICT (recipient_hash, family) DO UPDATE
 SET
-  -- A complaint outranks other reasons while the suppression is not lifted. Otherwise the newer event decides.
+  -- A complaint outranks other reasons while the block is not lifted. Otherwise the newer event decides.
   reason = CASE
     WHEN lifted_at IS NULL AND reason = 'complained' THEN reason
     WHEN {is_newer_event} OR (lifted_at IS NULL AND excluded.reason = 'complained') THEN excluded.reason
@@ -51,17 +55,22 @@ SET
   until = iif({is_newer_event}, NULL, until),
   lifted_at = iif({is_newer_event}, NULL, lifted_at),
   fact_at = iif({is_newer_event}, excluded.fact_at, fact_at),
-  -- The new block (`excluded`) has a `spares_from` only if all its events are complaints. The exemption then begins:
-  -- - at once, if the old block is not in force;
-  -- - as before, if the old block has an exemption;
-  -- - otherwise when the old block would have ended (`until`), perhaps never, because a complaint must not weaken it.
-  -- A bounce removes any exemption.
+  -- When the exemption begins:
+  --
+  --   New events                                   Old block                        Exemption
+  --   any bounce (`excluded.spares_from` is NULL)  any                              never
+  --   only complaints                              not in force                     at once
+  --   only complaints                              in force, with an exemption      as before
+  --   only complaints                              in force, without an exemption   at its old `until`, if it had one
+  --
+  -- The last case keeps a complaint from weakening a block. If Bob was to get no mail at all until Friday, his
+  -- password resets stay blocked until Friday.
   spares_from = CASE
-    -- {suppression_in_force} is true if the suppression has neither expired nor been lifted.
     WHEN {suppression_in_force} AND excluded.spares_from IS NOT NULL THEN coalesce(spares_from, until)
     ELSE excluded.spares_from
   END,
-  -- Append to the list of a suppression in force. A bounce clears the list, because appending its NULL gives NULL.
+  -- A complaint adds its families to the list of a block in force, and otherwise starts a new list. After a bounce
+  -- nothing is exempt, so no list is needed: `excluded.complained_about` is NULL, which makes either branch NULL.
   complained_about = CASE
     WHEN {suppression_in_force} AND complained_about IS NOT NULL
       THEN complained_about || ',' || excluded.complained_about

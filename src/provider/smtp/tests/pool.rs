@@ -122,10 +122,10 @@ impl Socket for MockConnection<'_> {
 }
 
 /// Sends `mails` mails, six at a time, and returns their distinct classifications.
-fn classifications(host: &MockServer, mails: usize) -> String {
+fn classifications(mock: &MockServer, mails: usize) -> String {
     // `frozen` encodes the test mail, which has three recipients.
     let (client, server, body) = (
-        Client::new(host),
+        Client::new(mock),
         Server::parse("smtp://127.0.0.1").unwrap(),
         frozen(&Smtp),
     );
@@ -136,26 +136,26 @@ fn classifications(host: &MockServer, mails: usize) -> String {
         waited: RetryStage::JustStarted,
         final_reply_timeout: Some(3 * TIMEOUT),
     };
-    let calls = stream::iter(0..mails).map(|_| client.send_in_dialogue(&server, &mail, host, TIMEOUT, &mock_handover));
+    let calls = stream::iter(0..mails).map(|_| client.send_in_dialogue(&server, &mail, mock, TIMEOUT, &mock_handover));
     let all = calls.buffer_unordered(6).map(|response| classification(&response));
-    Vec::from_iter(run(host, all.collect::<std::collections::BTreeSet<_>>())).join(", ")
+    Vec::from_iter(run(mock, all.collect::<std::collections::BTreeSet<_>>())).join(", ")
 }
 
 /// Advances the simulated clock until `work` completes.
-fn run<T>(host: &MockServer, work: impl Future<Output = T>) -> T {
+fn run<T>(mock: &MockServer, work: impl Future<Output = T>) -> T {
     let mut work = pin!(work);
     loop {
         if let Some(result) = work.as_mut().now_or_never() {
             return result;
         }
-        host.now.set(host.now.get() + ROUND_TRIP / 2);
-        host.sleepers.take().into_iter().for_each(Waker::wake);
+        mock.now.set(mock.now.get() + ROUND_TRIP / 2);
+        mock.sleepers.take().into_iter().for_each(Waker::wake);
     }
 }
 
 #[test]
 fn a_server_gets_as_many_connections_as_it_allows() {
-    // (connections allowed, greeting of excess connections, seconds until the final reply, mails, distinct results)
+    // A limit of 9 is more than the pool opens, so in those cases `excess_greeting` is never used.
     for (connection_limit, excess_greeting, last_reply_s, mails, wanted) in [
         (9, HANGS, 0, 40, "Accepted"),
         (1, "421 busy", 0, 40, "Accepted"),
@@ -173,7 +173,7 @@ fn a_server_gets_as_many_connections_as_it_allows() {
         (0, "421 busy", 0, 5, "Unavailable ServiceUnavailable"),
         (0, HANGS, 0, 5, "Unavailable Unreachable"),
     ] {
-        let host = MockServer {
+        let mock = MockServer {
             connection_limit,
             excess_greeting,
             last_reply_after: Duration::from_secs(last_reply_s),
@@ -181,7 +181,7 @@ fn a_server_gets_as_many_connections_as_it_allows() {
         };
         // The client always makes five connection attempts, and never repeats a failed one.
         assert_eq!(
-            (&*classifications(&host, mails), host.connections.get()),
+            (&*classifications(&mock, mails), mock.connections.get()),
             (wanted, 5),
             "{connection_limit} {excess_greeting} {last_reply_s}"
         );
@@ -192,7 +192,8 @@ fn a_server_gets_as_many_connections_as_it_allows() {
 fn a_mail_switches_connection_only_if_the_server_limits_connections() {
     // The indexes of the greeting and of the reply to MAIL FROM.
     let (greeting, sender) = (0, 2);
-    // Each mail opens one connection.
+    // Each mail opens one connection, and one reply is overridden. A 421 or 450 on the second connection means that the
+    // server limits connections, so that mail switches to the first. A 550 refuses the mail itself.
     for (mails, connection, reply_index, text, delay_s, wanted) in [
         (1, 0, greeting, "220 slow", 3, "Accepted"),
         (1, 0, sender, "250 too slow", 11, "Unavailable Unreachable"),
@@ -206,13 +207,13 @@ fn a_mail_switches_connection_only_if_the_server_limits_connections() {
             text,
             delay_s,
         };
-        let host = MockServer {
+        let mock = MockServer {
             connection_limit: 9,
             overridden_reply: Some(overridden_reply),
             ..MockServer::default()
         };
         assert_eq!(
-            (&*classifications(&host, mails), host.connections.get()),
+            (&*classifications(&mock, mails), mock.connections.get()),
             (wanted, mails),
             "{overridden_reply:?}"
         );
@@ -224,7 +225,7 @@ fn a_server_that_hangs_after_its_only_connection_was_given_up_is_down() {
     // Reply 7 follows the greeting, EHLO, MAIL, three RCPT and DATA. It makes the first mail close the only connection,
     // and the second mail's new connection then hangs.
     let final_dot = 7;
-    let host = MockServer {
+    let mock = MockServer {
         connection_limit: 1,
         excess_greeting: HANGS,
         overridden_reply: Some(OverriddenReply {
@@ -235,12 +236,12 @@ fn a_server_that_hangs_after_its_only_connection_was_given_up_is_down() {
         }),
         ..MockServer::default()
     };
-    let (client, body) = (Client::new(&host), frozen(&Smtp));
+    let (client, body) = (Client::new(&mock), frozen(&Smtp));
     let server = Server::parse("smtp://127.0.0.1").unwrap();
     let mail = Mime::of(Assembled::new(&body, &[])).unwrap();
     for wanted in ["Throttled Rate", "Unavailable Unreachable"] {
         assert_eq!(
-            classification(&run(&host, client.send(&server, &mail, &host, TIMEOUT))),
+            classification(&run(&mock, client.send(&server, &mail, &mock, TIMEOUT))),
             wanted
         );
     }
