@@ -91,6 +91,8 @@ export class BackupFile {
 
   /** Commits the file. `sequences` is a JSON object with each table's AUTOINCREMENT counter. */
   finish(info: Info, sequences: string): void {
+    // Drop the files that no attachment refers to any more, and mark the database as closed. Also replace the counters
+    // that copying has produced with the original's, or the numbers of deleted rows could be given out again.
     this.run(`DELETE FROM backup_files WHERE key NOT IN (SELECT object FROM attachments WHERE object IS NOT NULL);
       DELETE FROM sqlite_sequence; UPDATE schema_migrations SET serves_from = ${CLOSED} WHERE version = 1`);
     this.#engine

@@ -11,7 +11,10 @@ export const REACTIVATED = 'the file says that the address was reactivated';
 export interface Field {
   /** The column's name, in lower case and without punctuation. */
   name: string;
-  /** The key of `COLUMNS` that this name matches. */
+  /**
+   * What the column holds, judging by its name: a `state` (one of a fixed set of values), a `reason` (free text), or a
+   * yes-or-no flag, such as the `eventFlag` "is_bounced". In a flag, a date counts as yes.
+   */
   role?: string;
   text: string;
   /** The text in lower case, without spaces and punctuation. */
@@ -23,12 +26,20 @@ type Verdict = { reason: Reason } | { why: string };
 
 const withRole = (fields: Field[], role: keyof typeof COLUMNS) => fields.filter((field) => field.role === role);
 const isYes = ({ word }: Field) => WORDS.yes.test(word);
+/** Also true for an unrecognised value, so that a doubtful row does not block somebody who wants mail. */
 const mayBeYes = ({ word }: Field) => word !== '' && !WORDS.no.test(word);
 const reasonNamed = (word: string) => REASONS.find((reason) => REASON_WORDS[reason].test(word));
 
 /**
- * Uses the most specific evidence that the row has. `fileReason` applies to the whole file, and comes from `--reason`
- * or from a name such as "bounces.csv". `isPlainList` means that the file has only addresses and remarks.
+ * An export may also list good addresses, which would get no more mail if they were imported. So a row needs evidence,
+ * and the first of these decides:
+ *
+ * 1. A sign that the address is good, such as a soft bounce, leaves the row out.
+ * 2. A cell names the reason, as "Hard Bounce" does.
+ * 3. The row has flags such as "is_bounced". If none is set, it is left out.
+ * 4. A cell quotes a server's reply such as "User unknown", which is a bounce.
+ * 5. The whole file has a reason (`fileReason`), from `--reason` or from a name such as "bounces.csv".
+ * 6. The file has only addresses and remarks (`isPlainList`), as a hand-written list does. The reason is `manual`.
  */
 export function judgeRow(fields: Field[], fileReason: Reason | undefined, isPlainList: boolean): Verdict {
   // The cells that may say what has happened: a fixed value such as a "status", or free text.

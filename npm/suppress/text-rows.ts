@@ -17,6 +17,15 @@ interface Header {
   isCertain: boolean;
 }
 
+/**
+ * Yields the rows, and a `LeftOut` with the reason wherever an address would otherwise be skipped unnoticed. Each line
+ * is the first of these that fits:
+ *
+ * - Blank or decoration, which is skipped.
+ * - A header, which sets the column names and the delimiter for the rows below it.
+ * - A comment, or a preamble above the first header. It is reported as left out if it has an "@".
+ * - The start of a row, which takes up further lines if a quoted cell contains line breaks.
+ */
 export function* textRows(lines: string[]): Iterable<Row | LeftOut> {
   refuseTooMany(recordsWithAddress(lines));
   // Excel lets a first line such as `sep=;` declare the delimiter.
@@ -87,6 +96,7 @@ function headerOf(line: string, delimiters: string[]): Header | undefined {
   );
   const knownNames = names.filter((name) => Object.values(COLUMNS).some((column) => column.test(name)));
   const has = (column: RegExp): boolean => names.some((name) => column.test(name));
+  // "Status" or "Reason" alone on a line does not make a header, but "Email" or "From" does.
   const isHeader =
     has(COLUMNS.address) || has(COLUMNS.sender) || (names.length > 1 && [COLUMNS.state, COLUMNS.reason].some(has));
   return isHeader ? { names, delimiter, isCertain: knownNames.length > Math.max(1, names.length / 2) } : undefined;

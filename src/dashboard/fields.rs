@@ -63,8 +63,8 @@ impl Fields {
         fields
     }
 
-    /// Returns the URL of a page with these fields as its query. Whatever may be an email address is left out, because URLs end
-    /// up in browser histories and request logs.
+    /// Returns the URL of a page with these fields as its query. Whatever may be an email address is left out, because
+    /// URLs end up in browser histories and request logs.
     pub(super) fn url(&self, page: &str) -> String {
         let mut query = form_urlencoded::Serializer::new(String::new());
         query.extend_pairs(self.0.iter().filter(|(_, value)| !value.contains('@')));
@@ -113,8 +113,8 @@ pub(super) fn url(page: &str, pairs: &[(&str, &str)]) -> String {
     Fields::of(pairs).url(page)
 }
 
-/// Extends a browser's date (10 characters) or date and time (16) to RFC 3339, in UTC. The end of a period includes its
-/// last day or minute.
+/// Extends a browser's `2026-12-24` (10 characters) or `2026-12-24T18:30` (16) to RFC 3339, in UTC. An argument whose
+/// `name` ends in `Until` is the end of a period, and includes that whole day or minute.
 fn rfc3339(text: &str, name: &str) -> String {
     let rest = match (text.len(), name.ends_with("Until")) {
         (10, false) => "T00:00:00Z",

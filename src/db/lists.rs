@@ -1,13 +1,15 @@
-//! Splits long texts, such as mails' contents or provider requests, into SQL arguments that the database accepts. Many
-//! texts share one JSON array, so that one statement inserts them all; a very long text gets an argument of its own.
+//! Packs rows with large texts, such as mails' contents, into few SQL statements without exceeding the size limit of an
+//! argument. When the database is a Durable Object, that limit is 2 MB.
+//!
+//! Rows travel together in a *list*, a JSON array that one statement inserts. A text that is too long for a list
+//! travels beside it as the argument `:long_text`, which may exceed the limit because it is stored in parts.
 
 use libsql::Value;
 use serde::Serialize;
 
 use crate::ports::database::{Argument as _, Statement};
 
-/// The most bytes in one list. A Durable Object refuses values over 2 MB, except `:long_text`, which it stores in
-/// parts.
+/// The most bytes in one list.
 pub const LIST_BYTES_MAX: usize = 1_800_000;
 
 /// The longest text that travels inside a list, in bytes. There it is escaped once more, and may become twice as long.
@@ -46,8 +48,10 @@ struct Item<'a, T> {
     text: Option<&'a str>,
 }
 
-/// Packs pairs of a row's other members and its text into lists of bounded size, in order. The caller runs one
-/// statement for each list.
+/// Packs rows, each given as (other columns, text), into lists, in order. The caller runs one statement for each list.
+///
+/// A list ends when it is full, or after a long text, because a statement has only one `:long_text`. For example, the
+/// texts `a`, `LONG` and `b` give one list of `a` and null with `LONG` beside it, and a second list of `b`.
 pub(super) fn lists<'a, T: Serialize>(items: impl IntoIterator<Item = (T, &'a str)>) -> Vec<List> {
     let mut lists = Vec::new();
     let mut list = String::new();

@@ -15,8 +15,8 @@ use crate::mail::codes::RefusalCode;
 use crate::mail::time::Millis;
 use crate::ports::World;
 
-/// The default number of hours without a final event after which a mail counts as undelivered. Greylisting and full mailboxes
-/// have cleared by then, or never will.
+/// By default, a mail counts as undelivered after this many hours without a final event, such as a delivery or a
+/// bounce. Greylisting and full mailboxes have cleared by then, or never will.
 const HOURS_DEFAULT: u32 = 24;
 /// The most hours that may be named, because events are kept for a week.
 const HOURS_MAX: u32 = 168;
@@ -59,8 +59,7 @@ pub(crate) async fn differences<W: World>(context: Context<'_, W>) -> Result<Dif
             "That day is not reconciled. GET /v1/reconciliation lists those that are.",
         ));
     };
-    // The four lists are gaps in the sequence numbers, overdue mails, sent mails without an event, and events without a
-    // mail. Each was read with one extra row, to detect that it is cut off.
+    // Each list was read with one extra row, to detect that it is cut off.
     let more = [
         found.missing.len(),
         found.overdue.len(),
@@ -69,6 +68,7 @@ pub(crate) async fn differences<W: World>(context: Context<'_, W>) -> Result<Dif
     ]
     .into_iter()
     .any(|found| found > page.limit);
+    // Mails are numbered consecutively (`seq`), so a missing mail shows as a gap in the numbers.
     let gap = |gap: &Gap| MissingRows {
         first_seq: gap.first,
         last_seq: gap.last,

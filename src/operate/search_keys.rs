@@ -1,11 +1,14 @@
-//! Computes the stored key hashes that an operator's search text may stand for.
+//! Lets an operator find a mail by its *key*, the value by which Sealpost deduplicates an app's requests. A key is
+//! either the values of configured fields, such as an order number (`Identity::Tuple`), or an idempotency key that the
+//! app chose (`Identity::Caller`).
 //!
-//! A *key* is the value, such as an order number, by which Sealpost deduplicates an app's requests. Keys are stored
-//! only as hashes that also cover the family (kind of mail) or app, and a *revision*, a number that the app raises to
-//! send a corrected mail under the same key.
+//! Keys are stored only as hashes, which cover two more things that the operator does not type:
 //!
-//! The search therefore hashes the text in each plausible combination, and looks all of them up. For example, `4711` is
-//! tried as a string and as a number, in every family, with the revisions 0 to 9.
+//! - The *namespace*, within which keys are unique. It names the family (kind of mail), the app, or both.
+//! - The *revision*, a number that the app raises to send a corrected mail under the same key.
+//!
+//! The search text is therefore hashed in each plausible combination. For example, `4711` is tried as a string and as a
+//! number, in every family, with the revisions 0 to 9.
 
 use serde_json::{Map, Value};
 
@@ -15,8 +18,8 @@ use crate::mail::proof::keys::business_keys;
 
 /// How many revision numbers are tried, starting from 0.
 const REVISIONS: u32 = 10;
-/// The limit on the hashes computed for one spelling of the text. Low revisions are tried first.
-const KEYS_MAX: usize = 1_000;
+/// The limit on the hashes computed for one text. Low revisions are tried first.
+const HASHES_MAX: usize = 1_000;
 /// The limit on interpretations of a text as one family's key. Each numeric field doubles them, because the app may
 /// have sent a string or a number.
 const INTERPRETATIONS_MAX: usize = 16;
@@ -36,10 +39,10 @@ pub(super) fn key_hashes(config: &Config, text: &str, only_family: Option<&str>)
     let family_keys = family_keys(config, text, only_family);
     let mut hashes = Vec::new();
     for revision in 0..REVISIONS {
-        // That API has no revisions.
+        // The Resend-compatible API has no revisions.
         let resend_keys = if revision == 0 { resend_keys.as_slice() } else { &[] };
         for (namespace, key) in resend_keys.iter().chain(&family_keys) {
-            if hashes.len() >= KEYS_MAX {
+            if hashes.len() >= HASHES_MAX {
                 return hashes;
             }
             // The hash is keyed with a secret that can be rotated, so try each secret that is still accepted.
@@ -58,7 +61,6 @@ fn family_keys(config: &Config, text: &str, only_family: Option<&str>) -> Vec<(S
         if only_family.is_some_and(|name| name != family.name) {
             continue;
         }
-        // The text is either the values of the family's key fields, or an idempotency key that the app chose.
         let mut identities = field_keys(family.key_fields, text);
         identities.push(Identity::Caller(text.to_owned()));
         // An app that is restricted to its own mails has a namespace of its own in each family.

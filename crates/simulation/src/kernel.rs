@@ -20,7 +20,6 @@ const DROP_ROUNDS_MAX: usize = 8;
 /// The group of tasks that belong to no Worker instance, and so survive the crash of any instance.
 pub const NO_INSTANCE: u64 = 0;
 
-/// Names a task.
 pub type TaskId = u64;
 type Work = Pin<Box<dyn Future<Output = ()>>>;
 
@@ -99,7 +98,8 @@ impl Kernel {
         self.running.get()
     }
 
-    /// Sets a custom order for waking tasks. `None` restores the default, earliest first.
+    /// Lets a test of a race choose which task runs next, whatever the wake-up times. `None` restores the default,
+    /// earliest first.
     pub fn schedule_by(&self, scheduler: Option<Scheduler>) {
         self.scheduler.replace(scheduler);
     }
@@ -222,7 +222,6 @@ impl Kernel {
     /// Drops all remaining tasks. They and the simulation state form `Rc` cycles, so every run would otherwise leak.
     pub fn end(&self) {
         for _ in 0..DROP_ROUNDS_MAX {
-            // Dropping a task can spawn another, hence the loop.
             let tasks = self.tasks.take();
             self.sleepers.take();
             self.heap.take();

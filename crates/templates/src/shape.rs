@@ -8,10 +8,11 @@ use serde_json::{Map, Value as Json, json};
 /// The step of a path that leads from a list to any of its items.
 pub(crate) const ITEM: &str = "[]";
 
-/// A value's place in the data.
+/// A value's place in the data, such as `order`, `items`, `[]`, `price` for the price of each item of an order.
 pub(crate) type Path = Vec<String>;
 
-/// A value's type, as inferred from one use. If a value has several uses, the variant that is declared last wins.
+/// A value's type, as inferred from one use. If a value has several uses, the variant that is declared last wins: one
+/// that is both tested and printed is `Printable`.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Kind {
     /// The value is only tested, as in `{% if value %}`.
@@ -54,9 +55,11 @@ impl Shape {
             .fold(self, |shape, step| shape.members.entry(step.clone()).or_default())
     }
 
-    /// Marks the steps of a path as required, skipping the first `depth` and stopping at the next list's items.
+    /// Marks the steps of a path as required, skipping the first `depth` and stopping at the next list's items, since a
+    /// list may be empty.
     ///
-    /// For `order.items.[].price`, a depth of 0 marks `order` and `items`, and a depth of 3 marks `price`.
+    /// For `order.items.[].price`, a depth of 0 marks `order` and `items`. A loop over the items passes a depth of 3,
+    /// which marks only `price`: every item needs one, even if the list itself is optional.
     pub(crate) fn require(&mut self, path: &[String], depth: usize) {
         let (outer, inner) = path.split_at_checked(depth).unwrap_or((path, &[]));
         let mut shape = self.at(outer);
@@ -97,6 +100,8 @@ impl Shape {
         }
     }
 
+    /// The TypeScript type without null. Except in a `Map`, members outrank the kind: `{% if user %}{{ user.name }}`
+    /// only tests `user`, but shows that it is an object.
     fn base_type(&self) -> String {
         let ts_type = match self.kind {
             Kind::Map => "object",
@@ -105,7 +110,8 @@ impl Shape {
                 return format!("ReadonlyArray<{item}>");
             }
             _ if !self.members.is_empty() => {
-                // TypeScript assigns an interface to an index signature only if the signature's type is `any`.
+                // The app's object may have members that the template does not use. They are `any`, because with
+                // `unknown` TypeScript would reject a value whose type is an interface.
                 return format!(
                     "{{ {}, [other: string]: any }}",
                     self.declarations(Self::member_type).join(", ")

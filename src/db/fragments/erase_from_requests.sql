@@ -1,9 +1,9 @@
 -- Erases the personal data of finished mails from stored batch requests. A batch request sends several mails in one
--- provider call, and its body is stored for retries. The including statement lists the mails in the table `mail`.
---
--- `request_id` differs from `idempotency_key` only for a mail in a batch request.
+-- provider call, and its body, a JSON array of mails, is stored for retries. The including statement lists the mails to
+-- erase in the table `mail`.
 UPDATE provider_requests
--- The body is a JSON array of mails. An erased mail becomes an empty object, so the others keep their positions.
+-- An erased mail becomes an empty object, because the others are found by their index in the array (`request_position`,
+-- here `part.key`).
 SET body = (
   SELECT json_group_array(
     json(iif(part.key IN (SELECT value FROM json_each(finished.positions)), json_object(), part.value))
@@ -14,16 +14,20 @@ FROM (
   SELECT o.request_id, json_group_array(o.request_position) AS positions
   FROM mail
   CROSS JOIN outbox o ON o.id = mail.id
-  -- A mail is finished if it is in a final state, or an operator has resolved its unknown outcome.
+  -- A mail is finished if it is in a final state (`settled_at`), or if nobody knows whether it was sent ('unknown') and
+  -- an operator has decided what to do (`resolved_at`). A mail that is sent alone has its own `idempotency_key` as its
+  -- `request_id`, so the two differ only in a batch.
   WHERE coalesce(o.settled_at, o.resolved_at) IS NOT NULL AND o.request_id <> o.idempotency_key
   GROUP BY o.request_id
 ) AS finished
 WHERE provider_requests.id = finished.request_id
-  -- A request may change only if it will never be sent again: each of its mails is final or `unknown`.
+  -- The provider recognises a retry only if the body is unchanged. So leave the request alone while any of its mails
+  -- may still be retried, which a final or 'unknown' mail never is.
   AND NOT EXISTS (
     SELECT 1
     FROM outbox batch_mail
     WHERE batch_mail.request_id = finished.request_id AND batch_mail.settled_at IS NULL
       AND batch_mail.status <> 'unknown'
   )
+  -- Skip a body that is not a JSON array. Invalid JSON would make the whole statement fail.
   AND iif(json_valid(body), json_type(body) = 'array', 0)

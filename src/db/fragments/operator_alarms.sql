@@ -1,5 +1,5 @@
--- Query: five independent checks for problems that only an operator can resolve.
--- Each gives an alarm's code and a figure, which is 0 or NULL if all is well.
+-- Query: five independent checks for problems that only an operator can resolve. Each gives an alarm's code and a
+-- figure, which is 0 if all is well. Counting stops at 1000, so that a large backlog does not slow the checks down.
 
 -- {unresolved_mails} selects the mails that may or may not have been sent, and wait for an operator's decision.
 SELECT 'outcomes_unknown', count(*)
@@ -11,8 +11,8 @@ SELECT 'input_parked', count(*)
 FROM (
   SELECT 1
   FROM parking
-  -- Entries from 'outbox' stand for unsent mails, not for input. :quarantined_alarm_at is the alarm's
-  -- threshold, or 0 for no alarm.
+  -- Entries from 'outbox' stand for unsent mails, not for input. A threshold (:quarantined_alarm_at) of 0 turns this
+  -- alarm off. The including statement compares the count with any other threshold.
   WHERE state = 'parked' AND source <> 'outbox' AND :quarantined_alarm_at > 0
   LIMIT 1000
 )

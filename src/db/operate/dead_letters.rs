@@ -28,7 +28,7 @@ string_enum! {
     }
 }
 
-// Lets a database column be read as a `DeadClass`, through `of`.
+// Lets a database column be read as a `DeadClass`.
 words!(DeadClass);
 
 /// Optional filters for dead letters.
@@ -85,12 +85,13 @@ pub struct Chosen {
     pub id: String,
     /// Its sequence number.
     pub seq: i64,
-    /// Whether a retry is pointless, because the cause of the failure is unchanged.
+    /// Whether a retry would only fail again, because this deployment still cannot render the mail.
     pub is_unsendable: bool,
 }
 
-/// Chooses the next dead letters to retry, among the [`COUNT_MAX`] oldest after `after_seq`. `known_templates` lists
-/// this deployment's templates and their versions as JSON.
+/// Chooses the next dead letters to retry, among the [`COUNT_MAX`] oldest after `after_seq`. Unsendable ones come last,
+/// or they would fill every page and block the others. They are recognised with `known_templates`, this deployment's
+/// templates and their versions as JSON.
 pub async fn next_dead(
     database: &impl Database,
     filter: Filter<'_>,

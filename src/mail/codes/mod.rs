@@ -25,11 +25,12 @@ pub trait Codes: Copy + 'static {
     fn code(self) -> &'static str;
 }
 
-/// Declares an enum of codes, in rows that end with a semicolon.
+/// Declares an enum of codes, in rows that end with a semicolon. A row has exactly one line of documentation, which is
+/// also its text in the manual, and the codes that share that text. There are two forms:
 ///
-/// A row has one or more codes and exactly one line of documentation, which is also its text in the manual. With `pub
-/// enum Name, fn column() -> Type`, each row begins with `value =>`, and the generated function returns that value.
-/// `RefusalCode` declares the HTTP status of its codes in this way.
+/// - After `pub enum Name`, a row is like `Gone = "gone", Lost = "lost";`.
+/// - After `pub enum Name, fn status() -> u16`, a row is like `404 => Gone = "gone", Lost = "lost";`. This also
+///   generates the method `status`, which returns 404 for both codes.
 macro_rules! codes {
     ($(#[$meta:meta])* pub enum $name:ident, fn $column:ident() -> $type:ty {
         $(#[doc = $text:literal] $value:expr => $($variant:ident = $code:literal),+;)+

@@ -8,8 +8,9 @@ use crate::mail::time::Millis;
 /// The time in `Pause::mail_probes_at` after an operator has lifted the pause.
 const LIFTED: i64 = 0;
 
-/// A circuit breaker that blocks the mails in its scope. When it expires, one mail or health check, the *probe*, tests
-/// whether the fault is gone.
+/// A circuit breaker that holds mails back during a fault, such as a provider's outage. When it expires, a single
+/// request, the *probe*, tests whether the fault is gone. The probe is either a real mail or a *health check*, which
+/// has no recipient and so risks no mail.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Pause {
     /// The mails that are blocked: a family's name, `provider:NAME`, or `*` for all.
@@ -18,16 +19,17 @@ pub struct Pause {
     pub reason: String,
     /// When it began (Unix ms).
     pub created_at: i64,
-    /// When a real mail, as opposed to a health check, last failed with this fault (Unix ms).
+    /// When a real mail last failed with this fault (Unix ms). Long after that, another is tried even if health checks
+    /// still fail, because the health check alone may be broken.
     pub mail_failed_at: i64,
-    /// When it ends (Unix ms).
+    /// When it expires and a probe is due (Unix ms).
     pub until: i64,
     /// Whether a probe is running, so that the pause may end at any moment.
     pub probing: bool,
     /// From when a real mail is used as the probe (Unix ms), even a mail that could use another provider.
     ///
-    /// - `None`: no fixed time, because health checks, which send no mail, are expected to detect the fault.
-    /// - A time: health checks may miss the fault.
+    /// - `None`: no fixed time, because a health check notices this fault, such as a server that is down.
+    /// - A time: a health check may pass although the fault persists, as with a used-up quota.
     /// - `LIFTED`: at once, because an operator has lifted the pause.
     pub mail_probes_at: Option<i64>,
 }
@@ -61,10 +63,11 @@ pub struct Suppression {
     pub until: Option<i64>,
     /// When a person lifted it (Unix ms).
     pub lifted_at: Option<i64>,
-    /// From when it lets through mail that people ask for (`requested` families), such as password resets (Unix ms).
+    /// From when *requested* mail, which the recipient asks for, is exempt from this suppression (Unix ms).
     ///
-    /// After a spam complaint this is 0 (at once), and after a bounce `None` (never). If a complaint comes during a
-    /// temporary block of all mail, it is the end of that block.
+    /// - 0 (at once) after a spam complaint: somebody who reported a newsletter still needs their password resets.
+    /// - `None` (never) after a bounce, because no mail would arrive.
+    /// - A later time if the complaint came during a temporary suppression of all mail, which must run out first.
     pub spares_from: Option<i64>,
     /// The comma-separated families that the recipient complained about. These are never exempt.
     pub complained_about: Option<String>,

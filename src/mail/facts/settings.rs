@@ -63,16 +63,22 @@ impl SendSettings<'_> {
         is_configured && mail.provider_scope.as_deref() == Some(self.provider_scope)
     }
 
-    /// Whether a partial pause (`Pause::is_partial`) lets this mail through.
+    /// Whether this mail may be sent during a *partial pause*, which begins when a provider has refused mails and it is
+    /// unclear whether the provider or a few bad addresses are at fault.
     ///
-    /// A mail that this provider has not refused passes, because it risks nothing and is the best test of the provider.
-    /// An urgent mail passes, because somebody is waiting for it. Bulk mail never passes.
+    /// - Bulk mail always waits.
+    /// - Another mail passes if this provider has not refused it, since it is the best test of the provider. A
+    ///   deferral, such as greylisting, does not count as a refusal.
+    /// - A refused mail passes only if it is urgent, because somebody is waiting for it.
     pub fn passes_partial_pause(&self, mail: &Mail, provider: &str) -> bool {
         !mail.bulk && (mail.refusals_unless_deferred_by(provider) == 0 || self.family_has(mail, |family| family.urgent))
     }
 
-    /// Whether the mail's frozen request is reused. It always is if it may have been accepted. Otherwise its account
-    /// must still be configured, and its family must still use its provider.
+    /// Whether the next attempt reuses the mail's frozen request instead of building a new one.
+    ///
+    /// - A mail without `request_sha256` has no frozen request yet.
+    /// - A request that may have been accepted, as after a timeout, is kept, since a new one could send a duplicate.
+    /// - Any other is kept unless a deployment has since moved the family to another provider or account.
     pub(crate) fn keeps_request_of(&self, mail: &Mail) -> bool {
         mail.request_sha256.is_some()
             && (mail.may_have_been_accepted()
@@ -85,14 +91,15 @@ impl SendSettings<'_> {
         self.mode_of(&mail.family).is_none() || candidates.any(|candidate| mail.provider.as_deref() == Some(candidate))
     }
 
-    /// Whether the mail may get a new request although the current one may have been accepted. Its family must
-    /// prefer a duplicate to a lost mail (`at_least_once`) and have a fallback provider. It is allowed only once, and
-    /// never in a batch.
+    /// Whether the mail may get a new request although the current one may have been accepted. Its family must prefer a
+    /// duplicate to a lost mail (`at_least_once`) and have a fallback provider. A mail that shares its request with
+    /// others (a batch) never may.
     pub fn may_go_twice(&self, mail: &Mail) -> bool {
         let has_fallback = self.providers.candidates_for(&mail.family).count() > 1;
+        let is_already_second_copy = mail.first_copy_provider.is_some();
         has_fallback
             && self.family_has(mail, |family| family.at_least_once)
-            && mail.first_copy_provider.is_none()
+            && !is_already_second_copy
             && !mail.is_in_a_batch()
     }
 

@@ -25,7 +25,6 @@ use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::World;
 
-/// Every family.
 const ALL_FAMILIES: &str = "*";
 
 pub(crate) async fn list<W: World>(
@@ -37,8 +36,12 @@ pub(crate) async fn list<W: World>(
         Some("true") => true,
         Some(_) => return Err(query_invalid().into()),
     };
-    // The list is sorted newest first, and its cursor is `HASH.FAMILY.CREATED_AT`. The first page starts at the latest
-    // possible time. A cursor without the time is accepted too, and continues in hash order.
+    // The cursor names the last entry of the previous page:
+    //
+    // - No cursor: the list is sorted newest first, so it starts at the latest possible time.
+    // - `HASH.FAMILY`: the listing began under a release up to 0.5.0, which sorted by hash. It continues in that order,
+    //   or entries would be skipped and repeated.
+    // - `HASH.FAMILY.CREATED_AT`: the usual cursor.
     let parts = Vec::from_iter(page.after.iter().flat_map(|cursor| cursor.splitn(3, '.')));
     let (cursor_time, recipient_hash, family) = match parts[..] {
         [] => (Some(i64::MAX), "", ""),

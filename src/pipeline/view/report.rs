@@ -10,10 +10,10 @@ use crate::render::Parts;
 use crate::render::template::Rendered;
 
 impl MailView<'_> {
-    /// Masks the mail's secrets, values that its template derived from them, its unsubscribe token, and our own
-    /// credentials.
+    /// Returns the provider's `text` with our own credentials masked. What else is hidden depends on the mail:
     ///
-    /// If the mail's whole content is withheld as sensitive, all quotations from it are removed.
+    /// - If its whole content is withheld as sensitive, every word that may be quoted from it is hidden.
+    /// - Otherwise only its secrets, the values derived from them, and its unsubscribe token are hidden.
     pub(crate) fn hide_in_report(&self, text: &str) -> String {
         let hidden = if self.is_withheld() {
             let recipients = Vec::from_iter(self.specified_recipients().map(|(_, address)| address.email.as_str()));
@@ -24,9 +24,11 @@ impl MailView<'_> {
         self.config.credentials.secrets.hide(&hidden)
     }
 
-    /// The mail's entire text, for detecting quotations; `None` if it was not loaded or cannot be rendered.
+    /// The mail's entire text. `None` if it was not loaded or cannot be rendered, in which case `without_quotes`
+    /// assumes that the mail contains every word.
     fn full_text(&self) -> Option<String> {
         let content = self.unmasked_content();
+        // A body is either `Ready` (the app's own HTML and text) or `Data` for a template.
         match &content.body {
             Body::Ready(ready) if ready.html.is_none() && ready.text.is_none() => None,
             Body::Ready(_) => Some(content.to_json()),
@@ -34,12 +36,14 @@ impl MailView<'_> {
         }
     }
 
-    /// Collects the values to mask. Those derived from secrets are found by rendering the mail with its real secrets
-    /// and with placeholders, and comparing the results.
+    /// Collects the values to mask in the provider's `text`.
+    ///
+    /// A template may transform a secret, for example by encoding it into a link, and masking the original would miss
+    /// that. So the mail is rendered with its real secrets and with placeholders, and whatever differs is masked too.
     fn quoted_secrets(&self, text: &str) -> Secrets {
         let token = unsubscribe::token(&self.config.recipient_secret, &self.mail.id);
-        // The token begins with the mail's id, which is no secret, so only the part after the last dot is masked.
         let values = self.content.secrets();
+        // The token begins with the mail's id, which is no secret, so only the part after the last dot is masked.
         let mut secrets = Secrets::of(values.iter().map(String::as_str).chain(token.rsplit('.').next()));
         if !values.is_empty() && matches!(self.content.body, Body::Data(_)) {
             let real = self.render(&self.content, Parts::All).map(join_parts);
@@ -49,7 +53,7 @@ impl MailView<'_> {
             }
             let is_reproducible = !self.has_template_changed() && real.is_some() && masked.is_some();
             if !is_reproducible {
-                // Any unrecognised link might then contain a secret.
+                // We cannot tell which links the sent mail had, so mask all but those of the rendering without secrets.
                 secrets.add_other_links(text, &masked.unwrap_or_default());
             }
         }

@@ -1,5 +1,6 @@
-//! The pool of SMTP connections for one Worker invocation. Mails wait in order for a slot, and reuse idle connections.
-//! The pool's limit shrinks when the server refuses further connections.
+//! The pool of SMTP connections for one Worker invocation. A mail first waits for a *slot*, the right to use one
+//! connection, and then takes an idle connection or opens a new one. The number of slots shrinks when the server
+//! refuses further connections.
 
 use core::cell::{Cell, RefCell};
 use core::future::poll_fn;
@@ -17,7 +18,8 @@ pub(super) struct Pool<C> {
     limit: Cell<usize>,
     /// How many times a connection has been returned for reuse. An increase shows that the server is responding.
     return_count: Cell<usize>,
-    /// The callers waiting for a slot, in order of arrival. An entry's `Rc` is dropped when its caller stops waiting.
+    /// One *ticket* for each mail that waits for a slot, in order of arrival. The mail holds the ticket's only `Rc`, so
+    /// its entry dies when it gets a slot or gives up, and cannot block the mails behind it.
     queue: RefCell<Vec<Weak<()>>>,
     /// The tasks to wake when a slot is released.
     wakers: RefCell<Vec<Waker>>,
@@ -45,11 +47,11 @@ impl<C> Pool<C> {
 
     /// Whether the next mail would have to wait for a slot.
     pub(super) fn is_full(&self) -> bool {
-        // An empty `Weak` matches no entry, so every queued caller counts as ahead of it.
+        // An empty `Weak` matches no entry, so every queued mail counts as ahead of it.
         self.is_full_before(&Weak::new())
     }
 
-    /// Whether the busy connections and the callers queued ahead of `ticket` use up the limit.
+    /// Whether the busy connections and the mails queued ahead of `ticket` use up the limit.
     fn is_full_before(&self, ticket: &Weak<()>) -> bool {
         let mut queue = self.queue.borrow_mut();
         queue.retain(|other| other.strong_count() > 0);
@@ -95,7 +97,7 @@ impl<C> Slot<'_, C> {
     }
 
     /// Releases the slot of a connection that the server refused, and lowers the limit to the number of other
-    /// connections.
+    /// connections. If the server refuses a third connection, for example, the remaining mails share the first two.
     pub(super) fn release_and_lower_limit(self) {
         // The size still includes this slot, hence the subtraction. One connection is always allowed.
         let others = self.0.size().min(self.0.limit.get()).saturating_sub(1);

@@ -1,10 +1,14 @@
--- Reads a page of events, such as "sent" or "bounced", for an app that polls for what happened to its mails. It scans
--- :window rows of `events` after the cursor :after, and returns up to :rows_max events or about :bytes_max bytes.
+-- Reads a page of events, such as "sent" or "bounced", for an app that polls for what happened to its mails. The page
+-- begins after the cursor :after, and ends at the first of three limits:
 --
--- Without a cursor, begin at the oldest available event. Those up to `kept_after` have expired.
+-- - :window rows of `events` are scanned. An app with few events would otherwise scan all those of the other apps.
+-- - :rows_max events are found.
+-- - The events have about :bytes_max bytes.
+--
+-- An app's first poll has no cursor. It begins after `kept_after`, up to which the events have expired.
 WITH start (seq) AS (SELECT coalesce(:after, kept_after) FROM outbox_feed WHERE id = 1),
 found AS MATERIALIZED (
-  -- Estimate the event's size from that of its mail's content and attachments (`letter_bytes`).
+  -- An event is read with its mail's content, so the mail's size (`letter_bytes`) serves as an estimate of its own.
   SELECT e.seq, min(o.letter_bytes, :content_bytes_max) AS bytes
   FROM events e
   CROSS JOIN outbox o ON o.id = e.outbox_id
@@ -13,14 +17,17 @@ found AS MATERIALIZED (
     -- {is_for_app} keeps the events that apps are notified of: provider events, unsubscriptions, and outcomes such as
     -- 'sent' or 'failed'.
     AND {is_for_app}
-    -- Whose events the caller gets. If :isolated_caller is a JSON list of one app's names, only that app's. If it is
-    -- JSON null, those of all apps except the isolated ones (:isolated_apps), which keep their events private.
+    -- An *isolated* app is configured to keep its mails apart from those of other apps.
+    --
+    -- - An ordinary caller (:isolated_caller is JSON null) gets the events of all apps but the :isolated_apps.
+    -- - An isolated caller gets only its own. :isolated_caller lists the names under which its mails are stored.
     AND iif(
       :isolated_caller = 'null',
       -- {is_of_renamed_isolated_app} is true if the mail was recorded under a former name of an isolated app.
       coalesce(o.app, '') NOT IN (SELECT value FROM json_each(:isolated_apps)) AND NOT {is_of_renamed_isolated_app},
       o.app IN (SELECT value FROM json_each(:isolated_caller))
     )
+    -- The caller may be limited to some families (kinds of mail). An empty list means all.
     AND (:families = '[]' OR o.family IN (SELECT value FROM json_each(:families)))
   ORDER BY e.seq
   -- The extra row shows whether another page follows.

@@ -1,9 +1,10 @@
--- Finds the mails that an operator's search term identifies exactly, the newest first. The term may be an address
--- (:recipient_hash), a mail id (:ids), a provider's message id (:texts) or an app's deduplication key (:keys).
+-- Finds the mails that an operator's search term identifies exactly, the newest first. The operator does not say what
+-- the term is, so it is tried as an address (:recipient_hash), a mail id (:ids), a provider's message id (:texts) and
+-- an app's deduplication key (:keys).
 --
--- The WITH serves only the search by message id, whose index also needs our account at the provider. {accounts} is a
--- recursive query that lists all accounts in the table `account`. It takes the providers from a table that must be
--- named `event`, although no events are involved here.
+-- Message ids are indexed by (provider, our account there, message id), so each account has to be tried. {accounts}
+-- defines the table `account`, with every account (`scope`) that has sent a mail. It expects the providers in a table
+-- named `event`.
 WITH RECURSIVE event (provider) AS (SELECT value FROM json_each(:providers)), {accounts}
 -- {found_mail} is the columns of a search result: the ids, kind, times and state of the mail `o`.
 -- {recipient_outcomes} is the columns with the mail's recipients, those who were excluded, and the provider's events
@@ -12,7 +13,8 @@ SELECT {found_mail}, {recipient_outcomes}
 FROM outbox o
 WHERE
   o.seq IN (
-    -- By first recipient.
+    -- By the first recipient, who is stored in the mail's own row. One address may have very many mails, so this branch
+    -- stops after a page. It must filter before that, or the page could come out short.
     SELECT seq
     FROM (
       SELECT o.seq
@@ -23,7 +25,7 @@ WHERE
       LIMIT :rows_max
     ) AS newest
     UNION ALL
-    -- By any further recipient.
+    -- By any further recipient. Position 0 is the first one again.
     SELECT o.seq
     FROM outbox_recipients r
     CROSS JOIN outbox o ON o.id = r.outbox_id

@@ -127,11 +127,16 @@ const LINE_DIGITS_MIN: usize = 60;
 /// A single word with fewer characters, such as `Yes` or a code, is more likely text than base64.
 const WORD_BYTES_MAX: usize = 12;
 
-/// Interprets an attachment string that is not canonical base64. Returns `None` if its meaning is uncertain.
+/// Interprets an attachment's content that an app sent as a string, but not in canonical base64. Returns `None` if its
+/// meaning is uncertain, because a wrong guess would send a corrupt file.
 ///
-/// - Other forms of base64 are decoded: unpadded (`aGk`), URL-safe, or in a `data:` URL.
-/// - For a text file, a string that does not look like base64 (`Hello, Ada`) is the literal content.
-/// - So is a short word (`Yes`) that does not decode to UTF-8. A long one may be damaged base64, and is rejected.
+/// Other forms of base64 are decoded: unpadded (`aGk`), URL-safe, wrapped, or in a `data:` URL. For a text file, a
+/// string that is not such a URL may also be the literal content:
+///
+/// - `Hello, Ada` does not look like base64, so it is literal.
+/// - `aGk` decodes to UTF-8 (`hi`), so it is base64.
+/// - `Yes` looks like base64 but does not decode to UTF-8. It is short, so it is literal.
+/// - A long or padded string of that sort may be damaged base64, and is rejected.
 pub(super) fn from_text(bytes: &Bytes, is_text_file: bool) -> Option<Bytes> {
     let text = String::from_utf8(bytes.pieces().flatten().copied().collect()).ok()?;
     let data_url = text.strip_prefix("data:").and_then(|rest| rest.split_once(";base64,"));
