@@ -18,7 +18,8 @@ export interface Upload {
 
 /** Returns the `--var` arguments of an upload. */
 export function variableArgs(environment: Environment, { vars = {}, deferred = [] }: Upload): string[] {
-  // With `keep_vars`, an omitted variable keeps its value. The Worker treats an empty one as unset.
+  // With wrangler's `keep_vars`, a variable that was removed from wrangler.toml keeps its deployed value, so the Worker
+  // would go on using its former database. These are therefore uploaded empty, which the Worker treats as unset.
   const unset = environment.config.keep_vars
     ? ['DATABASE_URL', 'DATABASE_JURISDICTION'].filter((name) => !environment.variable(name))
     : [];
@@ -28,7 +29,15 @@ export function variableArgs(environment: Environment, { vars = {}, deferred = [
   ];
 }
 
-/** Returns the configuration adjusted for this upload, or undefined if wrangler.toml can be used as it is. */
+/**
+ * Returns the configuration adjusted for this upload, or undefined if wrangler.toml can be used as it is. The possible
+ * adjustments are:
+ *
+ * - The bindings to `deferred` apps are left out, and so is that of `omittedBucket`, an R2 bucket that is unavailable.
+ * - A placement runs the Worker in its database's region.
+ * - A compatibility flag lets it post to another Worker on the same workers.dev subdomain.
+ * - Preview URLs are off unless configured, because an old version would still accept removed tokens there.
+ */
 export function changedConfig(
   environment: Environment,
   { deferred = [] }: Upload,
@@ -46,7 +55,6 @@ export function changedConfig(
   if (deferred.length > 0) section.services = config.services?.filter((each) => !deferred.includes(each));
   if (placement) section.placement = placement;
   if (flags) section.compatibility_flags = flags;
-  // Preview URLs are off by default, because an old version would still accept removed tokens there.
   section.preview_urls = config.preview_urls ?? false;
   return raw;
 }

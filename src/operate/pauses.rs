@@ -1,7 +1,8 @@
 //! The endpoints with which operators list, set and lift pauses. A pause stops sending for its *scope*: all mail (`*`),
 //! one family (kind of mail), or one provider. Only Sealpost itself pauses a provider.
 //!
-//! A scope has one active pause. A shorter one is stored *behind* it, and takes over if the longer one is lifted.
+//! A scope has one active pause. If it is paused twice, say for an hour and for a day, the shorter pause is stored
+//! *behind* the longer one, and takes over if that is lifted.
 
 use serde::Deserialize;
 use serde_json::json;
@@ -119,8 +120,8 @@ pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Done<Pause
     }
     let attribution = context.operator.attribution(note.as_deref(), now);
     let lifted = pauses::lift(context.world.database(), scope, &attribution).await?;
-    // `woken` counts the mails that waited for the pause and are due again. There can be some even if the pause is
-    // gone.
+    // To *wake* a mail that waited for the pause is to make it due again. One request wakes a limited number, and
+    // reports the rest as `remaining`. An operator may repeat the request for those, even if the pause is gone by then.
     if lifted.pause.is_none() && lifted.woken == 0 {
         return Err(no_such_pause());
     }
@@ -128,10 +129,9 @@ pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Done<Pause
         scope: scope.to_owned(),
         pause: lifted.pause.as_ref().map(|pause| describe_pause(pause, now)),
         woken: lifted.woken,
-        // How many of the scope's mails have yet to be resumed.
         remaining: lifted.remaining,
     };
-    // Queue the released mails right after the response.
+    // Queue the woken mails right after the response.
     Ok(Done::from(response).then_publish_due())
 }
 
@@ -144,8 +144,12 @@ pub(crate) fn listed(pauses: &[Pause], now: Millis) -> Vec<ShownPause> {
         .collect()
 }
 
-/// Converts a pause to its response form, which has no personal data. `probing` means that a trial call is testing
-/// whether sending works again.
+/// Converts a pause to its response form. Its state is one of:
+///
+/// - `behind`: a longer pause of the same scope is active.
+/// - `probing`: a trial call to the provider is testing whether sending works again.
+/// - `in_force`: the scope's mails wait.
+/// - `run_out`: its time is over, or it was lifted.
 fn describe_pause(pause: &Pause, now: Millis) -> ShownPause {
     let state = if pause.behind {
         "behind"

@@ -36,6 +36,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Rates, 
     let (first, today) = (first_day(now, days), first_day(now, 1));
     let mut rows = of_days(world.database(), first, today).await?;
     rows.retain(|row| is_selected(&row.family));
+    // A misspelt name must not look like a family without mails. A removed family that still has rows is accepted.
     refuse_unknown_family(config, family.as_deref(), rows.len())?;
     // Start with empty entries, so that every configured family is listed and the total has every day.
     let selected = config.policy.families().filter(|family| is_selected(family.name));
@@ -93,7 +94,8 @@ fn with_rates(counts: &Counts) -> RateCounts {
         complained: counts.complained,
         bounce_percent: percent(counts.bounced),
         complaint_percent: percent(counts.complained),
-        // `waited_ms` is the sum of the measured waits, and `timed` their number.
+        // `waited_ms` is the total time that mails waited for the provider to accept them, and `timed` is the number of
+        // mails in that total.
         accept_mean_ms: counts.waited_ms.checked_div(counts.timed),
         accept_p50_ms: counts.accepted_within_ms(50),
         accept_p95_ms: counts.accepted_within_ms(95),

@@ -34,7 +34,14 @@ pub(super) fn add_to(engine: &mut Environment<'static>) {
     engine.add_filter("plural", plural);
 }
 
-/// `total|money("EUR")`, or `cents|money("EUR", minor=true)`.
+/// `total|money("EUR")`, or `cents|money("EUR", minor=true)`. Other named arguments are options for `Intl`.
+///
+/// The first case that applies decides how many decimals are printed:
+///
+/// - The template gives an option of `ROUNDING`: `Intl` decides.
+/// - It gives `minimumFractionDigits`: at least that many, and more, up to the currency's, if the amount has them.
+/// - The currency is in `WHOLE_UNITS` and the amount is whole: none.
+/// - Otherwise: as many as the currency has.
 fn money(state: &State<'_, '_>, value: &Value, currency: &Value, kwargs: Kwargs) -> Result<String, Error> {
     let is_code = |code: &&str| code.len() == 3 && code.bytes().all(|byte| byte.is_ascii_alphabetic());
     let code = currency.as_str().filter(is_code).ok_or_else(|| invalid(currency))?;
@@ -50,7 +57,6 @@ fn money(state: &State<'_, '_>, value: &Value, currency: &Value, kwargs: Kwargs)
         amount = format!("{amount}e-{decimals}");
     }
     if !ROUNDING.iter().any(|name| options.contains_key(*name)) {
-        // Use the currency's number of decimals, unless the template sets its own minimum.
         let min_decimals = options.get("minimumFractionDigits").and_then(Json::as_u64);
         if min_decimals.is_none() && WHOLE_UNITS.split(' ').any(|whole| whole.eq_ignore_ascii_case(code)) {
             options.entry("trailingZeroDisplay").or_insert(json!("stripIfInteger"));

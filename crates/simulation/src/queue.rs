@@ -49,7 +49,7 @@ pub struct Queue {
     /// The number of duplicates injected so far.
     duplicate_count: Cell<u32>,
     /// Whether automatic delivery is off, so that a scripted test can deliver by hand.
-    held: Cell<bool>,
+    is_suspended: Cell<bool>,
     /// The number of tasks that are polling for a free consumer.
     polls: Cell<u32>,
 }
@@ -63,7 +63,7 @@ impl Queue {
             messages: queue::Queue::default(),
             consumers: Cell::new(0),
             duplicate_count: Cell::new(0),
-            held: Cell::new(false),
+            is_suspended: Cell::new(false),
             polls: Cell::new(0),
         }
     }
@@ -144,15 +144,15 @@ impl Queue {
     }
 
     /// Suspends or resumes automatic delivery.
-    pub fn set_suspended(&self, sim: &Rc<Sim>, held: bool) {
-        self.held.set(held);
-        if !held && self.len() > 0 {
+    pub fn set_suspended(&self, sim: &Rc<Sim>, is_suspended: bool) {
+        self.is_suspended.set(is_suspended);
+        if !is_suspended && self.len() > 0 {
             self.schedule_delivery(sim, 1);
         }
     }
 
     fn deliver(&self, sim: &Rc<Sim>) {
-        if self.held.get() {
+        if self.is_suspended.get() {
             return;
         }
         if self.consumers.get() >= CONSUMERS_MAX {
@@ -189,7 +189,8 @@ impl Queue {
             world.note(|| format!("#{invocation} dies with {} messages", messages.len()));
             let queue = Self::for_role(&world, role);
             queue.consumers.set(queue.consumers.get() - 1);
-            // This deliberately planted bug has already acknowledged the messages, so they are lost.
+            // To test the simulation, a bug can be planted that acknowledges messages before processing them. The crash
+            // then loses them.
             if world.planted.acknowledges_first {
                 return;
             }

@@ -137,7 +137,8 @@ impl Start {
         }
         let zone = zone.unwrap_or(family.default_zone);
         fact.times.quiet = Some((from, until, zone));
-        // If quiet hours begin within the first 20 minutes, note when, so that callers can submit just before.
+        // If quiet hours begin within the run's first 20 minutes, note when. Simulated apps often submit the mail just
+        // before its `last_moment`, so that sending races that deadline.
         fact.last_moment = (self.at..self.at + 20 * MINUTE)
             .step_by(MINUTE as usize)
             .find(|at| is_quiet((from, until, zone), *at))
@@ -179,7 +180,7 @@ impl Start {
 }
 
 impl Fact {
-    /// Removes a field from the fact's intent and from its conflicting variant.
+    /// Removes a field from the fact's intent, and from the variant that reuses its key for a different mail.
     fn remove_field(&mut self, field: &str) {
         for intent in [&mut self.intent, &mut self.conflicting_intent] {
             if let Some(members) = intent.as_object_mut() {
@@ -188,7 +189,7 @@ impl Fact {
         }
     }
 
-    /// Sets a field in the fact's intent and in its conflicting variant.
+    /// Sets a field in both of the fact's intents.
     fn set_field(&mut self, name: &str, value: &Json) {
         self.intent[name] = value.clone();
         self.conflicting_intent[name] = value.clone();

@@ -185,7 +185,8 @@ fn file_errors(family_name: &str, language: &str, template: &Template<'_>, files
     errors.collect()
 }
 
-/// The text of each file after its edits, which mainly add run-time checks for missing data.
+/// Returns the text of each file as the Worker gets it. The edits mainly add checks, so that a mail whose data lacks a
+/// printed value is refused instead of being sent with a gap.
 fn edited_sources<'a>(files: &Files, findings: &'a Findings) -> BTreeMap<&'a String, String> {
     let mut sources = BTreeMap::new();
     for (name, edits) in &findings.edits {
@@ -202,7 +203,11 @@ fn default_language(family: &FileFamily) -> String {
     language_key(family.locale.as_deref().unwrap_or("en"))
 }
 
-/// Maps each language to its file replacements, such as `layout.html` to `layout.de.html`.
+/// Builds the tables in which the Worker finds a file's translation. The table for German, for example, maps
+/// `layout.html` to `layout.de.html`. A file without an entry is used as it is.
+///
+/// A language has a separate table for templates whose untranslated files are written in it (`is_default`). Those keep
+/// their own files where other templates would borrow the translation into a related language.
 fn translations(templates: &BTreeMap<&str, Template<'_>>, files: &Files) -> Json {
     let used = BTreeSet::from_iter(templates.values().flat_map(|template| &template.used));
     let mut tables = BTreeMap::new();

@@ -80,6 +80,7 @@ pub(super) async fn list<W: World>(
     let mut rows = emails::list(world.database(), app, cursor, limit.saturating_add(1)).await?;
     let has_more = rows.len() > limit;
     rows.truncate(limit);
+    // Rows are read outwards from the cursor, so those newer than it arrive oldest first.
     if before.is_some() {
         rows.reverse();
     }

@@ -7,6 +7,7 @@ UPDATE outbox
 SET
   status = iif(doubts > 0, 'unknown', 'canceled'),
   cause = :cause, last_error = NULL, dead_class = NULL,
+  -- An `unknown` mail is not settled, because it has yet to be found out whether it was sent.
   settled_at = iif(doubts = 0, :now, NULL),
   -- {stop_sending} clears any Worker's lock on the mail, and the times at which it would be sent or queued.
   {stop_sending},
@@ -16,8 +17,8 @@ WHERE id IN (
   FROM mail
   CROSS JOIN outbox o ON o.id = mail.id
   WHERE
-    -- Several mails can share one batch request to the provider. {is_in_no_batch_in_doubt} is false if such a request
-    -- may have been accepted. Otherwise this mail can be canceled, and the others get a new request.
+    -- Several mails can share one batch request to the provider. Once that request may have been accepted, it can only
+    -- be repeated unchanged, so no mail can leave it. {is_in_no_batch_in_doubt} skips such mails.
     {is_in_no_batch_in_doubt}
     -- An unfinished mail (`relay_at` is set) is canceled only if no Worker has it locked for sending.
     AND (o.status = 'dead_letter' OR (o.relay_at IS NOT NULL AND coalesce(o.claim_expires_at, 0) <= :now))

@@ -37,6 +37,7 @@ pub struct IntentRow {
     pub resend: u32,
     /// The original's id, if an operator created this mail by sending another one again.
     pub resend_of: Option<String>,
+    /// The name of the replay (a resubmission of many mails, as after an outage) that recorded it, if any.
     pub replay_batch: Option<String>,
     /// The id of the provider request, if the mail shares it with other mails.
     pub batch_id: Option<String>,
@@ -68,8 +69,8 @@ pub struct IntentRow {
     pub pruned_at: Option<i64>,
     /// The number of attempts in doubt: the provider may have accepted them.
     pub doubts: u32,
-    /// Set if an `at_least_once` mail is sent twice on purpose: the provider whose response to the first copy was
-    /// unclear.
+    /// Some families prefer a duplicate to a lost mail, and send a second copy if the first gets no clear response.
+    /// This is then the provider of the first copy.
     pub first_copy_provider: Option<String>,
     /// The provider that has, or may have, accepted the second copy.
     pub second_copy_provider: Option<String>,

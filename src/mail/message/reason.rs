@@ -24,6 +24,7 @@ pub fn without_quotes(reply: &str, mail: Option<&str>, recipients: &[&str]) -> S
     Vec::from_iter(reply.lines().map(|line| redact_line(line, mail.as_deref(), recipients))).join("\n")
 }
 
+/// Redacts one line. `mail` is in lower case.
 fn redact_line(line: &str, mail: Option<&str>, recipients: &[&str]) -> String {
     let mut words = line.split_whitespace().peekable();
     let mut shown = Vec::new();
@@ -34,8 +35,9 @@ fn redact_line(line: &str, mail: Option<&str>, recipients: &[&str]) -> String {
             .any(|recipient| trim_punctuation(recipient).eq_ignore_ascii_case(text));
         // A word such as `550-5.2.2` or `validation_error` is kept if all its parts are safe.
         let mut parts = text.split(['-', '_', ';', '\'', '\u{2019}']);
-        // `450` could be half of a one-time code, so it is trusted only at the start of a line, or beside a code such
-        // as `4.2.0`.
+        // A number such as `450` may be an SMTP reply code, or half of the one-time code `450 913`. If the mail
+        // contains it, it is kept only where a reply code belongs: at the start of a line (perhaps after `smtp;`), or
+        // with an enhanced status code, as in `450-4.2.0` and `450 4.2.0`.
         let expects_reply_code = matches!(shown.as_slice(), [] | ["smtp;"])
             || parts.clone().any(is_enhanced_code)
             || words

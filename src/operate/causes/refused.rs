@@ -47,9 +47,12 @@ const FIELDS: &[(&str, &str)] = &[
 const OTHER: &str =
     "The request does not have the form that Sealpost expects. The error that the app got names the field.";
 
-/// Returns a plain-text explanation: from `FIELDS` for a field error, or else from the code's documentation.
+/// Returns a plain-text explanation of a code. There are two kinds of code, and each falls back on the other's source:
+///
+/// - A `FieldCode` is about one field, and is explained by `FIELDS`. So is a code that is of both kinds.
+/// - A `RefusalCode` is about the whole request, and is explained by its documentation. That comes first, because a
+///   short prefix in `FIELDS` may match the code by accident.
 pub(super) fn describe_code(code: &str) -> String {
-    // A `RefusalCode` is about the whole request, and a `FieldCode` about one field. A code can be both.
     let documentation = RefusalCode::ROWS
         .iter()
         .find_map(|(text, codes)| codes.iter().any(|candidate| *candidate == code).then_some(*text));

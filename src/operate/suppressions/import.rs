@@ -40,8 +40,10 @@ pub(crate) async fn import<W: World>(context: Context<'_, W>) -> Result<Imported
         ));
     }
     let (id, is_undo) = (arguments.import_id.as_deref(), arguments.undo == Some(true));
-    // An import's id is optional, but an undo needs it. It has the same format as an operation's id.
-    if id.map_or(is_undo, |id| !is_operation_id(id)) {
+    // The caller may give an import an id. An undo needs that id, to tell which suppressions to revert.
+    let is_id_missing = is_undo && id.is_none();
+    let is_id_malformed = id.is_some_and(|id| !is_operation_id(id));
+    if is_id_missing || is_id_malformed {
         return Err(Failure::invalid_selection(
             "Send importId as 8 to 100 letters, digits, dots, hyphens or underscores. An undo needs that of its import.",
         ));
@@ -72,19 +74,19 @@ pub(crate) async fn import<W: World>(context: Context<'_, W>) -> Result<Imported
         // A complaint that covers all families still lets through mail that the person requests, such as a password
         // reset. A complaint for one named family blocks it without exception.
         spares_requested: matches!(arguments.reason, Reason::Complained) && families == [ALL_FAMILIES],
-        // The imported list may be older than a lift.
+        // An address may have been unblocked in Sealpost (its suppression was *lifted*) since the list was exported.
+        // The import must not block it again, so it skips the address and reports it as `lifted`.
         overrides_lifts: false,
     };
     let counts = suppressions::import(world.database(), list, id, &attribution).await?;
-    // The hashes that the import skipped, because their suppression had been lifted (ended) in Sealpost before.
-    let lifted: Vec<&str> = counts.lifted.split(',').collect();
+    let lifted_hashes: Vec<&str> = counts.lifted.split(',').collect();
     Ok(ImportedSuppressions {
         families: families.into_iter().map(str::to_owned).collect(),
         suppressed: counts.suppressed,
         unchanged: counts.unchanged,
         lifted: hashes
             .iter()
-            .filter_map(|(position, hash)| lifted.contains(&hash.as_str()).then_some(*position))
+            .filter_map(|(position, hash)| lifted_hashes.contains(&hash.as_str()).then_some(*position))
             .collect(),
         invalid,
         undone: None,

@@ -19,8 +19,8 @@ use crate::render::{Message, inline};
 
 /// Returns the message as a sequence of parts, each either MIME text or a file's base64.
 ///
-/// The second list has an entry for each file. It is `Some` for text files and attached mails, whose headers depend on
-/// their bytes and are rewritten at send time.
+/// The second list has an entry for each file, in the order of the parts. It is `Some` for text files and attached
+/// mails, whose headers depend on their bytes. These get valid default headers here, which are rewritten at send time.
 pub(super) fn parts(message: &Message<'_>) -> (Vec<Part>, Vec<Option<FileMetadata>>) {
     let boundary = boundary(message);
     // A file is "shown" if the HTML embeds it through a `cid:` link.
@@ -58,7 +58,7 @@ fn message_headers(message: &Message<'_>) -> String {
         headers,
         message_id,
         date,
-        // These make up the body.
+        // These make up the body and its multipart boundary.
         html: _,
         text: _,
         outbox_id: _,
@@ -68,6 +68,7 @@ fn message_headers(message: &Message<'_>) -> String {
         environment: _,
     } = message;
     let of_role = |role| recipients.of(role).cloned().collect();
+    // There is no `Bcc` header, because it would reveal those recipients to the others.
     let lists = [
         ("From", vec![mailbox(from)]),
         ("To", of_role(Role::To)),

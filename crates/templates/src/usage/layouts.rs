@@ -22,7 +22,7 @@ pub(super) struct Inheritance<'a> {
     layouts: Vec<&'a str>,
 }
 
-/// A position in `Inheritance::blocks`.
+/// One file's version of a block. Index 0 overrides all others, and each higher index is a layout further out.
 #[derive(Clone, Copy)]
 pub(super) struct BlockVersion<'a> {
     name: &'a str,
@@ -62,13 +62,15 @@ impl<'a> Analyser<'a, '_> {
         let layouts = take(&mut self.inheritance.layouts);
         for layout in &layouts {
             let needs = self.visit_branch(|walk| walk.visit_file(layout));
-            // If the data chooses among several layouts, none of their values is certain to be required.
+            // `needs` are the values that a mail's data must have for this layout. With several layouts, as in
+            // `{% extends "a.html" if paid else "b.html" %}`, a mail may never use this one, so they are not required.
             if layouts.len() == 1 {
                 self.add_needs(needs);
             }
         }
     }
 
+    /// Analyses a `{% block %}` where it stands. After `extends` it prints nothing there, and is left to the layout.
     pub(super) fn block_statement(&mut self, name: &'a str) {
         if !self.is_output_discarded() {
             self.visit_printed_block(BlockVersion { name, index: 0 });

@@ -58,6 +58,7 @@ enum Referent<'a> {
     Computed,
     /// `loop`.
     Loop,
+    /// A macro, with the file that defines it.
     Macro(&'a str, &'a Macro<'a>),
     /// An imported file.
     Module(&'a str),
@@ -78,8 +79,9 @@ pub(crate) struct Needs {
 impl Needs {
     /// Merges two alternative branches. A value is required if both need it.
     ///
-    /// If one branch always rejects the mail, the values of both are required. No mail gets through
-    /// `{% if plan == "pro" %}{{ price }}{% else %}{{ plan|refuse }}{% endif %}` without `plan` and `price`.
+    /// A template can reject a mail on purpose, with the filter `refuse`. If one branch always does, the values of both
+    /// are required. For example, no mail gets through this without `plan` and `price`:
+    /// `{% if plan == "pro" %}{{ price }}{% else %}{{ plan|refuse }}{% endif %}`.
     pub(crate) fn either(self, other: Self) -> Self {
         Self {
             paths: if self.refuses || other.refuses {
@@ -208,7 +210,7 @@ impl<'a, 'f> Analyser<'a, 'f> {
             Some(Err(mistakes)) => return self.findings.mistakes.extend(mistakes.iter().cloned()),
             Some(Ok(_)) | None => return,
         };
-        // The Worker gets exactly the files that have an entry here.
+        // Only files with an entry in `edits` are deployed, so a file that needs no edit gets an empty one.
         self.findings.edits.entry(file.to_owned()).or_default();
         if self.files.is_translation(file) {
             self.features.translations.push(file.to_owned());

@@ -38,6 +38,7 @@ request! {
         scheduled_at: Option<String>,
         /// One-time codes and links in the mail, which no operator sees. Resend has no such member, so an SDK may drop it.
         secret: Option<std::collections::BTreeMap<String, String>>,
+        // Sealpost does not support Resend's topics. The member is declared so that it is refused instead of ignored.
         #[schemars(skip)]
         topic_id: Option<String>,
     }

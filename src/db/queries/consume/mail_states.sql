@@ -5,9 +5,12 @@
 -- - When it is due.
 -- - Whether it must run in isolation (`is_poison`), because a Worker may have crashed on it.
 --
--- The signs of such a crash are a claim that expired without a result, or the mark `suspect`.
+-- A Worker that crashes never releases its claim, so an expired claim is the sign of a crash. The column `suspect`
+-- preserves that sign after the claim has been cleared.
+--
+-- Several mails can share one request to the provider (a batch), which is only sent as a whole. So a mail also waits
+-- for the latest claim and due time among its request's unfinished mails, and is isolated if any of them has to be.
 WITH requests (id, claim_expires_at, due_at, is_poison) AS MATERIALIZED (
-  -- A batch request is sent as a whole: it is due when all its unfinished mails are, and isolated if one has to be.
   SELECT
     request_id, max(claim_expires_at),
     -- The inner max() is one mail's due time, and the outer one is the latest in the request.

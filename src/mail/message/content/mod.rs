@@ -55,7 +55,8 @@ pub struct MailContent {
     pub body: Body,
     /// The caller's tags, unchanged. They are escaped when the provider request is built.
     pub tags: BTreeMap<String, String>,
-    /// How the tags are escaped.
+    /// Whether a tag that the provider would accept as it is goes out unchanged (`Plain`), as the Resend-compatible API
+    /// requires. Otherwise two hyphens in a row are escaped too, so that the escaping can be reversed.
     pub tag_spelling: Spelling,
     /// The recipient's time zone, as the caller named it. It is not part of the fingerprint.
     pub time_zone: Option<String>,

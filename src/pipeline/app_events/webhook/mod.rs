@@ -2,15 +2,15 @@
 //!
 //! A *delivery* is one event that still has to reach one endpoint. A *run* posts deliveries in a Worker invocation of
 //! its own, so that a slow endpoint delays no mail. A run starts after any work that may have written an event, and
-//! once a minute (each *tick*). Each endpoint goes through these steps independently (`run/`):
+//! once a minute. `run/` takes each endpoint through these steps independently, and this file has steps 2 and 3:
 //!
 //! 1. *Lease* (one transaction): create deliveries for new events, and lease those that are due. After a crash the
 //!    lease expires, and a later run picks them up.
 //! 2. *Post* each event. After a crash the app receives it again, with the same id.
 //! 3. *Settle* (one transaction): delete the deliveries that were accepted or filtered out, and schedule retries for
 //!    the rest.
-//! 4. *Start the next run*, if this one has used up its time or its subrequests. After a crash the next tick starts
-//!    one.
+//! 4. *Start the next run*, if this one has used up its time or its subrequests. After a crash one starts within a
+//!    minute anyway.
 
 mod connections;
 mod run;
@@ -58,7 +58,8 @@ async fn post(
     post_once(world, endpoint, &event.id, &event.body()).await
 }
 
-/// Posts a body once, with a signature. An app's handler is called through a service binding, and needs none.
+/// Posts a body once, signed so that the app can tell that it comes from Sealpost. Only a *handler* needs no signature:
+/// it is a method of the app's Worker that is called through a service binding, not over the internet.
 pub(super) async fn post_once(
     world: &impl World,
     endpoint: &AppEndpoint,
@@ -85,8 +86,7 @@ pub(super) async fn post_once(
     }
 }
 
-/// Step 3: stores the results. A delivery that was not attempted is due again at once. Returns false if the write
-/// failed.
+/// Step 3: stores the results of the deliveries that were leased with `token`. Returns false if the write failed.
 async fn settle(world: &impl World, token: &str, results: Vec<DeliveryResult>) -> bool {
     if results.is_empty() {
         return true;
@@ -111,7 +111,8 @@ async fn settle(world: &impl World, token: &str, results: Vec<DeliveryResult>) -
                 log_failure(world, &event.outbox_id, error, at);
                 (at.map(Millis::get), Some(error.to_string()))
             }
-            // A due time of 0 marks a delivery that has never been attempted.
+            // The delivery has not failed, so it is due again at once. A new one gets back its due time of 0, which
+            // keeps it ahead of all retries.
             PostOutcome::NotPosted => (Some(if delivery.tries == 0 { 0 } else { now.get() }), None),
         };
         postponed.push(PostponedDelivery {

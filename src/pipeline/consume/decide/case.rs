@@ -1,6 +1,6 @@
-//! The inputs from which `decide` determines a mail's next state after a provider call: the mail's earlier attempts,
-//! its sender and recipients, and the providers that its family (its kind of mail) can use. The waits between
-//! attempts follow from that `History`.
+//! A `Case` holds the inputs from which `decide` determines a mail's next state after a provider call: the `History` of
+//! its attempts, its sender and recipients, and the providers that its family (its kind of mail) can use. This file
+//! also computes the waits between attempts from the `History`.
 
 use core::time::Duration;
 
@@ -106,7 +106,9 @@ impl History {
         backoff(base, earlier.saturating_add(1), self.random)
     }
 
-    /// Schedules the retry of a request in doubt while its idempotency key is valid, whatever the retry limit.
+    /// Schedules the retry of a request that the provider may have accepted, for example after a timeout. That is safe
+    /// while the provider remembers the idempotency key, so the retry limit does not apply. Afterwards a retry could
+    /// send the mail twice, so the mail ends as `Unknown`.
     ///
     /// The provider's `requested_wait` is capped, since waiting a day would let the key expire without any retry.
     pub(super) fn retry_while_key_is_valid(&self, requested_wait: Duration, timing: &Timing) -> Next {
@@ -123,8 +125,8 @@ impl History {
 
     /// The wait after hitting the provider's rate limit or our own.
     ///
-    /// It is `requested_wait`, or a growing back-off if that is longer, so that the mail does not return every second.
-    /// The back-off is at most half of the time until the mail expires.
+    /// It is `requested_wait` plus jitter, or a growing back-off if that is longer, so that the mail does not return
+    /// every second. The back-off is at most half of the time until the mail's deadline, which leaves time to send it.
     pub(crate) fn throttled_wait(&self, requested_wait: Duration, timing: &Timing) -> Duration {
         let backoff_wait = self
             .backoff(timing.backoff_base, self.uncounted_attempts)
@@ -141,6 +143,7 @@ impl Case {
 }
 
 impl Role {
+    /// Whether the called provider is one of a pair of primary and fallback, on either side.
     pub(super) const fn has_fallback(self) -> bool {
         matches!(self, Self::Primary | Self::Fallback)
     }
