@@ -1,5 +1,7 @@
 // Works out and validates the Worker's public address for `deploy`. A new project has a placeholder in PUBLIC_URL,
 // which the first deployment replaces in wrangler.toml.
+//
+// The address is a custom domain or `WORKER.SUBDOMAIN.workers.dev`, where the subdomain is the Cloudflare account's.
 import { Failure, sayPart } from '../lib/say.mjs';
 import { PLACEHOLDER } from '../lib/settings.mjs';
 import { Environment } from './environment.ts';
@@ -56,9 +58,7 @@ export function addressOf(environment: Environment, subdomain: string | undefine
 Nothing was uploaded. Then ${environment.deployAgain}.`);
 }
 
-/**
- * Writes PUBLIC_URL into wrangler.toml. `readFacts` has already replaced the placeholder in `environment`, in memory.
- */
+/** Saves PUBLIC_URL in wrangler.toml. `environment` already has the real address, but so far only in memory. */
 export function writeAddress(environment: Environment): void {
   const url = environment.variable('PUBLIC_URL');
   replaceIn(
@@ -79,13 +79,13 @@ Nothing was uploaded. Then ${environment.deployAgain}.`);
  */
 export function addedFlags(environment: Environment): string[] | undefined {
   const { compatibility_flags: flags = [] } = environment.config;
-  const zoneOf = (url = ''): string | undefined => /[^.]+\.workers\.dev$/.exec(hostOf(url))?.[0];
-  const ownZone = zoneOf(environment.variable('PUBLIC_URL'));
-  const zones = [environment.variable('ALARM_URL'), ...environment.webhooks.map(({ url }) => url)].map(zoneOf);
+  const subdomainOf = (url = ''): string | undefined => /[^.]+\.workers\.dev$/.exec(hostOf(url))?.[0];
+  const ownSubdomain = subdomainOf(environment.variable('PUBLIC_URL'));
+  const targets = [environment.variable('ALARM_URL'), ...environment.webhooks.map(({ url }) => url)].map(subdomainOf);
   // If the Worker's own subdomain is unknown, any workers.dev address may be on it.
-  const isInZone = zones.some((zone) => zone && zone === (ownZone ?? zone));
+  const needsFlag = targets.some((target) => target && (!ownSubdomain || target === ownSubdomain));
   // A `global_fetch_…` flag that the user has set is left as it is.
-  return isInZone && !flags.some((flag) => flag.startsWith('global_fetch_'))
+  return needsFlag && !flags.some((flag) => flag.startsWith('global_fetch_'))
     ? [...flags, 'global_fetch_strictly_public']
     : undefined;
 }

@@ -15,6 +15,7 @@ const POLL_MS = 2_000;
 export async function untilItWorks(deploying: Deploying): Promise<string[]> {
   const { url, databasePlan, shell } = deploying;
   const expected: string[] = [];
+  // When the mails move to a new database, that stays closed until their backup has been restored into it.
   if (awaitsBackup(databasePlan.startCondition)) expected.push('database_closed');
   // Cloudflare's CI generates no tokens, so it is normal there that no app has one yet.
   if (isWorkersBuilds(shell)) expected.push('producer_door_closed');
@@ -47,8 +48,10 @@ export async function pollHealth(
 /** Explains a response to `/health` that did not come from the uploaded version. */
 function explainOtherResponse(url: string, health: JsonResponse<Health>): string {
   const otherVersionFault = `another Sealpost responds at ${url}: the version before, which can take minutes to end, or another Worker, if PUBLIC_URL is wrong`;
+  // Every Sealpost responds with a list of `troubles`, even if it is empty.
   if (health.body.troubles) return otherVersionFault;
-  const dnsHint =
-    health.status === 0 && health.error !== BOT_CHALLENGE ? '. A new name can take some minutes to work' : '';
+  // Status 0 means that nothing responded, or that Cloudflare showed a bot challenge, which proves that DNS works.
+  const isUnreachable = health.status === 0 && health.error !== BOT_CHALLENGE;
+  const dnsHint = isUnreachable ? '. A new name can take some minutes to work' : '';
   return (faultOf(url, health) ?? otherVersionFault) + dnsHint;
 }

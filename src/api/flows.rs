@@ -34,8 +34,9 @@ pub(super) async fn respond<W: World>(
 ) -> Result<Response, Failure> {
     let json_body = || read_json(request).map_err(Response::uncached);
     let response = match flow {
-        // Applications come from public forms and belong to no app. An isolated app (`isolated_caller` is set) sees
-        // only its own data, so it may not access them.
+        // An app may access a flow's records only if it may send that flow's kind of mail (`caller_may_use`). An
+        // *isolated* app is further restricted to its own data. That excludes all applications, because they come from
+        // public forms and belong to no app.
         Flow::ListApplications | Flow::ShowApplication(_) | Flow::Decide(_)
             if config.isolated_caller().is_some() || !config.caller_may_use("application_decision") =>
         {

@@ -38,8 +38,9 @@ pub struct Email {
     pub mail: StoredMail,
 }
 
-/// Reads one of an app's mails. `names` are all the names under which the app's mails are stored. Returns `None` if
-/// there is no such mail, or if its content has been deleted.
+/// Reads one of an app's mails. Returns `None` if there is no such mail, or if its content has been deleted.
+///
+/// A mail's owner is stored as the app's name or as the id of one of its tokens, so `names` lists all of these.
 pub async fn read_email(database: &impl Database, names: &[String], id: &str) -> Result<Option<Email>, DatabaseError> {
     read_first(database, query!("emails/one", names = json(&names), id)).await
 }

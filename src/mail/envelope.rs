@@ -12,8 +12,8 @@ pub const VERSION: u32 = 1;
 /// The longest body that is read. An envelope has about 100 bytes; trace ids may add some.
 pub const BODY_BYTES_MAX: usize = 4_096;
 
-/// A binary body is stored for inspection as text with this prefix, so `read` rejects that text too. No JSON begins
-/// with it.
+/// Marks a body that did not arrive as text, such as an object that another program put on the queue. The Worker
+/// converts it to text with this prefix, so that it can be stored for an operator to inspect. No JSON begins with it.
 pub const NOT_TEXT_MARK: &str = "(not a text) ";
 
 /// A queue message as it is written and read, always as JSON text.
@@ -66,8 +66,8 @@ impl Envelope {
         serde_json::json!({ "kind": self.kind, "version": self.version, "outboxId": self.outbox_id }).to_string()
     }
 
-    /// Parses a message body, which is `None` if it is not text. Unknown keys are ignored: a newer release may add
-    /// some.
+    /// Parses a message body. One that did not arrive as text is `None` or begins with [`NOT_TEXT_MARK`]. Unknown keys
+    /// are ignored: a newer release may add some.
     pub fn read(body: Option<&str>) -> Result<Self, EnvelopeError> {
         let text = body
             .filter(|text| !text.starts_with(NOT_TEXT_MARK))

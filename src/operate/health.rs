@@ -151,12 +151,15 @@ fn find_troubles(stored: &HealthData, pauses: &[Pause], config: &Config, now: Mi
         .collect()
 }
 
-/// Whether a pause affects enough mail to be reported. Its `scope` is `*` (all mail), a family (kind of mail), or
-/// `provider:NAME`.
+/// Whether a pause affects enough mail to be reported. That depends on its `scope`:
+///
+/// - `*` (all mail): always.
+/// - A family (kind of mail): only if the pause began automatically, or with the restore of a backup. An operator's own
+///   pause of one family is not reported.
+/// - `provider:NAME`: only if some family that uses this provider has no unpaused one left. Otherwise its mails still
+///   go out through the other provider.
 fn affects_enough_mail(pause: &Pause, all_pauses: &[Pause], config: &Config) -> bool {
     let Some(paused_provider) = pause.scope.strip_prefix(PAUSE_PREFIX) else {
-        // A pause of all mail always counts. A family's counts if it began automatically, or with the restore of a
-        // backup.
         return pause.scope == "*" || pause.set_by == "system" || Cause::Restored == pause.reason.as_str();
     };
     let is_paused = |provider| {
@@ -164,8 +167,8 @@ fn affects_enough_mail(pause: &Pause, all_pauses: &[Pause], config: &Config) -> 
             .iter()
             .any(|other| other.scope == pause_scope(provider) && !other.is_lifted())
     };
-    // A provider's pause counts if it leaves some family without a working provider. Without a fallback, such a pause
-    // is a leftover, which the relay's next run deletes.
+    // A single provider is paused only in a deployment with a fallback provider. If the fallback has since been
+    // removed, the pause is a leftover, which the next tick deletes.
     config.providers.fallback.is_some()
         && config.policy.families().any(|family| {
             let providers = || config.providers.candidates_for(family.name);
@@ -177,12 +180,15 @@ fn affects_enough_mail(pause: &Pause, all_pauses: &[Pause], config: &Config) -> 
 fn needs_attention(pause: &Pause, config: &Config, now: Millis) -> bool {
     let mut ends_at = Millis::new(pause.until);
     if pause.set_by == "system" {
-        // The next probe may renew an automatic pause.
+        // During an outage, an automatic pause expires and is then renewed by a failed probe. It counts as active in
+        // between, or `/health` would briefly report that all is well.
         ends_at = ends_at.plus(config.timing.tick.saturating_mul(PROBE_TICKS));
     }
     // A provider's pause lasts until a probe succeeds.
     let is_active = !pause.is_lifted() && (ends_at > now || pause.scope.starts_with(PAUSE_PREFIX));
-    is_active && (alarms_at_once(&pause.reason) || now.since(Millis::new(pause.created_at)) > LATE_MAX)
+    let needs_operator = alarms_at_once(&pause.reason);
+    let has_lasted_too_long = now.since(Millis::new(pause.created_at)) > LATE_MAX;
+    is_active && (needs_operator || has_lasted_too_long)
 }
 
 const fn trouble_of(error: &DatabaseError) -> Trouble {

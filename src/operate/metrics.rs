@@ -16,7 +16,6 @@ use crate::ports::database::DatabaseError;
 /// The content type of the text format.
 const CONTENT_TYPE: &str = "text/plain; version=0.0.4; charset=utf-8";
 
-/// Milliseconds of a second.
 const MS_PER_SECOND: i64 = 1_000;
 
 /// A delivery metric: its name, its Prometheus type, the function that reads its value, and its help text.
@@ -53,7 +52,8 @@ const OUTCOMES: [Outcome; 4] = [
 /// The counters of duplicates, as (stored name, label value). A request is a duplicate if its idempotency key is known,
 /// or if the app gave it the same id as a mail that still waits (`send_id`).
 const DUPLICATES: [(&str, &str); 2] = [("duplicate", "key"), ("send_id_duplicate", "send_id")];
-/// The counters of shadow mode, as (stored name, label value). `window_closed` means that the sending period had ended.
+/// In shadow mode, a family (kind of mail) is on trial: its mails are recorded but never sent. These counters, as
+/// (stored name, label value), show how many would not have gone out anyway. `window_closed` means past the deadline.
 const SHADOW: [(&str, &str); 3] = [
     ("shadow_duplicate", "duplicate"),
     ("shadow_recipient_suppressed", "recipient_suppressed"),
@@ -152,7 +152,6 @@ fn text(metrics: &Metrics, now: Millis) -> String {
         "How long the oldest due bulk mail has waited for the rate limit; 0 if there is none.",
         &age(figures.bulk_waiting_since),
     );
-    // In shadow mode, a family's mails are recorded but never sent, as a trial.
     text.declare(
         "sealpost_shadow_would_suppress_total",
         "counter",

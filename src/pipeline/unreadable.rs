@@ -1,6 +1,8 @@
-//! Quarantines queue messages and provider events that cannot be parsed: they are stored for an operator to inspect,
-//! and only then acknowledged. If storing fails, they are retried. A valid queue message is an *envelope* with a mail's
-//! id.
+//! Quarantines queue messages and provider events that cannot be processed: they are stored for an operator to inspect,
+//! and only then acknowledged. If storing fails, they are retried.
+//!
+//! A valid queue message is an *envelope*: JSON with a mail's id. A message is quarantined if it is no envelope, or if
+//! no mail has that id.
 
 use std::collections::BTreeMap;
 
@@ -31,8 +33,10 @@ const STATEMENT_BYTES_MAX: usize = crate::db::LIST_BYTES_MAX;
 
 /// The messages of one batch of a queue, and what becomes of each. A message is retried unless something else is decided.
 pub(super) struct Batch<'a> {
+    /// Which queue they came from: `queue` or `dead_letter_queue`.
     source: &'static str,
     messages: &'a [ReceivedMessage],
+    /// One for each message, in the same order.
     pub(super) decisions: Vec<AckOrRetry>,
 }
 
@@ -94,7 +98,8 @@ impl<'a> Batch<'a> {
         let mut inputs: Vec<UnreadableInput> = Vec::new();
         for &(index, reason) in entries {
             let body = self.body(index);
-            // The origin is the id of the missing mail. A body that is no envelope has none.
+            // A valid envelope gets here only if its mail does not exist. That mail's id is stored as the entry's
+            // `origin`.
             let origin = Envelope::read(Some(body)).ok().map(|envelope| envelope.outbox_id);
             let input = quarantined_body(self.source, reason, origin, body);
             log_quarantined(world, reason);

@@ -3,6 +3,9 @@
 //!
 //! An error text can fail a mail permanently only through a phrase listed here or in the provider's module. If a phrase
 //! is missing from the lists, the mail is retried instead of lost.
+//!
+//! A list of keywords is one string, separated by `|`. A keyword matches the start of a word: `verif` finds "verify"
+//! and "verified". With a trailing space it matches only a whole word: `plan ` does not find "planned".
 
 use core::net::Ipv4Addr;
 
@@ -17,8 +20,9 @@ const SIZE: &str = "too large|too big|message size|mail size|message length|mess
 const CONTENT: &str = "virus|malware|infected|phishing|content |attachment|field|header|tag |tags |line too long|\
     illegal address|illegal char|missing final|invalid email address|invalid domain name|address contains|domain contains";
 
-/// Misleading stock phrases, and their replacements. For example, Postfix writes "recipient address rejected" whatever
-/// the reason is.
+/// Stock phrases whose words would blame the wrong party, and their replacements. For example, "the account you tried
+/// to reach" and "mailbox size limit exceeded" are about the recipient's account and limit, not ours. And Postfix
+/// writes "recipient address rejected" whatever the reason is.
 const IDIOMS: [(&str, &str); 7] = [
     (" your account ", " client "),
     (" mailbox size limit exceeded ", " mailbox full "),
@@ -54,8 +58,7 @@ impl Words {
         Self(IDIOMS.into_iter().fold(words.to_ascii_lowercase(), replace_idiom))
     }
 
-    /// Whether the text contains one of the `|`-separated phrases at the start of a word. A phrase with a trailing
-    /// space must also end at the end of a word.
+    /// Whether the text contains one of the `|`-separated keywords.
     pub(super) fn contains_any(&self, phrases: &str) -> bool {
         phrases.split('|').any(|phrase| self.0.contains(&format!(" {phrase}")))
     }

@@ -146,8 +146,11 @@ async fn a_call_in_doubt_is_repeated_unchanged_after_a_refusal_that_blames_no_ma
 #[tokio::test]
 async fn a_refused_retry_leaves_mails_unknown_if_the_first_call_may_have_succeeded() {
     const BAD_ADDRESS: (&str, &str) = ("validation_error", "Invalid `to` field.");
-    // Columns: the first call's fault, and the retry's refusal. No row proves that the first call was refused too: a
-    // file may have been fetchable then, and `ok_without_id` and `in_progress` suggest that the call was accepted.
+    // Columns: the first call's fault, and the retry's refusal. No row proves that the first call was refused too:
+    //
+    // - A file that cannot be fetched now may have been available then.
+    // - A bad address would normally prove it. But the provider responded to the first call with a success that lacked
+    //   an id, or said that it was still in progress, and both suggest that it was accepted.
     for (first, (name, message)) in [
         (
             "accept_then_drop",
@@ -175,6 +178,8 @@ async fn an_event_outweighs_a_refusal_even_if_it_comes_during_the_call() {
     world.consume_all_once().await;
     world.clock.advance(10 * MINUTE);
     refuse_next_call(&world, "validation_error", "Invalid `to` field.");
+    // Hold back the retry's refusal until an event has proved that the first call was accepted. The mailer clears this
+    // flag when the retry begins.
     world.mailer.hold_next_response.set(true);
     let event = async {
         while world.mailer.hold_next_response.get() {
@@ -221,7 +226,8 @@ async fn forget_removes_a_mail_from_a_stored_batch_once_the_batch_cannot_be_retr
     let messages = message_ids(&world);
     let forget = async |address: &str| forget_address(&world, address).await.body;
 
-    // The first mail is proved sent, so its content (`letters`) can be erased. Its part of the batch stays (`open`).
+    // An event proves the first mail sent, so `forget` erases its content (`letters`). But the stored batch has that
+    // text too, and must stay unchanged for the retry of the other two. The response counts this as still `open`.
     post_provider_event(&world, "evt_0", &messages[0], "email.delivered", json!({})).await;
     let before = stored_requests(&world).await;
     let result = forget("n0@example.com").await;

@@ -31,8 +31,8 @@ pub struct LeaseRequest<'a> {
     pub token: &'a str,
     /// When the lease ends.
     pub until: Millis,
-    /// Detects slow endpoints. If another run's lease expires before this time, that run has been posting for longer
-    /// than a fast endpoint needs, and `Delivery::is_behind` is set.
+    /// A time shortly before `until`, which serves to detect slow endpoints. All leases are equally long, so one that
+    /// ends before this time was taken a while ago. If another run still holds such a lease, its endpoint is slow.
     pub recent_lease_ends_from: Millis,
 }
 
@@ -45,7 +45,8 @@ pub struct Delivery {
     pub tries: u32,
     /// When the attempts began.
     pub since: Millis,
-    /// Whether its endpoint has a backlog: deliveries that failed, or that another run has held for a while.
+    /// Whether its endpoint is slow or has failed deliveries. When endpoints compete for a connection and are otherwise
+    /// equal, such a one comes last.
     pub is_behind: bool,
 }
 
@@ -54,7 +55,7 @@ pub struct Delivery {
 pub struct Leased {
     /// One entry for each requested endpoint.
     pub shares: Vec<Share>,
-    /// Whether more new events follow.
+    /// Whether some events have yet to be turned into deliveries.
     pub has_more_events: bool,
 }
 
@@ -86,20 +87,20 @@ pub async fn lease(
     } = *request;
     let endpoint_names = Vec::from_iter(config.app_endpoints.iter().map(|endpoint| &endpoint.name));
     let mut transaction = TransactionBuilder::write();
-    // The first two steps act only on first use: they initialise the event log (feed) and the webhook's cursor in it.
-    // The next two create deliveries for the `WINDOW_ROWS` events after the cursor, and advance the cursor.
+    // On first use only: initialise the feed (the log of events for apps), and the webhook's cursor in it.
     start_feed(&mut transaction, now.minus(config.timing.retention));
     transaction.add(query!(
         "app_events/start_webhook",
         since = now.minus(FIRST_RUN_LOOKBACK),
         rows_max = EARLIER_ROWS_MAX
     ));
+    // Create deliveries for the `WINDOW_ROWS` events after the cursor, and then advance the cursor past them.
     transaction.add(query!(
         "app_events/create_deliveries",
         now,
         window = WINDOW_ROWS,
         endpoints = json(&endpoint_names),
-        // The events of isolated apps never go to the endpoint that the other apps share.
+        // An isolated app's mails are kept apart from those of other apps, so its events never go to a shared endpoint.
         isolated_apps = json(&config.isolated_app_names()),
         apps = json(&Vec::from_iter(config.app_tokens.names()))
     ));

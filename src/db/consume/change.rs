@@ -1,5 +1,6 @@
-//! Writes the new states that a consumer has chosen for the mails that it has claimed (leased), such as `sent` or
-//! `retry`, and closes their attempts.
+//! Saves a queue consumer's results. The consumer has *claimed* (leased) some mails, and opened an *attempt* (the
+//! record of one provider call) for each that it tried to send. This file closes each attempt by storing its outcome,
+//! and writes each mail's new state, such as `sent` or `retry`.
 
 use serde::Serialize;
 
@@ -17,7 +18,7 @@ use crate::mail::wait::Wait;
 pub struct Change {
     /// The mail.
     pub id: String,
-    /// The attempt to close, in case it was opened.
+    /// The id of the attempt to close. No such attempt exists if the mail was delayed or stopped before one was opened.
     pub attempt: String,
     /// How the attempt ended.
     pub outcome: Outcome,
@@ -61,13 +62,15 @@ pub struct Change {
     /// For `retry`: the recipients whom the new request omits, as indexes into `to`, `cc` and `bcc` concatenated.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub omitted_from_retry: Vec<usize>,
-    /// For a mail that was, or may have been, accepted with `bounces`: the indexes of everyone who did not get it.
+    /// If the provider refused some recipients, but accepted or may have accepted the mail for the rest: the indexes of
+    /// everyone who did not get it.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub unreached_recipients: Vec<usize>,
     /// The recipients whom the provider has refused one by one.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub bounces: Vec<Bounce>,
-    /// Whether the response proves that no earlier attempt of the request was accepted.
+    /// Whether the response proves that no earlier attempt was accepted either. For example, the first attempt times
+    /// out, and the second is refused as malformed. Both sent the same bytes, so the mail was certainly not sent.
     #[serde(skip)]
     pub proves_unsent: bool,
 }
@@ -141,6 +144,7 @@ pub(in crate::db) fn add(
         transaction.add(query!("consume/note_unreached_recipients", changes = partly_refused));
     }
     if let Some(refused) = matching(|change| !change.bounces.is_empty()) {
+        // Block further mail to the addresses that do not exist.
         transaction.add(query!("consume/suppress", changes = &refused, now));
         transaction.add_all(record_smtp_bounces(&refused, now));
     }

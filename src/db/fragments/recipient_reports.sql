@@ -1,17 +1,23 @@
--- Query: the provider's latest report of each type (`news`) about each recipient of the mail `o`, if it has several.
--- `detail` is the kind of bounce, and `is_refusal` marks one that is certainly not an out-of-office reply.
+-- Query: what the provider has reported about each recipient of the mail `o`, such as 'delivered' for Ann and 'bounced'
+-- for Bob. A mail with a single recipient gives no rows, because it has none in `outbox_recipients`.
+--
+-- `news` is the report's type, `detail` the kind of bounce, and `is_refusal` marks a bounce that is certainly not an
+-- out-of-office reply.
 
--- The reports that are still stored, in `receipts`.
+-- The reports that are still stored, in `receipts`. Of repeated reports, only the latest is returned.
 SELECT r.recipient_hash AS hash, r.news, r.detail, r.is_refusal, max(r.at) AS at
 FROM outbox_recipients addressee
--- {counts_for_delivery} filters out irrelevant events about another copy of the mail.
+-- A mail may have gone out twice. {counts_for_delivery} leaves out the reports that then do not affect its result, such
+-- as the failure of one copy when the other was delivered.
 CROSS JOIN receipts r ON r.outbox_id = o.id AND r.recipient_hash = addressee.recipient_hash
   AND {counts_for_delivery}
--- {recipient_is_certain} is true if `r` is certainly about the recipient that it names.
+-- Some providers name the mail's `to` even if somebody in `cc` bounced. {recipient_is_certain} is true if `r` cannot be
+-- such a report.
 WHERE addressee.outbox_id = o.id AND {recipient_is_certain}
 GROUP BY hash, news, detail, is_refusal
 UNION ALL
--- Old reports are deleted, but a bounce or complaint that blocked an address can still be read from its history.
+-- Old reports are deleted. But if a bounce or complaint blocked an address, the history of blocked addresses still
+-- shows which recipient it was about.
 SELECT history.recipient_hash, history.reason AS news, NULL AS detail, 0 AS is_refusal, history.at
 FROM outbox_recipients addressee
 CROSS JOIN suppression_history history ON history.recipient_hash = addressee.recipient_hash

@@ -1,8 +1,9 @@
-//! Deletes old mails completely, with their deduplication keys, after `DELETE_AFTER_DAYS`. Their content is already
-//! gone by then: see `prune.rs`.
+//! Deletes old mails completely, with their deduplication keys, after `DELETE_AFTER_DAYS`. An earlier clean-up,
+//! *pruning*, has already removed their content and attempts.
 //!
-//! A *pass* walks the table `outbox` from its oldest mail, one page per transaction, driven by the job that runs every
-//! minute (a *tick*). This needs no extra index on `outbox`, and a mail that must be kept does not block later ones.
+//! A *pass* walks the table `outbox` from its oldest mail, one page per transaction. This needs no extra index on
+//! `outbox`, and a mail that must be kept does not block later ones. Passes are driven by a job that runs every minute;
+//! a *tick* is one run of it.
 
 use core::time::Duration;
 
@@ -15,14 +16,15 @@ use crate::ports::database::{Database, DatabaseError, Statement};
 const ROWS_MAX: i64 = 250;
 /// The interval between passes. They are not run more often, because each rereads the old mails that must be kept.
 const PASS_INTERVAL: Duration = Duration::from_secs(3_600);
-/// The delay if the very first deletion fails. It is long because the cause may be an index whose creation times out,
-/// blocking all mail on each attempt.
+/// The delay if the very first deletion fails. That one builds the indexes that deletion needs, and blocks all mail
+/// meanwhile. If it has timed out, a retry every hour would block mail again and again.
 const FIRST_PASS_RETRY_AFTER: Duration = Duration::from_secs(86_400);
 
-/// The tables that need an index on `outbox_id` only for deletion.
+/// The tables that need an index on `outbox_id` only for deletion. Without the one on `intent_keys`, for example, the
+/// foreign key check would scan all deduplication keys for each deleted mail.
 ///
-/// The indexes are created here and not by a migration, because they add a write to every mail. Without the one on
-/// `intent_keys`, the foreign key check would scan all keys for each deleted mail.
+/// The indexes add a write to every mail. They are created here and not by a migration, so that a deployment that
+/// deletes nothing does not pay for them.
 const INDEXED: [&str; 5] = [
     // These rows are deleted with their mail.
     "intent_keys",

@@ -30,7 +30,7 @@ const WINDOW: Duration = Duration::from_millis(1_000);
 
 /// The configured families: `news` is live (being sent), `code` is live and urgent, and `held` is on hold. The tests
 /// use `gone` for a family that is not configured.
-static KINDS: LazyLock<[FamilyVersion; 3]> = LazyLock::new(|| {
+static FAMILIES: LazyLock<[FamilyVersion; 3]> = LazyLock::new(|| {
     [("news", Mode::Live), ("code", Mode::Live), ("held", Mode::Hold)].map(|(name, mode)| FamilyVersion {
         family: Family {
             name,
@@ -72,7 +72,7 @@ pub(crate) fn conditions() -> Conditions<'static> {
         pauses: Vec::new(),
         suppressions: Vec::new(),
         settings: SendSettings {
-            families: &*KINDS,
+            families: &*FAMILIES,
             providers: &PROVIDERS,
             provider_scope: "main",
             isolated_crashes_max: 3,
@@ -281,7 +281,7 @@ fn each_reason_to_stop_a_mail_gives_its_final_state() {
         ..awaiting_retry("timed_out", SOON)
     };
     let crashing = Mail {
-        // This reaches `isolated_crashes_max`.
+        // The mail has crashed a Worker as often as `conditions()` allows.
         isolated_crashes: 3,
         ..claimed(PAST)
     };

@@ -8,10 +8,13 @@ use crate::mail::message::address::{self, Address};
 use crate::mail::message::recipients::RECIPIENTS_MAX;
 use crate::provider::json::{as_list, value_at};
 
-/// Returns the only recipient in `to` or, if there are several, the only one that the event's details mention.
+/// Finds the recipient in an event's `data`. Its `to` may list several, even if only one of them bounced.
 ///
-/// `EventRecipients::Unclear` means that the recipient cannot be determined, and `EventRecipients::Nobody` that `to`
-/// has no valid address.
+/// - `to` has one address and nothing else: the result is that `One`.
+/// - `to` has no valid address: `Nobody`.
+/// - `to` has several addresses, or one beside an unparsed entry that could be another person: the event's details
+///   decide. If they mention exactly one of the addresses, as in "550 ann@example.com: no such user", the result is
+///   that `One`. Otherwise it is `Unclear`.
 pub(super) fn recipients(data: &Json, event_type: EventKind) -> EventRecipients {
     let entries = as_list(value_at(data, "/to"));
     let mut has_unparsed_entry = entries.len() > RECIPIENTS_MAX;

@@ -12,7 +12,8 @@ const NEVER_SHOWN: [&[u8]; 5] = [b"style", b"script", b"title", b"template", b"s
 
 /// The maximum number of selectors stored for one mail.
 const SELECTORS_MAX: usize = 10_000;
-/// An element with a longer name, in bytes, is not looked up as `name.class`: the name is copied for each class.
+/// The longest element name that is looked up as `name.class`. The name is copied once for each class, so a huge name
+/// with many classes would take quadratic time.
 const NAME_BYTES_MAX: usize = 32;
 
 /// How much of an element is visible.
@@ -35,6 +36,8 @@ pub(super) struct StyleSheet(BTreeMap<String, Style>);
 impl StyleSheet {
     /// Adds a style sheet's class rules, except those nested in at-rules such as `@media`.
     pub(super) fn read(&mut self, css: &str) {
+        // Each piece ends at a `}`, and so closes one block. In `@media print { .a { … } } .b { … }`, two blocks are
+        // open at the end of the piece with `.a`, which is skipped, and one at the end of the piece with `.b`.
         let mut open_blocks = 0;
         for rule in without_comments(css).split('}') {
             open_blocks += rule.matches('{').count();
@@ -57,7 +60,8 @@ impl StyleSheet {
 
     pub(super) fn visibility(&self, tag: &StartTag<()>) -> Visibility {
         let style = self.style_of(tag);
-        // This covers `table`, `tbody`, `tr`, `td` and so on.
+        // Tables grow with their content, so `height:0` does not hide them. The first letter is a rough test for
+        // `table`, `tbody`, `tr`, `td` and so on.
         let is_table_part = tag.name.starts_with(b"t");
         if NEVER_SHOWN.contains(&tag.name.as_slice())
             || attribute(tag, "hidden").is_some()

@@ -140,7 +140,9 @@ impl Worker {
 struct Features {
     /// The families (mail types).
     policy: &'static Policy,
+    /// Whether there is a file store (R2) for large attachments.
     has_store: bool,
+    /// Whether `ALLOWED_RECIPIENTS` is set.
     is_restricted: bool,
 }
 
@@ -179,7 +181,8 @@ fn record_invocation(
     }
 }
 
-/// Combines the instance and the deployment of limits into one number, because a change of either starts a new isolate.
+/// Returns a number that changes whenever a new isolate starts: when new limits are deployed, or when the instance
+/// restarts, which gives it a new `task_group`.
 fn isolate_id(instance: Instance, limits: Option<&DeployedLimits>) -> u64 {
     let deployment_number = limits.map_or(0, |limits| u64::from(limits.number));
     (deployment_number << 32) + instance.task_group

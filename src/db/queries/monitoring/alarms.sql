@@ -1,7 +1,8 @@
 -- Lists the active alarms, with the details that their messages need. For example, the alarm 'sending_paused' comes
 -- with the reason for the pause, and the mail whose failure began it.
 WITH paused AS (
-  -- The system's pauses, each with the code of its alarm.
+  -- The pauses that Sealpost began by itself, each with the code of its alarm. `scope` is what is paused: all mail
+  -- ('*'), one provider ('provider:NAME'), or one family (kind of mail).
   SELECT
     iif(scope LIKE 'provider:%', 'provider_down', 'sending_paused') AS code,
     -- {rate_reasons} lists the reasons of pauses for too many bounces or complaints.
@@ -13,7 +14,7 @@ WITH paused AS (
 SELECT
   -- `figure` is the measured value, such as a count or a delay. `told_at` is when the alarm was last reported.
   code, figure, since, told_at,
-  -- Whether the alarm is to be reported by this run.
+  -- Whether the alarm is to be reported now, in which case `told_at` has already been set to :now.
   coalesce(told_at = :now, 0) AS is_new,
   -- The state of the post to ALARM_URL: 0 if nothing is left to post, 1 if it failed, and 2 if it is yet to be made.
   unheard,
@@ -42,7 +43,8 @@ SELECT
     WHERE paused.code = alarms.code AND is_for_reputation
   ) AS paused_families
 FROM alarms
--- An alarm about pauses is hidden as soon as the pauses that existed at its last check (`seen_at`) have ended.
+-- A row of `alarms` reflects the last periodic check (`seen_at`), so it can outlast the pause that raised it. An alarm
+-- about pauses is therefore listed only while a pause remains that existed at that check.
 WHERE code NOT IN ('sending_paused', 'provider_down')
   OR EXISTS (SELECT 1 FROM paused WHERE paused.code = alarms.code AND created_at <= alarms.seen_at)
 ORDER BY since, code

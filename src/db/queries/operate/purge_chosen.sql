@@ -1,8 +1,11 @@
--- Prepares a purge: an operator's cancellation of many mails. It returns the first :rows_max mails to cancel, each with
--- the total number of matches and of those scheduled for later.
+-- Prepares a purge: an operator's cancellation of many mails. It returns the first :rows_max mails to cancel. Each row
+-- also has the number of matching mails, and of those among them that are scheduled for later.
 --
--- The operator chooses :waiting mails, :dead letters (unsent mails that wait for an operator) or both, and may name one
--- :family (kind of mail). The four parts apply the same test, and are separate only so that each can use its own index.
+-- The flag :waiting selects the mails that are still to be sent, and the flag :dead selects dead letters (mails that
+-- were given up until an operator acts). The operator may also name one :family (kind of mail).
+--
+-- The search has four parts so that each can use its own index. Each stops at :counted_max mails, so with a huge
+-- backlog the two numbers are only lower bounds.
 WITH matching AS MATERIALIZED (
   SELECT *
   -- Waiting mails, if no family is given. Only unfinished mails have a `relay_at`, the time of their next check.
@@ -19,12 +22,12 @@ WITH matching AS MATERIALIZED (
   )
   UNION ALL
   SELECT *
-  -- Waiting mails of :family, except bulk mails that are not queued yet.
+  -- Waiting mails of :family, except bulk mails (mass mailings) that still wait for their turn to be queued.
   FROM (
     SELECT id, seq, relay_at, not_before
     FROM outbox o INDEXED BY outbox_due_single
     WHERE relay_at IS NOT NULL
-      -- {skips_bulk_admission} is the index's condition. It leaves out mass mailings that wait to be queued.
+      -- {skips_bulk_admission} leaves those out, as the index does.
       AND {skips_bulk_admission}
       AND :waiting
       AND :family IS NOT NULL
@@ -35,7 +38,8 @@ WITH matching AS MATERIALIZED (
   )
   UNION ALL
   SELECT *
-  -- Those bulk mails, through an index by family, because another family may have a million.
+  -- The bulk mails that the previous part left out. They are found through an index by family, to avoid reading through
+  -- a million mails of another family.
   FROM (
     SELECT id, seq, relay_at, not_before
     FROM bulk_waiting o

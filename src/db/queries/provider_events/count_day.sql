@@ -2,10 +2,9 @@
 -- provider should have reported an event, such as a delivery, for each sent mail.
 SELECT
   :day AS day, :now AS at,
-  -- The mails ever stored.
+  -- The number of mails ever stored, which is the last sequence number that SQLite has given out.
   coalesce((SELECT seq FROM sqlite_sequence WHERE name = 'outbox'), 0) AS recorded,
-  -- The mails that exist or were deleted on purpose, which should be as many. No other regular statement reads every
-  -- mail, and this one does so through the narrowest index.
+  -- The mails that exist or were deleted on purpose. If this is less than `recorded`, mails have vanished.
   (SELECT count(*) FROM outbox) + coalesce((SELECT deleted FROM outbox_deletion WHERE id = 1), 0) AS counted,
   -- The day's sent mails, except those whose content and history have been deleted (`pruned_at`).
   (
@@ -13,7 +12,8 @@ SELECT
     FROM outbox
     WHERE settled_at >= :day AND settled_at < :end AND pruned_at IS NULL AND status = 'sent'
   ) AS sent,
-  -- Those among them that have an event, or whose provider sends none (:providers_without_events).
+  -- Those among them that have an event (`delivery` is set), or whose provider never sends any. If this is less than
+  -- `sent`, events are missing.
   (
     SELECT count(*)
     FROM outbox

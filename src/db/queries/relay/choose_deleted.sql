@@ -1,16 +1,21 @@
--- Chooses old mails to delete for the setting DELETE_AFTER_DAYS. A periodic job walks through the outbox, one page in
--- each transaction, and keeps its position (`after_seq`) and totals in the single row of `outbox_deletion`. This
--- statement stores the ids in `chosen`, and the following statements delete them.
+-- Chooses the mails to delete because they are older than the setting DELETE_AFTER_DAYS, which gives the cutoff
+-- :ended_until. A periodic job walks through the outbox from its oldest mail, one page in each transaction, and keeps
+-- its state in the single row of `outbox_deletion`:
+--
+-- - `chosen` gets the ids of this page's deletable mails. The following statements delete them.
+-- - `after_seq` is the sequence number after which the next page begins.
+-- - `deleted` counts all mails deleted so far, and `highest_seq` is their highest sequence number. Without these, the
+--   daily check for lost mails would report them as missing.
 WITH page AS MATERIALIZED (
   SELECT
     o.seq, o.id, o.created_at,
     -- `is_deletable` is whether the mail can be deleted. Each WHEN is a reason to keep it.
     CASE
-      -- Its content has not been removed yet, or it ended or was scheduled after the age cutoff :ended_until.
+      -- An earlier clean-up has yet to remove its content, or it ended or was scheduled after the cutoff.
       WHEN o.pruned_at IS NULL OR max(o.settled_at, coalesce(o.not_before, 0)) > :ended_until THEN 0
       -- Until its deadline, the row keeps an app's repeated or outdated request from being sent.
       WHEN o.not_after > :now THEN 0
-      -- The reported states of an original and its copies depend on each other.
+      -- It was sent again as a new mail, or is such a copy. The states reported for the two depend on each other.
       WHEN coalesce(o.resend_of, o.copy_of) IS NOT NULL
         OR EXISTS (SELECT 1 FROM outbox WHERE resend_of = o.id)
         OR EXISTS (SELECT 1 FROM outbox WHERE copy_of = o.id)
@@ -18,15 +23,15 @@ WITH page AS MATERIALIZED (
       -- Its provider request is still stored, so another mail of that batch is unfinished. This row is evidence of what
       -- happened to the request.
       WHEN EXISTS (SELECT 1 FROM provider_requests WHERE id = o.request_id) THEN 0
-      -- A form's record refers to it.
+      -- A stored invitation, pledge or application refers to it.
       WHEN EXISTS (SELECT 1 FROM invitations WHERE outbox_id = o.id)
         OR EXISTS (SELECT 1 FROM pledges WHERE outbox_id = o.id)
         OR EXISTS (SELECT 1 FROM applications WHERE outbox_id = o.id)
         THEN 0
       -- It still has provider events, such as a bounce.
       WHEN EXISTS (SELECT 1 FROM receipts WHERE outbox_id = o.id) THEN 0
-      -- One of its events has yet to be counted, can still be fetched by apps (after `kept_after`), or waits for an
-      -- app's webhook (`outbox_deliveries`).
+      -- An entry of its history (`events`) is still needed: the statistics have yet to count it, apps can still poll
+      -- for it (`outbox_feed`), or it has yet to be posted to an app's webhook (`outbox_deliveries`).
       WHEN EXISTS (
         SELECT 1
         FROM events event
@@ -55,6 +60,7 @@ SET
     FROM page
     WHERE is_deletable
   ),
-  -- Continue after this page. If it is short or has no old mail, reset the position to 0, which ends the walk.
+  -- A short page is the last one, and a page of only recent mails is followed by more recent ones. In both cases the
+  -- position is reset to 0, which ends the walk.
   after_seq = (SELECT iif(count(*) = :rows_max AND min(created_at) <= :ended_until, max(seq), 0) FROM page)
 WHERE id = 1

@@ -46,7 +46,9 @@ pub fn classify(response: &CallResult, now: Millis) -> ProviderResponse {
     let Some(rule) = RULES.iter().find(|rule| rule_matches(rule, status, &error)) else {
         return ambiguous(ProviderCode::StatusUnexpected);
     };
-    // `Malformed` is stronger than a refusal: no earlier call with the same bytes can have been accepted either.
+    // Suppose that a call timed out, and its retry is now refused. Usually the first call may still have sent the mail.
+    // But an error such as a missing `subject` depends only on the request's bytes, so the first call cannot have been
+    // accepted either. `Malformed` reports that certainty.
     if let Classification::MailAtFault(code) | Classification::FaultUnclear(code) = rule.classification
         && is_malformed(status, &error)
     {
@@ -92,10 +94,17 @@ fn is_malformed(status: u16, body: &ErrorBody<'_>) -> bool {
     matches!(status, 400 | 422) && MALFORMED_WORDS.iter().any(|words| body.message.contains(words))
 }
 
-/// Combines a rule's result with the keywords in the error's message. If it stays unclear whether the mail or our
-/// account is at fault, the result is `Unexplained`, which keeps the mail for a retry.
+/// Combines a rule's classification with the keywords in the error's message. The keywords matter in two cases:
+///
+/// - `MailAtFault`: the status or the error's name blames the mail. It is refused permanently, unless the message
+///   points to our account.
+/// - `FaultUnclear`: the mail is refused permanently only if the message blames it.
+///
+/// If it is not refused, the result is `UNEXPLAINED`, which keeps the mail for a retry. Otherwise one fault of our
+/// account could fail every waiting mail.
 fn apply(classification: Classification, words: &Words, requested_wait: Option<Duration>) -> ProviderResponse {
-    // Where the error's name blames the mail, "limit" and "exceed" refer to a limit on the mail.
+    // "Limit" and "exceed" usually point to our account's quota. With `MailAtFault` they refer to a limit on the mail,
+    // such as its size, so they are ignored.
     let message_points_to_account = words.without("limit|exceed").may_blame_our_account();
     // An invalid `from` does not count, because our account's configuration may be the cause.
     let message_blames_mail = words.blames_mail() && !words.contains_any("from field");
