@@ -13,7 +13,7 @@ import { hostOf } from './url.ts';
 interface ProviderSetup {
   /** The secrets that the user must supply, each with where to find it and an example of its form. */
   secrets?: Record<string, { source: string; form: string }>;
-  /** Optional secrets that are valid only together with the values of `secrets` that they came with. */
+  /** Secrets that may accompany `secrets`, such as a session token. New credentials make the saved ones obsolete. */
   optionalSecrets?: string[];
   /** The secrets that are refused as plain variables under `[vars]`. */
   neverPlain?: string[];

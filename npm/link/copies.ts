@@ -1,5 +1,7 @@
-// Reads and writes the files of dev registries: the folders in which local Workers find each other, with one file, or
-// entry, for each Worker. Other processes share these folders, so `Copies` remembers which entries it has written.
+// Copies entries between dev registries, so that an app and the local Sealpost (the stack) can call each other. A dev
+// registry is a folder in which local Workers find each other, with one file, or entry, for each Worker.
+//
+// Other processes write to the same folders, so `Copies` remembers what it has written, and deletes nothing else.
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
@@ -22,7 +24,16 @@ export class Copies {
   /** The copies that this instance has written, by path. */
   readonly #written = new Map<string, Entry>();
 
-  /** Writes these copies, by path. Deletes all earlier ones, unless another process has overwritten them. */
+  /**
+   * Makes `wantedCopies`, by path, this instance's only copies. It is called repeatedly, and each copy is in one of
+   * these cases:
+   *
+   * - It is no longer wanted: it is deleted, unless another process has overwritten it.
+   * - It is new, is missing on disk, or its original has a new text: it is written.
+   * - Another process has overwritten it: it is left alone. That happens if two dev servers of an app share a stack.
+   *   The later one keeps the entry, or the two would take it from each other forever.
+   * - Otherwise it only follows its original's modification time, so that it does not go stale.
+   */
   replaceWith(wantedCopies: Map<string, Entry>): void {
     for (const [path, { text }] of this.#written) {
       if (wantedCopies.has(path)) continue;
@@ -32,8 +43,6 @@ export class Copies {
     for (const [path, entry] of wantedCopies) {
       const onDisk = entryAt(path);
       const lastWritten = this.#written.get(path);
-      // Skip a copy that is current, or that another process has overwritten. So if two dev servers share a stack, the
-      // one that started later keeps receiving the events.
       if (onDisk && lastWritten?.text === entry.text) {
         const isOverwritten = onDisk.text !== entry.text;
         const isCurrent = +lastWritten.modifiedAt === +entry.modifiedAt;
@@ -76,7 +85,7 @@ function entryAt(path: string): Entry | undefined {
 
 export const isRunning = (pid: number): boolean => ignoringErrors(() => process.kill(pid, 0)) ?? false;
 
-/** Ignores errors, because other processes change these folders at any time. The next `sync` sees the new state. */
+/** Ignores errors, because other processes change these folders at any time. The next round sees the new state. */
 function ignoringErrors<Value>(step: () => Value): Value | undefined {
   try {
     return step();

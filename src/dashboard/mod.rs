@@ -1,8 +1,9 @@
 //! `/dashboard`: the operators' web interface. This file checks the session, the CSRF token and the role, and routes to
 //! a page. Pages are rendered on the server, and need JavaScript only to refresh the overview's figures.
 //!
-//! The pages run the same operations as the API and hold no rules of their own. An operation that changes something gets a dry
-//! run first, and runs once the person has confirmed the result. Each operation has a page under its own name.
+//! The pages run the same operations as the API and hold no rules of their own. An operation that changes something
+//! gets a dry run first, and runs once the person has confirmed the result. Each operation is reached under its own
+//! name, as in `/dashboard/cancel`.
 
 mod access;
 mod actions;
@@ -93,8 +94,10 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
         _ => return not_found(),
     };
     let (role, cookies) = (session.operator.role, request.cookie.unwrap_or_default());
+    // Pages hide personal data, such as addresses, while `reveal_note` is `None`. An operator switches it on with a
+    // note for the operator log, which a cookie then remembers. The setting `see_personal_data` keeps it on all the
+    // time, with an empty note.
     let reveal_note = if role >= Role::Support {
-        // A setting can show personal data all the time. The note for the operator log is then empty.
         session
             .reveal_note(cookies, now)
             .or_else(|| config.operators.see_personal_data.then(String::new))

@@ -130,8 +130,14 @@ impl Providers {
             .is_some_and(|account| account.takes_batches)
     }
 
-    /// Whether a provider was paused for an ambiguous failure, such as a timeout, after which a mail may or may not
-    /// have been accepted. A rate limit and an unavailable SMTP server are not ambiguous.
+    /// Whether a provider was paused for an ambiguous failure, after which a mail may or may not have been accepted.
+    /// Testing such a provider with a real mail could leave that mail's outcome unknown too.
+    ///
+    /// That applies to outages, timeouts and unclear responses. It does not apply where a mail is certainly not sent:
+    ///
+    /// - a lasting fault, such as a wrong API key;
+    /// - an SMTP server that is down;
+    /// - a rate limit.
     pub fn is_for_ambiguous_failure(&self, pause: &Pause) -> bool {
         let Some(account) = pause
             .scope

@@ -1,8 +1,9 @@
-//! The operation `retry-dead` with the scope `purged` or `failed`: retries mails that an operator canceled in bulk
-//! (purged), or that failed. Each mail keeps its row, and so its id and dates.
+//! Retries mails that have *ended*: an operator canceled them in bulk (purged them), or they failed. Each mail keeps
+//! its row, and so its id and dates. This is the operation `retry-dead` with the scope `purged` or `failed`. Its
+//! default scope, dead letters (unsent mails that wait for an operator), is handled elsewhere.
 //!
-//! A request handles one page of mails in one write. After a crash either all of them are restored or none, and a
-//! repeated request selects only mails that have not been restored.
+//! A request handles one page of mails in one write. After a crash either all of them are retried or none, and a
+//! repeated request selects only mails that have not been retried.
 
 use az::SaturatingAs;
 use serde_json::json;
@@ -39,7 +40,7 @@ pub(super) async fn retry_ended<W: World>(
     attribution: Attribution<'_>,
 ) -> Result<RetriedMails, Failure> {
     let Context { world, config, .. } = *context;
-    // Purging needs an admin, so undoing it does too, although `retry-dead` otherwise needs a lower role.
+    // The support role may run `retry-dead`, but these two scopes need an admin, as purging does.
     context.operator.require(Role::Admin)?;
     let (family, app) = (arguments.family.as_deref(), arguments.app.as_deref());
     let limit = arguments.limit.unwrap_or(RETRIES_MAX);
@@ -48,8 +49,8 @@ pub(super) async fn retry_ended<W: World>(
             "With this scope, send limit as 1 to 100, app as a name, times as RFC 3339 with an offset, and no seq, ids or class.",
         )
     };
-    let selects_dead_letters = arguments.seq.is_some() || arguments.ids.is_some() || arguments.class.is_some();
-    if selects_dead_letters || !(1..=RETRIES_MAX).contains(&limit) || !app.is_none_or(is_name) {
+    let has_dead_letter_filter = arguments.seq.is_some() || arguments.ids.is_some() || arguments.class.is_some();
+    if has_dead_letter_filter || !(1..=RETRIES_MAX).contains(&limit) || !app.is_none_or(is_name) {
         return Err(invalid());
     }
     // An app's mails are stored under its name or the id of one of its tokens.
@@ -91,6 +92,7 @@ pub(super) async fn retry_ended<W: World>(
     let known_unsendable = &[];
     let decisions = retry(world, config, &retryable_ids, status, known_unsendable, &attribution).await?;
 
+    // Every candidate is reported, so that the operator also learns which mails were not retried, and why.
     let items = candidates
         .iter()
         .map(|mail| match decisions.iter().find(|decision| decision.id == mail.id) {
@@ -99,6 +101,7 @@ pub(super) async fn retry_ended<W: World>(
                 id: Some(mail.id.clone()),
                 seq: Some(mail.seq),
                 result: STAYS_ENDED,
+                // The response needs a `&'static str`, so the database's text is looked up among the constants.
                 why: NOT_RETRYABLE_REASONS
                     .into_iter()
                     .find(|reason| mail.why_not_retryable.as_deref() == Some(reason)),

@@ -14,13 +14,13 @@ use crate::ports::subrequests::{CONSUMER_COST, INTAKE_COST, REQUEST_COST};
 const BYTES_MAX: usize = 1024 * 1024;
 /// The largest mail that the Durable Object may send itself (128 KiB), because its one thread also runs the database.
 const OFFERED_BYTES_MAX: usize = 128 * 1024;
-/// The longest claim (lease) for an inline send, because the platform ends the invocation 30 s after its response. A
-/// mail whose provider call could outlast the claim goes through the queue.
+/// A sender *claims* a mail for a limited time, in which nobody else may send it. This is the longest claim for an
+/// inline send, because the platform ends the invocation 30 s after its response.
 pub(super) const CLAIM_TIME_MAX: Duration = Duration::from_secs(25);
 /// How much of the claim must remain for the database and the rate limit, besides the provider call.
 const SPARE_TIME_MIN: Duration = Duration::from_secs(3);
-/// If more requests share a transaction, their mails are not sent inline. Each would need its own claim, and the rate
-/// limit rarely has that many free slots.
+/// Under load, concurrent API requests record their mails in one shared transaction. If more than this many do, none is
+/// sent inline: each mail would need its own claim, and the provider's rate limit rarely allows so many calls at once.
 const REQUESTS_MAX: usize = 4;
 
 /// Whether the family (the kind of mail) of this intent (a requested mail) is configured as urgent.
@@ -36,13 +36,19 @@ pub(super) fn disable_inline_send_if_busy(mails: &mut [MailToPublish], requests:
     }
 }
 
-/// Decides for one mail of a request with `mails` mails. Urgent mails qualify, and so does the only mail of a request
-/// to `/emails`, the Resend-compatible API.
+/// Decides for one mail of a request with `mails` mails. A mail qualifies if it is urgent, or is the only mail of a
+/// request to `/emails`, the Resend-compatible API. The first case that applies wins:
+///
+/// - `None`: it does not qualify, is scheduled for later, or is too large. It goes through the queue.
+/// - `OverLimits`: the settings leave no time or no subrequests for a provider call. It goes through the queue too.
+/// - `Urgent`: it is sent inline.
+/// - `IfSlotFree`: it is not urgent, so it is sent inline only if the rate limit allows a call right away.
 pub(super) fn inline_send(intent: &NewIntent, mails: usize, config: &Config, now: Millis) -> InlineSend {
     let timing = &config.timing;
     let is_urgent = is_urgent(intent, config);
     let is_single = intent.via_emails && mails == 1;
     let is_due = intent.not_before.is_none_or(|at| at <= now.get());
+    // The slowest provider call must end within the claim, even by another machine's clock, which may differ by `skew`.
     let has_time = timing.provider_timeout.saturating_add(timing.skew) <= CLAIM_TIME_MAX.saturating_sub(SPARE_TIME_MIN);
     // Cloudflare's limit on subrequests must cover recording the mail, running the consumer, and one provider call.
     let has_subrequests = timing.subrequests().has(INTAKE_COST + CONSUMER_COST + REQUEST_COST);
@@ -53,7 +59,6 @@ pub(super) fn inline_send(intent: &NewIntent, mails: usize, config: &Config, now
     } else if is_urgent {
         InlineSend::Urgent
     } else {
-        // Sent inline only if the rate limit allows a call right away.
         InlineSend::IfSlotFree
     }
 }

@@ -73,10 +73,12 @@ pub trait Mailer {
     /// Makes exactly one call, with a timeout and without retries.
     async fn send(&self, request: MailRequest<'_>) -> CallResult;
 
-    /// Like `send`, for a conversation of several steps (SMTP).
+    /// Like `send`, for SMTP, where the server cannot accept the mail before the last step of a dialogue.
     ///
-    /// `before_last_step` must be called just before the server can accept the mail. It records that moment in the
-    /// database, and returns `None` if the call has to be aborted.
+    /// `handover.before_last_step` must be called just before that step. It records the moment in the database, so a
+    /// mail whose Worker crashed earlier is known to be unsent. If it returns `None`, the call must be aborted.
+    ///
+    /// The default implementation treats the whole call as the last step.
     async fn send_in_dialogue(&self, request: MailRequest<'_>, handover: &impl Handover) -> CallResult {
         match handover.before_last_step().await {
             Some(_) => self.send(request).await,
@@ -87,8 +89,8 @@ pub trait Mailer {
     /// Queries the provider's records, in exactly one call with a timeout.
     async fn look_up(&self, provider: &'static str, query: LookUp<'_>) -> CallResult;
 
-    /// Fetches a URL, such as one in a provider's event, in one call with a timeout. The caller must have validated the
-    /// URL.
+    /// Fetches a URL, such as that of the certificate for an SES event's signature, in one call with a timeout. The
+    /// caller must have validated the URL. The default implementation always fails.
     async fn get(&self, _url: &str) -> CallResult {
         CallResult::Disconnected
     }

@@ -1,5 +1,7 @@
 //! Configures the minijinja engine (limits, escaping, filters, translated files), and renders one part of a mail with
 //! it: the subject, the HTML or the text.
+//!
+//! The templates arrive here rewritten by the *template compiler*, which runs when the project is built.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -142,7 +144,7 @@ pub(super) fn render(
 ) -> Result<String, Error> {
     let mut bounded = Bounded {
         bytes: Vec::new(),
-        capacity,
+        bytes_left: capacity,
     };
     engine.get_template(file)?.render_captured_to(data, &mut bounded)?;
     // Replace the internal markers for line breaks and right-to-left text. This can lengthen the output.
@@ -157,16 +159,16 @@ pub(super) fn render(
     Ok(text)
 }
 
-/// A buffer that fails once more than `capacity` bytes are written.
+/// A buffer that fails a write for which it has too few `bytes_left`.
 struct Bounded {
     bytes: Vec<u8>,
-    capacity: usize,
+    bytes_left: usize,
 }
 
 impl io::Write for Bounded {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        self.capacity = self
-            .capacity
+        self.bytes_left = self
+            .bytes_left
             .checked_sub(bytes.len())
             .ok_or(io::ErrorKind::FileTooLarge)?;
         self.bytes.write(bytes)

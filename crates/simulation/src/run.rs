@@ -1,6 +1,6 @@
 //! The phases of one simulated run.
 //!
-//! 1. In the fault phase, apps and operators use the Worker while faults are injected.
+//! 1. In the fault phase, apps and operators use one or more versions of the Worker while faults are injected.
 //! 2. In the quiet phase, faults stop, the last version is deployed, and every mail must reach a final state.
 //! 3. Some runs then play scripted scenarios, or skip ahead past the retention period.
 //!
@@ -98,6 +98,7 @@ fn play(sim: &Rc<Sim>) {
     let end = sim.now() + sim.plan.fault_phase_ms;
     run_until(sim, end);
     run_until_finished(sim);
+    // In some runs, operators now resolve the mails of unknown outcome and retry the dead letters.
     if people::resolve_leftovers(sim) {
         run_until(sim, sim.now() + TIDY_MS);
         run_until_finished(sim);
@@ -160,6 +161,7 @@ pub fn run_until_finished(sim: &Rc<Sim>) {
 pub fn run_until_finished_except(sim: &Rc<Sim>, is_stuck: impl Fn(&OutboxRow) -> bool) {
     sim.faults_are_over.set(true);
     sim.note(|| "all is quiet".to_owned());
+    // From now on, a due mail that is left waiting is a violation. Waits from the fault phase must not count.
     overdue::excuse_waiting_mails(sim);
     if sim.plan.delays_last_deployment {
         // Keep the old versions for a while. Mails that they hold back unsent must not delay any others.
@@ -217,7 +219,7 @@ fn deploy_last(sim: &Rc<Sim>) {
         instances.push(one);
     }
     for (number, instance) in instances.iter_mut().enumerate() {
-        // An unused task group, which makes this a new isolate.
+        // A deployment starts new isolates. Each is identified by its task group, and adding 500 gives an unused one.
         instance.task_group += 500;
         instance.version = if has_two_accounts && number % 2 == 1 {
             WorkerVersion::LastOtherAccount
@@ -262,7 +264,8 @@ pub fn finish(sim: &Rc<Sim>) -> Outcome {
     report.seeds = 1;
     report.steps = sim.kernel.steps();
     report.violations = violations.len() as u64;
-    // For the coverage report: `arrows` are the state transitions seen, and a held mail makes this one.
+    // The coverage report counts the runs that postponed a mail of `HELD_FAMILY`, which is on hold until the last
+    // version is deployed. Such a mail leaves this transition among the run's state transitions (`arrows`).
     let held = report.arrows.keys().any(|arrow| arrow == "pending -> retry");
     if held && sim.plan.facts.iter().any(|fact| fact.family == HELD_FAMILY) {
         report.count_situation("a held family was put aside");

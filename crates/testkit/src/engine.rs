@@ -22,7 +22,7 @@ const CACHED_STATEMENTS_MAX: usize = 500;
 const ROW_BYTES_MAX: i32 = 5_000_000;
 
 /// The longest argument that Sealpost's other database, a Durable Object, accepts. It is enforced here so that
-/// statements work on both. The parameter `:long_text` is exempt.
+/// statements work on both. The parameter `:long_text` is exempt, because the object stores its value in parts.
 const ARGUMENT_BYTES_MAX: usize = 2_000_000;
 
 /// The maximum total size of the texts and blobs in one response of a real server.

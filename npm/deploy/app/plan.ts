@@ -2,7 +2,7 @@
 // mail, and Sealpost to call the app's event handler.
 //
 // Cloudflare refuses a binding to a Worker that does not exist. So the first time, Sealpost is uploaded without its
-// binding, then the app is deployed, and then Sealpost again. A missing entrypoint fails only when it is called.
+// binding, then the app is deployed, and then Sealpost again.
 //
 // The app's bindings to Sealpost are called senders here, and Sealpost's bindings to the app are called handlers.
 import { parseSettings } from '../../lib/parser.mjs';
@@ -14,8 +14,9 @@ import { findPendingApp, type PendingApp, sendersOf } from './pending.ts';
 import { checkRemovedBindings } from './removed-bindings.ts';
 
 export interface AppPlan {
-  /** The bindings whose Worker does not exist yet. */
+  /** The handlers that Sealpost's first upload leaves out, because their Worker does not exist yet. */
   deferred: Service[];
+  /** Set if the app has to be deployed too, because it does not exist or lacks a binding or entrypoint. */
   pendingApp?: PendingApp;
   warnings: string[];
 }
@@ -23,6 +24,7 @@ export interface AppPlan {
 /** Checks the app against `environment`, the part of Sealpost's wrangler.toml that is being deployed. */
 export function planApp(facts: Facts): AppPlan {
   const { environment } = facts;
+  // `local` is the app in whose folder this Sealpost project lies. `localFault` says why it could not be read.
   const { local, localFault, workers } = facts.app;
   const config = local && configFor(environment, local);
   // Null marks a Worker that does not exist at Cloudflare.
@@ -39,7 +41,13 @@ export function planApp(facts: Facts): AppPlan {
   return { deferred, pendingApp: findPendingApp(facts), warnings };
 }
 
-/** Finds handlers that lead to production's app, or would replace a working binding with one to a missing Worker. */
+/**
+ * Finds two mistakes in the Worker that a handler names:
+ *
+ * - An environment such as staging names production's app, which would then get events about test mails.
+ * - A handler that is already deployed now names a missing Worker, as after a typo. It would be left out of the upload,
+ *   and the app would stop getting events.
+ */
 function handlerFaults({ environment, bindings, app }: Facts, deferred: Service[]): string[] {
   return environment.handlers.flatMap(({ binding, service }) => {
     const prefix = `${binding} under [[${environment.table('services')}]] of wrangler.toml names ${service}`;
@@ -62,6 +70,7 @@ function appFaults(
   const senders = sendersOf(config);
   const ourSenders = senders.filter(({ service }) => service === name);
   const theApp = `The app ${config.name} (${file})`;
+  // Without a sender that names this Sealpost, the app is still meant to use it if Sealpost is set up for bound apps.
   const shouldSendThroughUs = ourSenders.length > 0 || environment.usesBindings;
   if (!senders[0] || !shouldSendThroughUs) return [];
   if (!ourSenders[0])
@@ -72,10 +81,10 @@ function appFaults(
     return [
       `${theApp} has another account_id than ${name}, and a binding stays within one account. Put the same one at the top of wrangler.toml.`,
     ];
-  const handler = environment.handlers.find(({ service }) => service === config.name && workers[service] === null);
-  if (handler && config.pages_build_output_dir)
+  const deferred = environment.handlers.find(({ service }) => service === config.name && workers[service] === null);
+  if (deferred && config.pages_build_output_dir)
     return [
-      `${theApp} is a Pages project, which no Worker can bind. Remove ${handler.binding} from wrangler.toml, and take events by a webhook.`,
+      `${theApp} is a Pages project, which no Worker can bind. Remove ${deferred.binding} from wrangler.toml, and take events by a webhook.`,
     ];
   const { boundApps } = parseSettings(vars);
   return ourSenders.flatMap(({ binding, props }) => {

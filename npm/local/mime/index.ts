@@ -34,7 +34,10 @@ interface Rule {
 
 export class MimeProviders {
   readonly #callModel: Ask;
-  /** The original recipients of each SES mail, by idempotency key, until `restore` passes them to the inbox. */
+  /**
+   * SES reports events for every recipient, but the model names only addresses in `to`. So an SES mail is submitted
+   * with `cc` and `bcc` merged into `to`. This map keeps the original lists for the inbox, by idempotency key.
+   */
   readonly #unmergedRecipients = new Map<string | null, Recipients>();
   #topic: Topic | undefined;
 
@@ -44,8 +47,12 @@ export class MimeProviders {
   }
 
   /**
-   * The model posts Resend events for every mail with the global `fetch`. An SES mail's events become SNS
-   * notifications, and an SMTP mail's are dropped, since SMTP has none.
+   * The model takes every mail for a Resend mail, and posts its events to the Worker with the global `fetch`. This
+   * wraps that function to give each provider its own kind of event:
+   *
+   * - Resend (the mail has no `TAG`): the event is posted unchanged.
+   * - SMTP: the event is dropped, since SMTP has none. The model gets a 200, so that it does not retry.
+   * - SES: the event is posted as a notification of Amazon SNS, or dropped if it has no such form.
    */
   #interceptEvents(): void {
     const realFetch = fetch;
@@ -86,7 +93,7 @@ export class MimeProviders {
     );
   }
 
-  /** Restores the `to`, `cc` and `bcc` of an SES mail, which `#submit` merged into `to`. */
+  /** Gives an SES mail its original `to`, `cc` and `bcc` back, on its way from the model to the inbox. */
   restore({ mail }: Change): void {
     if (!mail) return;
     Object.assign(mail, this.#unmergedRecipients.get(mail.idempotencyKey));
@@ -97,7 +104,6 @@ export class MimeProviders {
     // The prefix lets a fault rule select one provider by matching the key.
     const key = `${provider}-${randomUUID()}`;
     const { to, cc, bcc, ...mail } = await requestOf(mime, envelope);
-    // SES reports events for every recipient, but the model only for addresses in `to`, so merge them all into `to`.
     if (provider === 'ses') this.#unmergedRecipients.set(key, { to, cc, bcc });
     const recipients = provider === 'ses' ? { to: [...to, ...cc, ...bcc] } : { to, cc, bcc };
     const body = JSON.stringify({ ...mail, ...recipients, tags: [...tags, { name: TAG, value: provider }] });
@@ -111,8 +117,9 @@ export class MimeProviders {
   }
 
   /**
-   * Lets the SMTP server refuse before it has received a mail, as a real one does during an outage. If the model is set
-   * to fail every SMTP mail indefinitely, this submits an empty mail and returns the resulting error.
+   * Returns the error with which the SMTP server should refuse before it has received a mail, if any. The Worker's
+   * health check sends no mail, and would otherwise miss a simulated outage. To learn the error, an empty mail is
+   * submitted, but only if the model is set to refuse every SMTP mail indefinitely.
    */
   async #smtpOutage(): Promise<Outcome | undefined> {
     const { rules } = (await this.#callModel('GET', '/_/faults')).json as { rules: Rule[] };

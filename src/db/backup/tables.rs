@@ -17,7 +17,8 @@ pub struct Table {
     since: i64,
 }
 
-/// A Durable Object stores a long body outside its row, so the size is read from the mail's row in `outbox`.
+/// The `size_sql` of the tables with a long `body`. If the database is a Durable Object, such a body is stored outside
+/// its row, where `length()` cannot measure it. So these use the sizes that are recorded in `outbox`.
 const MAIL_BYTES: &str = "(SELECT letter_bytes FROM outbox WHERE id = t.outbox_id)";
 const REQUEST_BYTES: &str = "(SELECT sum(request_bytes) FROM outbox WHERE request_id = t.id)";
 

@@ -1,9 +1,12 @@
 //! Stores and reads invitations of people to a programme: anything that an app lets them join, such as a course. Each
 //! invitation is written in the same transaction as its mail.
 //!
-//! An invitation's id is a hash, so inviting the same person twice gives the same id. The hash also covers a namespace
-//! (*key space*), which changes if the inviting app is renamed or isolated from other apps. The ids of the app's former
-//! namespaces are therefore checked too.
+//! An invitation's id is a hash of programme and address, so inviting the same person twice gives the same id. But an
+//! app that keeps its mails apart from other apps' has a *namespace*: the programme `beta` of the app `shop` is hashed
+//! as `shop/beta`. If `shop` is renamed and invites Ann again, the id differs, and she would get a second mail.
+//!
+//! In that case [`invite`] writes nothing. The caller then gets her old id from [`ids_in_use`], and tries again with
+//! it.
 
 use serde::Serialize;
 
@@ -59,8 +62,7 @@ pub struct Programme<'a> {
 /// Stores invitations with the requests for their mails (`intents`), and returns the mails in the same order.
 ///
 /// A person who is already invited keeps that invitation and gets no second mail, unless the app asks for one by
-/// raising the intent's `revision`. Returns `None` and writes nothing if somebody is invited under another id (see
-/// [`ids_in_use`]).
+/// raising the intent's `revision`. Returns `None` and writes nothing if somebody is invited under another id.
 ///
 /// Safe to retry: only missing rows are inserted.
 pub async fn invite(

@@ -1,10 +1,16 @@
--- Expression: the message id at which to start searching a provider's list of sent mails for `mail`, or NULL. The list
--- is read backwards in time, so this is a mail of the same account (`provider_scope`) that was certainly accepted
--- later. `mail.last_at` is the end of the last attempt that may have been accepted.
+-- Expression: the message id at which to start searching a provider's list of sent mails for `mail`, whose outcome is
+-- unknown, as after a timeout. NULL means that the search starts at the top.
+--
+-- The list is newest first, so on a busy account `mail` may be many pages down. The search can skip those pages by
+-- starting at another mail of the same account (`provider_scope`) that was accepted shortly after it. That mail must
+-- certainly be the later one, or the search would skip `mail` too.
+--
+-- If `mail` was accepted, it was by `:call_ms + mail.last_at`: the end of its last unclear attempt, plus the time for
+-- which the provider may have gone on working on it.
 (
   SELECT candidate.provider_message_id
   FROM (
-    -- The candidates: the next mails that finished. :call_ms allows for the duration of a call.
+    -- The candidates are the first mails that finished (`settled_at`) after that time.
     SELECT later.*
     FROM outbox later
     WHERE later.settled_at > :call_ms + mail.last_at AND later.pruned_at IS NULL

@@ -25,5 +25,6 @@ WHERE :limits <> '[]'
 UNION ALL
 -- {apps_over_quota} lists the apps that have mails waiting for their daily quota.
 SELECT 'app_limit', (SELECT count(DISTINCT app) FROM {apps_over_quota})
--- `> ''` matches every value, and makes SQLite search an index instead of scanning.
+-- The count is skipped if the view of those mails is empty. `owner > ''` is always true, and makes SQLite search an
+-- index instead of scanning.
 WHERE EXISTS (SELECT 1 FROM outbox_over_limit WHERE owner > '')

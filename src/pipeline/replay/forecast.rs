@@ -68,7 +68,15 @@ pub struct OutsideWindow {
 }
 
 impl Forecast {
-    /// Counts the outcomes of all intents. The database has made its `predictions` for the distinct ones.
+    /// Counts the outcomes of all intents. A request may repeat an intent, so each of its `occurrences` points to one
+    /// of the `distinct` intents, which the database has compared with the recorded mails (`predictions`).
+    ///
+    /// Each occurrence counts as exactly one of these:
+    ///
+    /// - `changed`: its key is already used with other content.
+    /// - `known`: it would add no mail. It is recorded already, repeats an earlier intent exactly (`is_copy`) or by key
+    ///   (`skips_insert`), or would be merged with an earlier one.
+    /// - `new`: any other. It may also count as outside its window, and as suppressed.
     pub(super) fn of(intents: &Deduplicated, mode: ReplayMode, predictions: &[ReplayPrediction], now: Millis) -> Self {
         let mut forecast = Self::default();
         let mut new_mails: Vec<&NewIntent> = Vec::new();
@@ -115,8 +123,9 @@ impl Forecast {
     }
 }
 
-/// Whether two intents become one mail because the app gave them the same `send_id`. One that is recorded as already
-/// ended, for example as expired, is not merged with one that is still to be sent.
+/// Whether two intents become one mail because the app marked them as interchangeable, by giving both a label such as
+/// "digest" (`send_id`). One that would be recorded as already ended, for example as expired, is not merged with one
+/// that is still to be sent.
 fn are_merged(one: &NewIntent, other: &NewIntent) -> bool {
     let has_ended = |intent: &NewIntent| intent.relay_at.is_none();
     one.send_id.is_some() && one.send_id == other.send_id && has_ended(one) == has_ended(other)

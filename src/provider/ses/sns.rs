@@ -54,22 +54,22 @@ struct Envelope<'a> {
 }
 
 impl<'a> Envelope<'a> {
-    /// Parses a message, and checks that it names our topic and that its URLs point to SNS (or to `SES_URL`, if set).
+    /// Parses a message, and checks that it names our topic and that its URLs point to SNS.
     ///
-    /// `access` is the SES configuration, if there is one. Its method `other` reads a setting by name.
-    fn parse(access: Option<&ProviderSettings>, body: &'a [u8]) -> Result<Self, WebhookRefusal> {
-        let access = access.ok_or(CLOSED)?;
-        let topic = access.other(TOPIC).ok_or(CLOSED)?;
+    /// `settings` is `None` if SES is not configured. Its method `other` reads a setting by name.
+    fn parse(settings: Option<&ProviderSettings>, body: &'a [u8]) -> Result<Self, WebhookRefusal> {
+        let settings = settings.ok_or(CLOSED)?;
+        let topic = settings.other(TOPIC).ok_or(CLOSED)?;
         let envelope: Self = serde_json::from_slice(body).map_err(|_| MALFORMED)?;
         // Allow no query string: with one, an attacker could make the SNS API echo a certificate of their choice.
         let is_file = |path: &str| path.ends_with(".pem") && is_ascii_word(path, b"-_./");
         let is_ours = envelope.topic_arn == topic
             && is_provider_message_id(envelope.message_id)
-            && path_at_sns(access, &envelope.signing_cert_url).is_some_and(is_file)
+            && path_at_sns(settings, &envelope.signing_cert_url).is_some_and(is_file)
             && envelope
                 .subscribe_url
                 .as_deref()
-                .is_none_or(|url| path_at_sns(access, url).is_some());
+                .is_none_or(|url| path_at_sns(settings, url).is_some());
         if is_ours { Ok(envelope) } else { Err(INVALID) }
     }
 
@@ -114,21 +114,22 @@ impl<'a> Envelope<'a> {
     }
 }
 
-/// Returns a URL's path, or `None` unless it points to SNS in our region, or to `SES_URL` if that is set.
-fn path_at_sns<'a>(access: &ProviderSettings, url: &'a str) -> Option<&'a str> {
+/// Returns a URL's path, or `None` unless it points to SNS in our region. If the setting `SES_URL` names an emulator
+/// for tests, that address (`settings.url`) counts as SNS too.
+fn path_at_sns<'a>(settings: &ProviderSettings, url: &'a str) -> Option<&'a str> {
     let sns = format!(
         "https://sns.{}.amazonaws.com/",
-        access.other(REGION).unwrap_or_default()
+        settings.other(REGION).unwrap_or_default()
     );
     match url.strip_prefix(&sns) {
-        None if access.other(URL).is_some() => url.strip_prefix(&access.url)?.strip_prefix('/'),
+        None if settings.other(URL).is_some() => url.strip_prefix(&settings.url)?.strip_prefix('/'),
         path => path,
     }
 }
 
 /// Returns the validated URL from which the caller must fetch the certificate for `verify`.
-pub(super) fn certificate_url(access: Option<&ProviderSettings>, body: &[u8]) -> Result<String, WebhookRefusal> {
-    Envelope::parse(access, body).map(|envelope| envelope.signing_cert_url)
+pub(super) fn certificate_url(settings: Option<&ProviderSettings>, body: &[u8]) -> Result<String, WebhookRefusal> {
+    Envelope::parse(settings, body).map(|envelope| envelope.signing_cert_url)
 }
 
 /// Verifies a message's topic and signature. Its age is not checked, because a replayed event changes nothing.

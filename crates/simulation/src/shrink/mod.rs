@@ -1,8 +1,9 @@
 //! Shrinks a failing simulated run to the shortest trace that still fails in the same way.
 //!
-//! A run is determined by its *tapes*, the lists of its random decisions, where zero is the harmless choice. The
-//! shrinker deletes, zeroes and lowers entries, replays the run, and keeps each change that makes it smaller. Changes
-//! are tried in a fixed order, so the result is deterministic.
+//! A run is determined by its *tapes*: the lists of its random decisions, one for each topic (*stream*), such as
+//! latency. Zero is always the harmless decision: no fault, or the shortest wait. So the shrinker need not understand
+//! the entries. It deletes, zeroes and lowers them, replays the run, and keeps each change that makes it smaller.
+//! Changes are tried in a fixed order, so the result is deterministic.
 
 pub mod self_check;
 
@@ -192,17 +193,17 @@ impl Shrinker<'_> {
 
     fn try_on_ranges(&mut self, change: impl Fn(&mut Vec<u32>, usize, usize)) {
         for stream in 0..STREAMS {
-            let mut piece = self.best[stream].len().div_ceil(2);
-            while piece > 0 && !self.is_out_of_runs() {
+            let mut length = self.best[stream].len().div_ceil(2);
+            while length > 0 && !self.is_out_of_runs() {
                 let mut from = 0;
                 while from < self.best[stream].len() {
-                    let to = (from + piece).min(self.best[stream].len());
+                    let to = (from + length).min(self.best[stream].len());
                     let harmless = self.best[stream][from..to].iter().all(|value| *value == 0);
                     let kept = !harmless && self.try_one(self.changed_tapes(stream, |tape| change(tape, from, to)));
                     // After a deletion, the next range has moved to this position.
                     from = if kept { from } else { to };
                 }
-                piece /= 2;
+                length /= 2;
             }
         }
     }
@@ -233,14 +234,14 @@ impl Shrinker<'_> {
             let mut at = 0;
             while at < self.best[stream].len() && !self.is_out_of_runs() {
                 let rest = self.best[stream].len() - at - 1;
-                let fewer = self.best[stream][at] > 0
+                let removed = self.best[stream][at] > 0
                     && (1..=rest.min(COUNTED_MAX)).any(|count| {
                         self.try_one(self.changed_tapes(stream, |tape| {
                             tape[at] -= 1;
                             tape.drain(at + 1..=at + count);
                         }))
                     });
-                if !fewer {
+                if !removed {
                     at += 1;
                 }
             }

@@ -1,11 +1,9 @@
--- Finds mails to other people whose content contains the person's address (:literal). This is a step of
--- `sealpost forget`, which erases one person's data.
+-- A step of `sealpost forget`, which erases one person's data: finds mails to other people whose content, in the table
+-- `letters`, may mention that person. :literal is their address in lower case, cut off before any Punycode, because a
+-- text may spell the domain in Unicode. Compressed content keeps its addresses readable, so it is found too.
 --
--- It scans :rows_max rows downwards from the rowid :first, and returns matches until :bytes_max is reached. There is no
--- index, because that would cost every mail a written row. Compressed content keeps its addresses readable, so it is
--- found too.
---
--- `letters` holds each mail's content.
+-- An index for this search would cost every mail a written row, so the table is scanned, one page in each call. A page
+-- is :rows_max rows downwards from the rowid :first. Its matches are returned until their sizes reach :bytes_max.
 SELECT hit.place, hit.bytes, o.id, o.family, l.body
 FROM (
   -- `bytes_before` is the total size of the earlier matches, so the first match is returned however large it is.

@@ -1,8 +1,9 @@
--- Returns the due mails that the relay (the job that runs every minute) will now put into the queue. A mail is due at
--- `relay_at`. Moving that time forward reserves the mail, and has it queued again later if this message is lost. Its
--- status does not change.
+-- Reserves and returns the due mails that the relay (the job that runs every minute) will now put into the queue.
 --
--- `doubts` counts the attempts that the provider may have accepted.
+-- A mail is due at `relay_at`, and is reserved by moving that time into the future. An overlapping run of the relay
+-- then skips the mail. If its queue message is lost, the mail becomes due again and gets another.
+--
+-- Bulk mails, such as newsletters, normally wait to be admitted to the queue gradually, by other statements.
 UPDATE outbox
 SET
   publish_count = publish_count + 1,
@@ -10,18 +11,19 @@ SET
   relay_at = :now + coalesce(:waits ->> publish_count, :waits ->> '$[#-1]'),
   updated_at = :now
 WHERE seq IN (
-  -- All due mails, except the bulk mails that bulk_waiting.sql selects for gradual queueing.
+  -- The due mails that need not wait for admission, which is what {skips_bulk_admission} tests.
   SELECT seq
   FROM (
     SELECT seq
     FROM outbox INDEXED BY outbox_due_single
-    -- {skips_bulk_admission} is the index's condition. It leaves out mass mailings that wait to be queued.
     WHERE relay_at <= :now AND {skips_bulk_admission}
     ORDER BY relay_at, seq
     LIMIT :rows_max
   )
   UNION ALL
-  -- Bulk mails past their deadline, so that the Worker which receives them marks them as expired.
+  -- Bulk mails whose deadline (`not_after`) passed while they waited for admission. They are queued only so that the
+  -- Worker which receives them marks them as expired. Those with `doubts` (attempts that the provider may have
+  -- accepted) skip admission, and are covered above.
   SELECT seq
   FROM (
     SELECT seq

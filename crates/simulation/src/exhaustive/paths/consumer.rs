@@ -1,9 +1,14 @@
-//! The consumer's scenarios (paths) in the simulation's `exhaustive` search, which injects every fault at each of their
-//! steps.
+//! Scenarios (paths) for the consumer, the handler that takes queue messages and sends their mails. The simulation's
+//! `exhaustive` search injects every fault at each IO step of each path. A path has these fields:
 //!
-//! A fact is a business event that should cause one mail. In each path, `prepare` brings the mails into a state, and
-//! `start` delivers their queue messages to a consumer. Arguments such as `&[0, 2]` are indexes into the path's
-//! `facts`. Omitted fields come from `DEFAULTS`, in which a consumer gets one enqueued mail.
+//! - `facts`: the business events, each of which should cause one mail. Arguments such as `&[0, 2]` index this list.
+//! - `profile`: the Worker's settings. `Short` has short leases and timeouts.
+//! - `prepare`: brings the mails into the state to be tested.
+//! - `start`: delivers their queue messages to a consumer.
+//! - `io_steps_min`: the fewest steps of each kind, so that a path cannot pass by doing nothing.
+//! - `try_fault_pairs`: whether combinations of two faults are injected as well.
+//!
+//! Omitted fields come from `DEFAULTS`, in which a consumer gets one enqueued mail.
 //!
 //! In the names, a mail is "in doubt" if the provider may have accepted it, and a "suspect" if a Worker crashed while
 //! holding it. "Keys" are idempotency keys. A "second copy" goes to the fallback provider while the first is in doubt.
