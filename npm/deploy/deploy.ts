@@ -1,8 +1,8 @@
 // `sealpost deploy`: reads the current state of Cloudflare, the Worker and this machine (the facts), makes a plan, and
 // carries it out. It can be stopped and run again at any point.
 //
-// Two flags concern earlier mails: `--leave-mails` gives them up, and `--await-backup` makes the new version refuse
-// mail until a backup is restored.
+// Two flags are for a new version whose database lacks the earlier mails. `--leave-mails` gives those mails up, and
+// `--await-backup` makes the new version refuse mail until a backup of them is restored.
 import { randomUUID } from 'node:crypto';
 import { servedWarnings } from '../init/served.ts';
 import { Failure, say, sayPart } from '../lib/say.mjs';
@@ -49,7 +49,8 @@ async function planAndAct({ environment: name = '', wait = '0', ...flags }: Reco
   checkNoSecretInVars(environment);
   checkPlaceholders(environment);
   checkDomain(environment);
-  // This early check reports mistakes in the project without needing a login.
+  // Check the queues and bindings now, so that a mistake in wrangler.toml is reported without a login. Before the first
+  // deployment, `PUBLIC_URL` is still a placeholder, which `readFacts` fills in, so only the check after planning runs.
   if (!lacksAddress(environment)) checkWiring(environment, readSettings(environment));
   const account = new Account(environment);
   const abandonFlag = (['leave-mails', 'await-backup'] as const).find((each) => flags[each] === 'true');
@@ -90,6 +91,8 @@ async function planWithPrompts(facts: Facts): Promise<Plan> {
   // These secrets key the hashes in the database. If the Worker lacks one, sample rows are read from Turso (the hosted
   // database), to test that the value to be uploaded fits them.
   const lacksSecret = ['KEY_SECRETS', 'RECIPIENT_SECRET'].some((name) => !facts.secretNames.includes(name));
+  // Each round asks for one missing secret and plans again. That secret may be the database's token, so the database is
+  // read in the first round that has one.
   for (;;) {
     const token = shell.DATABASE_TOKEN ?? saved.DATABASE_TOKEN;
     if (token && !facts.turso && !facts.tursoFault)

@@ -68,8 +68,8 @@ pub struct Config {
     pub leave_mails_marker: Option<String>,
     /// `DEPLOYMENT_ID`: uniquely identifies this upload of the Worker.
     pub deployment: Option<String>,
-    /// `DATABASE_EPOCH`: increases with each move to another database, so that a Worker that is rolled back cannot
-    /// reopen the previous database.
+    /// `DATABASE_EPOCH`: 0 at first, and then the time of the latest move to another database (Unix ms). A Worker that
+    /// is rolled back has a lower value, which keeps it from reopening the previous database.
     pub database_epoch: i64,
     /// The hash of `APP_WEBHOOK_SECRETS`, by which `sealpost deploy` knows whether its copy is current.
     pub app_webhook_sha256: Option<String>,
@@ -176,6 +176,7 @@ impl Config {
         let app_tokens = apps::app_tokens(lookup)?;
         let apps = apps::read(lookup, &app_tokens)?;
         apps::check_families(&apps, policy)?;
+        // The setting holds either the backup to wait for, or a marker which says that no backup will come.
         let (awaited_backup, leave_mails_marker) = match read::optional(lookup, "AWAITED_BACKUP") {
             Some(marker) if marker.starts_with(LEAVE_MAILS_PREFIX) => (None, Some(marker)),
             backup => (backup, None),
@@ -219,7 +220,8 @@ impl Config {
                 providers: access,
                 secrets: Arc::new(own_secrets::read(lookup)),
             },
-            // Checked last, so that `inspect`, which runs without these secrets, still validates everything else.
+            // Their absence is reported last. `sealpost deploy` checks the settings with this function but cannot read
+            // deployed secrets, so an earlier error about these would hide every other mistake.
             keys: keys.ok_or(SettingError::Missing("KEY_SECRETS"))?,
             recipient_secret: recipient_secret.ok_or(SettingError::Missing("RECIPIENT_SECRET"))?,
         })

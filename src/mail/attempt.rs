@@ -51,7 +51,8 @@ pub enum DiscardReason {
     Outdated,
     /// The provider refused a batch request because of some mail in it, so each mail goes out by itself.
     Refused,
-    /// The next request leaves out the recipients in `cc` and `bcc`.
+    /// The provider refused the mail because it blocks a recipient, and did not say which. The next request leaves out
+    /// the carbon copies (`cc` and `bcc`), so that the mail may still reach `to`.
     Copies,
     /// The request may have been accepted, but the mail is sent anew: its kind has the setting `at_least_once`, which
     /// prefers a duplicate to a lost mail.

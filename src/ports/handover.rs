@@ -1,8 +1,12 @@
 //! The callbacks from the SMTP client to the queue consumer during a conversation with a mail server (a *dialogue*).
 //!
-//! The server can accept the mail only at the dialogue's last step. Before that it may defer some recipients, for
-//! example by greylisting. The client then chooses, by the `RetryStage`, between retrying later for all of them and
-//! sending to the others now.
+//! There are two:
+//!
+//! - `retry_stage`. A server may accept some recipients and defer others, for example by greylisting. A recipient who
+//!   is left out never gets the mail, so the client first retries for all of them. The stage tells it when to stop
+//!   waiting and send to the accepted ones.
+//! - `before_last_step`. The server cannot accept the mail before the last step, the dot that ends its text. The
+//!   consumer records that moment (the *handover*), because a retry after a later crash could send the mail twice.
 
 use core::time::Duration;
 
@@ -15,7 +19,7 @@ const LAST_CHANCE_BACKOFFS: u32 = 480;
 
 /// How long a mail has been delayed because the server defers some of its recipients.
 ///
-/// The levels ascend. `provider/smtp/recipients.rs` defines the level from which each kind of recipient is left out.
+/// The stages ascend. `provider/smtp/recipients.rs` defines the stage from which each kind of recipient is left out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum RetryStage {
     /// For fewer than three attempts.

@@ -12,12 +12,12 @@ use super::json::as_list;
 use crate::mail::message::address;
 use crate::mail::message::recipients::AllowList;
 
-/// The summary of a single mail can be read from this many characters at the start of its body. A body may have megabytes, so a
-/// statement that finds many bodies fetches only this much of each.
+/// The summary of a single mail can be read from this many characters at the start of its body. A body may have
+/// megabytes, so a statement that finds many bodies fetches only this much of each.
 pub const SUMMARY_CHARS_MAX: usize = 16 * 1024;
 
-/// Sender, recipients and subject of one mail in a frozen body; `None` where one cannot be read. They are personal data: compare
-/// them, and neither store nor log them.
+/// Sender, recipients and subject of one mail in a frozen request; `None` where one cannot be read. They are personal
+/// data: compare them, and neither store nor log them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct MailSummary {
     /// The sender's address, with or without a name.

@@ -17,8 +17,9 @@ const WIDTH_MAX: usize = 1_000;
 pub(super) fn add_to(engine: &mut Environment<'static>) {
     minijinja_contrib::add_to_environment(engine);
     engine.set_unknown_method_callback(method);
-    // Prefix each function with `_`, as the template compiler does with each call. A plain `range` then refers to the
-    // mail's data.
+    // Functions and variables share one namespace, so a mail's value named `range` would collide with the function
+    // `range()`. To keep them apart, our template compiler rewrites the call to `_range()`, and each function is
+    // renamed here to match.
     let functions = Vec::from_iter(engine.globals().map(|(name, function)| (name.to_owned(), function)));
     for (name, function) in functions {
         engine.remove_global(&name);
@@ -132,6 +133,7 @@ fn check_items(
 ) -> Result<(), Error> {
     let name_in_errors = attribute.map_or(ITEM.to_owned(), |attribute| format!("{ITEM}.{attribute}"));
     for mut value in list.try_iter()? {
+        // Fuel is minijinja's limit on the work of one rendering. Each item counts towards it.
         state.consume_fuel(1)?;
         for step in attribute.iter().flat_map(|path| path.split('.')) {
             let index_or_name = step.parse::<usize>().map_or_else(|_| Value::from(step), Value::from);
@@ -202,6 +204,7 @@ fn method(state: &mut State<'_, '_>, value: &Value, name: &str, arguments: &[Val
     }
 }
 
+/// Pads `text` like Python's string `method`: `ljust`, `rjust`, `center` or `zfill`.
 fn pad(text: &str, method: &str, width: usize, fill: char) -> String {
     let missing = width.min(WIDTH_MAX).saturating_sub(text.chars().count());
     let left = match method {
@@ -218,7 +221,8 @@ fn pad(text: &str, method: &str, width: usize, fill: char) -> String {
     format!("{sign}{}{text}{}", fill.repeat(left), fill.repeat(missing - left))
 }
 
-/// Turns the web addresses in a text into links.
+/// Turns the web addresses in a text into links, if the template is HTML. Punctuation around an address, as in
+/// `(www.example.org).`, stays outside the link. Jinja's options are accepted and ignored.
 fn urlize(state: &State<'_, '_>, value: &Value, _options: Rest<ValueOrKwargs>) -> Value {
     let text = value.to_string();
     let as_html = |text: &str| if value.is_safe() { text.to_owned() } else { escape(text) };

@@ -10,11 +10,14 @@ use crate::mail::message::invisible::is_right_to_left;
 
 use super::engine::Part;
 
-/// A line break, unless the line is empty so far.
+/// Becomes a line break, unless the line is empty so far. It follows a tag such as `{% include %}`, whose output may or
+/// may not end with a line break of its own.
 const SOFT_BREAK: char = '\u{fdd0}';
-/// Keeps the `{#` of CSS from opening a comment.
+/// Stands between `{` and `#` in CSS such as `@media print{#logo{…}}`, where Jinja would otherwise see the start of a
+/// comment. It is simply removed.
 const SEPARATOR: char = '\u{fdd1}';
-/// The start and end of a right-to-left value.
+/// The start and end of a right-to-left value, such as a Hebrew name. Unless it is isolated, such a value can reorder
+/// the numbers and punctuation beside it.
 pub(super) const OPEN: char = '\u{fdd2}';
 pub(super) const CLOSE: char = '\u{fdd3}';
 
@@ -38,7 +41,7 @@ pub(super) fn without_marks(text: &str) -> Cow<'_, str> {
     }
 }
 
-/// Replaces the marks of a rendered part.
+/// Replaces the markers in a rendered subject or body.
 pub(super) fn resolve(part: String, kind: Part) -> String {
     if !has_marks(&part) {
         return part;
@@ -88,13 +91,14 @@ fn allows_element(html: &str) -> bool {
         .is_none_or(|(_, tag)| tag.contains('>') && !is_title(tag))
 }
 
-/// Whether a value begins a line whose following text runs from left to right. Browsers give such a line the direction of its
-/// first letter, even one within an isolate.
+/// Whether a right-to-left value begins a line that continues from left to right, as in "(Hebrew name) has invited
+/// you". Browsers give a line the direction of its first letter, even one within an isolate, so that whole line would
+/// run from right to left unless `LEFT_TO_RIGHT_MARK` comes first.
 fn starts_left_to_right_line(before: &str, next: &str) -> bool {
-    let is_start = |c: &char| c.is_alphabetic() || *c == '\n';
-    let runs_to_the_right = next
+    let is_letter_or_break = |c: &char| c.is_alphabetic() || *c == '\n';
+    let continues_left_to_right = next
         .chars()
-        .find(is_start)
+        .find(is_letter_or_break)
         .is_some_and(|c| c != '\n' && !is_right_to_left(c));
-    runs_to_the_right && before.chars().rfind(is_start).is_none_or(|c| c == '\n')
+    continues_left_to_right && before.chars().rfind(is_letter_or_break).is_none_or(|c| c == '\n')
 }

@@ -1,5 +1,6 @@
 //! Records every value that a template reads from a mail's data. The engine's errors do not identify the faulty value,
-//! so a template that fails is rendered again with a tracer, and `blame` searches the trace.
+//! but the app needs its path, such as `items/2/price`. So a template that fails is rendered again with a tracer, and
+//! `blame.rs` searches the trace for that value.
 //!
 //! A *check* is a filter that the template compiler inserts to validate a value where the template uses it. The check's
 //! argument, its *site*, describes that spot in the template.
@@ -87,6 +88,8 @@ impl Object for Traced {
 }
 
 impl Tracer {
+    /// Wraps the list or map at `path` in the data, so that reads of its entries are recorded. The caller wraps each
+    /// nested list or map separately.
     pub(super) fn traced(&self, value: Value, path: &[String]) -> Value {
         Value::from_object(Traced {
             value,

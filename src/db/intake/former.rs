@@ -16,19 +16,22 @@ use crate::config::Owners;
 use crate::db::query::json;
 use crate::ports::database::Statement;
 
-/// The hashes that an intent would have had under its app's earlier settings.
-///
-/// The key's hashes in the app's earlier private spaces are not here, because [`NewIntent::keys`] already lists them.
+/// The hashes that an intent would have had under its app's earlier settings. An intent finds an earlier mail by three
+/// kinds of hash, and there is a list for each.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Former {
     /// Identifies the mails that belong to the calling app.
     #[serde(skip)]
     pub owners: Arc<Owners>,
-    /// For an app with private keys: the keys that the intent would have in the shared space.
+    /// For an app with private keys: the hashes of the idempotency key in the shared space, which find a mail from
+    /// before the app stopped sharing. The key's hashes under the app's earlier names need no list here, because
+    /// [`NewIntent::keys`] includes them.
     pub shared_keys: Vec<String>,
-    /// The earlier values of [`NewIntent::secret_lookup_keys`].
+    /// The earlier values of [`NewIntent::secret_lookup_keys`]. By these, a corrected mail finds the original, so that
+    /// it repeats the same one-time code or link.
     pub former_secret_lookup_keys: Vec<String>,
-    /// The earlier values of [`NewIntent::send_id`], the hash of the `id` that the app gave the intent.
+    /// The earlier values of [`NewIntent::send_id`], the hash of a label such as `digest`. While a mail with that label
+    /// waits, another intent with it creates no second mail.
     pub former_send_ids: Vec<String>,
 }
 
@@ -41,9 +44,7 @@ struct LookupFields<'a> {
     fingerprint: &'a str,
     fingerprint_version: u32,
     recipient_hash: &'a str,
-    /// The hashes by which a corrected mail finds the one-time codes to repeat.
     secret_lookup_keys: &'a [String],
-    /// The hash of the `id` that the app gave the intent.
     send_id: Option<&'a str>,
     /// Whether an earlier intent of the request has the same key, but another fingerprint.
     contradicts: bool,

@@ -1,7 +1,8 @@
 //! The queries behind `sealpost send-again`, which records a copy of a finished mail as a new mail.
 //!
-//! The handler reads and checks the original first. The write therefore has *guards*: statements that abort the
-//! transaction if a precondition does not hold. The copy is inserted by the same statements as an app's mail.
+//! The handler reads and checks the original in one transaction, and writes the copy in another. In between, somebody
+//! may retry the original or erase its recipient's data. The write therefore has *guards*: statements that abort the
+//! transaction if a precondition no longer holds.
 
 use super::message::{CopyRow, Original};
 use super::operator_log::{Attribution, log_entry};
@@ -47,7 +48,7 @@ pub async fn record_copy(
     by: &Attribution<'_>,
 ) -> Result<Vec<RecordedIntent>, DatabaseError> {
     let options = Options {
-        // The copy leaves the counters of its family (kind of mail) unchanged.
+        // These counters are metrics about apps' requests, such as the number of duplicates. A copy is no such request.
         skips_counters: true,
         ..Options::default()
     };
@@ -63,7 +64,8 @@ pub async fn record_copy(
         query!("operate/not_suppressed", intents = json(&[new]), now = by.now),
     );
     recording.insert(&mut transaction);
-    // Give the copy its `recorded` event, and point it to the original.
+    // Store the copy's `recorded` event, whose sequence number shows whether the copy was made before or after other
+    // mails' events. Then point the copy to the original.
     transaction.add(query!("operate/store_first_event", new_id = &new.id));
     transaction.add(query!("operate/link_copy", id, new_id = &new.id));
     if status == Status::DeadLetter {
@@ -72,6 +74,7 @@ pub async fn record_copy(
     // Link the copy to the original's one-time codes, so that a later corrected version of the mail repeats the same
     // codes.
     transaction.add(query!("operate/link_copy_to_secrets", id, new_id = &new.id));
+    // This guard reads the copy's recipients from its rows, so it cannot run before the insert like the others.
     transaction.guard(ONE_COPY_EACH, query!("operate/one_copy_each", id, new_id = &new.id));
     transaction.add(query!("provider_events/copy_attachments", id, new_id = &new.id));
     transaction.add(log_entry(by, "mail_sent_again", id, result));

@@ -96,8 +96,12 @@ impl Recipients {
     /// Returns the recipients who get the mail, and the positions of the omitted ones; `None` if nobody is left in
     /// `to`.
     ///
-    /// Recipients are omitted if their position is in `suppressed`, or if the allow list rejects them. The redirect
-    /// address, if set, replaces the first rejected recipient.
+    /// Each recipient is one of these cases:
+    ///
+    /// - Its position is in `suppressed`: it is omitted.
+    /// - The allow list rejects it: it is omitted. If the list has a redirect address, such as a tester's inbox, that
+    ///   address takes its place. The position still counts as omitted, because this person gets nothing.
+    /// - Otherwise it gets the mail.
     pub fn select(&self, suppressed: &[usize], allowed: Option<&AllowList>) -> Option<(Self, Vec<usize>)> {
         let (mut selected, mut left_out) = (Vec::<(Role, Address)>::new(), Vec::new());
         let redirect_to = allowed.and_then(|allowed| allowed.redirect_to.as_ref());
@@ -112,8 +116,9 @@ impl Recipients {
                 address = replacement;
             }
             let is_same = |other: &Address| other.email.eq_ignore_ascii_case(&address.email);
-            // The redirect address is added only once.
-            if !(redirect_to.is_some_and(is_same) && selected.iter().any(|(_, other)| is_same(other))) {
+            // The redirect address may replace several recipients, or be one itself, but is listed only once.
+            let repeats_redirect = redirect_to.is_some_and(is_same) && selected.iter().any(|(_, other)| is_same(other));
+            if !repeats_redirect {
                 selected.push((role, address.clone()));
             }
         }

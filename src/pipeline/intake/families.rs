@@ -49,7 +49,9 @@ impl<'a, Z> Families<'a, Z> {
         }
     }
 
-    /// Applies the attachment limits of a deployment without a file store.
+    /// Applies the attachment limits of a deployment without a file store, even if this one has one. This is for mails
+    /// that apps insert by SQL: their attachments stay in the database, so that an outage of the store cannot block
+    /// them.
     pub(crate) fn without_file_store(self) -> Self {
         Self {
             has_file_store: false,

@@ -25,9 +25,12 @@ pub(super) enum Obstacle<'a> {
 /// `intent` is the app's request for the mail, `new` the row prepared from it, and `row` what the database holds after
 /// the insert. `conditions` has the current pauses and suppressions (blocked recipients).
 ///
-/// For a mail that the queue consumer has not handled yet, this predicts the consumer's decision with `next_step`. A
-/// predicted suppression is reported as a wait, since it may be lifted in time. Only a stored final state counts as
-/// stopped.
+/// There are two cases:
+///
+/// - The mail has already been handled or has ended, as when an app repeats an old request. Its stored state is the
+///   answer.
+/// - The queue consumer has yet to handle it, so `next_step` predicts its decision. A prediction is never reported
+///   as `Stopped`, because even a suppression may be lifted before the mail's turn.
 pub(super) fn obstacle<'a>(
     intent: &Intent,
     new: &NewIntent,
@@ -53,8 +56,9 @@ pub(super) fn obstacle<'a>(
         bulk: new.bulk,
         ..Mail::default()
     };
-    // Recipients are checked only if this request queues the mail (`publish_count`) and it is due now.
-    let is_queued_and_due = new.publish_count > 0 && row.not_before.is_none_or(|at| at <= now.get());
+    // Recipients are checked only for a mail that is about to go out. Any other mail is passed to `next_step` without
+    // them, so that no suppression matches.
+    let is_queued_and_due = new.is_queued_by_request() && row.not_before.is_none_or(|at| at <= now.get());
     if is_queued_and_due {
         mail.recipient_hash.clone_from(&new.recipient_hash);
         mail.recipients.clone_from(&new.recipients);

@@ -191,7 +191,8 @@ impl Provider for Cloudflare {
             .filter(|(name, _)| !name.eq_ignore_ascii_case(MESSAGE_ID));
         let has_app_message_id = sent_headers.clone().count() < headers.len();
         let mut headers: BTreeMap<&str, String> = sent_headers.map(|(name, value)| (*name, value.to_string())).gather();
-        // Wherever the mail would have had a `Message-ID`, ours or the app's, identify it by our own header instead.
+        // Our own header takes the place of the `Message-ID` that the mail would have had: the app's, or Sealpost's
+        // (`message_id`), which every mail has unless the setting `MESSAGE_ID_HEADER` is off.
         if message_id.is_some() || has_app_message_id {
             headers.insert(ID_HEADER, format!("{outbox_id}.{environment}"));
         }

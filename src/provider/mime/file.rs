@@ -62,14 +62,14 @@ impl FileMetadata {
     }
 
     /// Writes the headers of a base64 attachment and the empty line after them. `detected` has parameters derived from
-    /// the bytes, which are added unless the app gave them.
+    /// the bytes, such as the charset.
     pub(super) fn base64_headers(&self, detected: &[(&str, Option<&str>)]) -> String {
         // Composite types must not be base64-encoded (RFC 2045, section 6.4), so they are sent as a generic binary
         // file.
         let is_composite = self.type_starts_with("multipart/") || self.type_starts_with("message/");
         let media_type = if is_composite { TYPE_DEFAULT } else { &self.media_type };
-        // Only the extension then identifies an attached mail, so add `.eml`. A name ending in `?=` is already encoded,
-        // and its extension is unknown.
+        // Without its type, an attached mail is recognised only by the extension `.eml`, so add that. A name that the
+        // app has already encoded (`=?utf-8?B?…?=`) is left alone, because its extension is hidden in the encoding.
         let has_extension = [".eml", "?="]
             .iter()
             .any(|end| self.name.to_ascii_lowercase().ends_with(end));
@@ -82,9 +82,12 @@ impl FileMetadata {
             + "Content-Transfer-Encoding: base64\r\n\r\n"
     }
 
-    /// Returns the headers and content of a file for which [`Self::needs_bytes`] is true.
+    /// Returns the headers and content of a file for which [`Self::needs_bytes`] is true:
+    ///
+    /// - An attached mail that begins with headers and is 7bit data keeps its type, and is not encoded.
+    /// - Any other attached mail, such as one with raw UTF-8, is sent in base64 as a generic binary file.
+    /// - A text file is sent in base64, and its type names the charset if that can be detected.
     pub(super) fn to_segments<'a>(&self, bytes: Cow<'a, Bytes>) -> [Segment<'a>; 2] {
-        // Only a well-formed mail can be attached without encoding.
         if self.type_starts_with("message/") && begins_with_headers(&bytes) && is_7bit(&bytes) {
             let head = self.headers(&self.name, &self.media_type, &[]) + "Content-Transfer-Encoding: 7bit\r\n";
             return [Segment::Text(head), Segment::Mail(bytes)];

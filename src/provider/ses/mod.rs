@@ -139,8 +139,8 @@ impl Provider for Ses {
         mime::health_check(from)
     }
 
-    /// The body is streamed twice, first to hash it for the signature, so that a large file's base64 is never held in
-    /// memory.
+    /// Builds the signed request. The signature covers the body's hash, and is sent before the body. So the body is
+    /// generated twice, once to hash it and once to send it, which keeps a large file's base64 out of memory.
     fn send_call<'a>(&self, access: &ProviderSettings, request: &MailRequest<'a>, now: Millis) -> Option<Call<'a>> {
         let mail = Mime::of(request.body)?;
         let (mut hash, mut bytes) = (Sha256::new(), 0usize);
@@ -164,8 +164,8 @@ impl Provider for Ses {
         _batch_size: Option<usize>,
         _now: Millis,
     ) -> Vec<ProviderResponse> {
-        // SES uses one error for an unverified sender and an unverified recipient, so compare it with the mail's
-        // sender.
+        // SES gives the same error for an unverified sender and an unverified recipient. To tell them apart, the
+        // error's text is compared with the sender in `body`, the request that we sent.
         vec![unverified_sender::reclassify(
             responses::classify(response),
             response,

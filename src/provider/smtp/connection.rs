@@ -1,5 +1,9 @@
-//! Runs the SMTP commands on one connection: greeting, TLS, login, envelope and message. Timeouts are applied by
-//! `client.rs`.
+//! Runs the SMTP commands on one connection. After `open`, each mail takes three calls: `mail_from`,
+//! `send_until_final_dot` and `finish`. The server cannot accept a mail before the dot that ends its text, so the dot
+//! is a separate call, before which the caller records that the mail may go out. Timeouts are applied by `client.rs`.
+//!
+//! If the server supports pipelining, `mail_from` writes the following commands in advance, to save round trips. The
+//! code still calls `command` for each of them in the same order, which then only reads the reply.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -29,7 +33,7 @@ pub(super) struct Connection<S> {
     supports_pipelining: bool,
     /// The number of pipelined commands whose replies have not been read yet.
     pipelined: usize,
-    /// Whether a mail was begun and not accepted.
+    /// Whether a mail was begun and not accepted. It must then be aborted with `RSET` before the next one begins.
     is_in_transaction: bool,
 }
 
@@ -127,7 +131,8 @@ impl<S: Socket> Connection<S> {
             let envelope = recipients::envelope(&mail.frozen);
             let mut group = vec![sender.clone()];
             group.extend(envelope.iter().map(|recipient| rcpt(recipient.email)));
-            // With several recipients, their replies decide whether DATA follows.
+            // If the server refuses one of several recipients, we may want to retry later for all of them. An accepted
+            // DATA can only be aborted by disconnecting, so it has to wait for their replies.
             if envelope.len() == 1 {
                 group.push("DATA".to_owned());
             }
@@ -141,11 +146,11 @@ impl<S: Socket> Connection<S> {
     /// Sends `RCPT TO`, `DATA` and the message, but holds back the last chunk with the final dot, and returns it for
     /// `finish`.
     ///
-    /// `waited` is how long the mail has been retried. Accepted and refused recipients are noted in `report`.
+    /// `retry_stage` is how long the mail has been retried. Accepted and refused recipients are noted in `report`.
     pub(super) async fn send_until_final_dot(
         &mut self,
         mail: &Mime<'_>,
-        waited: RetryStage,
+        retry_stage: RetryStage,
         report: &mut Report,
     ) -> Result<String, Stop> {
         let mut envelope = recipients::envelope(&mail.frozen);
@@ -169,7 +174,7 @@ impl<S: Socket> Connection<S> {
             }
         }
         // Decide whether to send without the refused recipients, or to stop this attempt for all of them.
-        if let Some(reply) = recipients::blocking_refusal(&envelope, waited) {
+        if let Some(reply) = recipients::blocking_refusal(&envelope, retry_stage) {
             return Err(Stop::Reply(reply.clone()));
         }
         report.step = Step::Content;

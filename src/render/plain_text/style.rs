@@ -1,5 +1,8 @@
-//! Parses and combines CSS declarations such as `height:0; overflow:hidden`, and decides whether they hide an element.
-//! A value is reduced to whether it helps to hide the element; nothing else about it is kept.
+//! Decides whether CSS hides an element, so that hidden content stays out of the plain text that is derived from a
+//! mail's HTML.
+//!
+//! Some values hide an element alone (`display:none`), and others only together (`height:0; overflow:hidden`). Both
+//! sorts are called *hiding*. Of each declaration, only that and its `!important` are kept.
 
 /// The CSS properties that affect visibility.
 const PROPERTIES: [&str; 13] = [
@@ -103,7 +106,6 @@ impl Style {
     }
 }
 
-/// Whether a value hides an element, alone (`display:none`) or together with another (`height:0; overflow:hidden`).
 fn is_hiding_value(property: &str, value: &str) -> bool {
     let digits = value.trim_end_matches(|c: char| c.is_alphabetic() || c == '%');
     let is_zero = digits.contains('0') && digits.trim_matches(['0', '.']).is_empty();
@@ -112,7 +114,9 @@ fn is_hiding_value(property: &str, value: &str) -> bool {
         "display" | "animation" => value == "none",
         "visibility" => matches!(value, "hidden" | "collapse"),
         "overflow" | "overflow-x" | "overflow-y" => matches!(value, "hidden" | "clip"),
+        // This hides the element in Outlook only.
         "mso-hide" => value == "all",
+        // Text of one pixel is too small to read.
         "font-size" => is_zero || value == "1px",
         _ => is_zero,
     }

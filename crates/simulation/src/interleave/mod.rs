@@ -1,10 +1,16 @@
 //! The simulation's `interleavings` command, which searches for races between two invocations that work on the same
 //! mail.
 //!
-//! The two invocations (a pair) advance one `await` at a time, in every possible order up to a limit on context
-//! switches. In each order, the oracle (the simulation's checker of invariants) must find no violation. The search
-//! takes no snapshots: each order is a fresh run that replays a list of scheduling decisions, and after that list keeps
-//! running the current invocation.
+//! The two invocations (a *pair*) advance one `await` at a time, in every possible order up to a limit on context
+//! switches. In each order, the oracle (the simulation's checker of invariants) must find no violation.
+//!
+//! An order is a list of *decisions*, one for each step: 0 continues the current invocation, 1 switches to the other,
+//! and 2 switches after a *standstill*. In a standstill the clock jumps ahead until all leases on mails have expired,
+//! as if the invocation had hung. Each order is a fresh run, which replays a list (its *prefix*) and then always
+//! decides 0.
+//!
+//! Each pair is searched at two *grains*. At the coarse one, an IO operation is one step. At the fine one, its effect
+//! and its response are separate steps, and standstills are tried too.
 
 mod decider;
 mod pairs;
@@ -34,7 +40,7 @@ use super::store::Store;
 const SWITCHES_COARSE_MAX: usize = 4;
 /// The most context switches in a run with `Grain::Fine`, which has more steps to order.
 const SWITCHES_FINE_MAX: usize = 2;
-/// The most standstills in one run. In a standstill, the clock jumps ahead while no invocation makes progress.
+/// The most standstills in a run with `Grain::Fine`.
 const STANDSTILLS_MAX: usize = 1;
 /// Added to a standstill, so that it outlasts every lease that an invocation holds on a mail.
 const STANDSTILL_MARGIN_MS: i64 = 2_000;

@@ -1,17 +1,19 @@
 -- Reads the stored provider requests of the mails that a Worker has claimed (locked for sending) with :token. A request
--- is stored so that a retry sends the same bytes, and may hold a batch of mails `m`. From the flags, where max() means
--- "for any of its mails", the Worker decides whether to repeat or discard it.
+-- is stored so that a retry sends the same bytes.
 --
--- `window_anchor_at` is when the provider may first have seen the request. The status 'unknown' means that the provider
--- may or may not have accepted the mail.
+-- A request may hold a batch of mails, and whether it can be repeated depends on all of them, claimed or not. So `m` is
+-- every mail of the request, and max() of a condition means that it is true for any of them.
 SELECT
   r.id, r.mails, r.body,
+  -- When the provider may first have seen the request. It recognises a repetition only for a limited time from then.
   min(m.window_anchor_at) AS first_call_at,
+  -- Whether an acceptance is possible. The status 'unknown' means that the mail may or may not have gone out.
   max(m.status IN ('sent', 'unknown')) AS may_be_accepted,
-  -- {shows_acceptance} is true if the state of `m`, or a response to an attempt, suggests that it was accepted.
+  -- Whether there is also evidence of an acceptance, in the state of `m` or in a response. Without evidence, a retry
+  -- that is refused as malformed proves that the earlier calls, which had the same bytes, were refused too.
   max({shows_acceptance}) AS shows_acceptance,
-  -- Whether a mail has ended in a state other than 'sent'. `relay_at` is set only while a mail is waiting or being
-  -- sent.
+  -- Whether a mail has ended in a state other than 'sent', for example because its recipient unsubscribed. Repeating
+  -- the request could send that mail after all. `relay_at` is NULL once a mail has ended.
   max(m.relay_at IS NULL AND m.status <> 'sent') AS has_ended_mails
 FROM (
   SELECT DISTINCT request_id

@@ -1,4 +1,7 @@
--- Runs an operator's text search over the mails from :lowest_seq on, the newest first. It returns two sorts of mail:
+-- Runs an operator's text search over the mails from :lowest_seq on, the newest first. :words is a JSON object that
+-- maps each search word to an alternative spelling, such as `muller` to `mueller`. Either spelling counts as the word.
+--
+-- It returns two sorts of mail:
 --
 -- - Matches (`is_match`): the mail's cached `search_text` contains all :words.
 -- - Mails without a valid cached text. These come with their content, so that Rust can search it.
@@ -21,7 +24,7 @@ WHERE o.seq >= :lowest_seq
     -- rows.
     WHEN instr(o.search_text, :longest) OR (:respelled <> :longest AND instr(o.search_text, :respelled))
       THEN NOT EXISTS (
-        -- Look for a word that is missing in both spellings. :words maps each word to its alternative spelling.
+        -- The mail matches unless some word is missing in both spellings.
         SELECT 1
         FROM json_each(:words) word
         WHERE instr(o.search_text, word.key) = 0 AND instr(o.search_text, word.value) = 0

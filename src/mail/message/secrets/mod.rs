@@ -61,6 +61,9 @@ impl Secrets {
     }
 
     /// Adds each link in `text` that does not occur in `redacted`, the mail rendered with placeholders.
+    ///
+    /// This is for a mail that cannot be rendered as it was sent, for example because its template has changed. The old
+    /// template may have built a link from a secret, so no unfamiliar link is safe to show.
     pub fn add_other_links(&mut self, text: &str, redacted: &str) {
         let is_link = |word: &&str| word.contains("://");
         let redacted_links: BTreeSet<Vec<u8>> = words(redacted).filter(is_link).map(matching::normalised).gather();
@@ -69,7 +72,10 @@ impl Secrets {
         self.0.extend(other_links.map(str::to_owned));
     }
 
-    /// Adds each word of `text` that has a digit and the length of a secret, and so may be another code of its kind.
+    /// Adds each word of `text` that has a digit and the length of a secret.
+    ///
+    /// This is for a corrected mail that repeats the original's code. The new code that the app sent with the
+    /// correction is not stored, but may occur in a file's name, for example. Only its shape gives it away.
     pub fn add_alike(&mut self, text: &str) {
         let is_alike =
             |word: &&str| word.contains(char::is_numeric) && self.0.iter().any(|secret| secret.len() == word.len());
@@ -130,7 +136,7 @@ pub fn hide_in_data(value: &mut Value, secrets: &[String], hide: &dyn Fn(&str) -
     }
 }
 
-/// Returns the placeholder for this secret.
+/// Returns the placeholder for this secret. A secret with a colon, as in `https:` or `myapp:`, counts as a link.
 pub fn stand_in(secret: &str) -> &'static str {
     if secret.contains(':') { HIDDEN_LINK } else { HIDDEN_CODE }
 }

@@ -31,7 +31,8 @@ pub(super) fn page(response: &CallResult, now: Millis) -> LookUpResult<Page> {
         };
         for item in items.iter().take(PAGE_MAILS) {
             let record = parse_record(item);
-            // An entry without an id is dropped. One without a time is kept, but also counts as unreadable.
+            // An entry without an id or a time could be the mail that is being searched for. Count it, so that the
+            // search does not claim to have checked every record. An entry that has an id is still returned.
             if record.as_ref().is_none_or(|mail| mail.created_at.is_none()) {
                 page.unreadable += 1;
             }
