@@ -12,6 +12,7 @@ import type { Bucket } from './environment.ts';
 import { changedConfig, type Upload, uploadedHosts, variableArgs } from './upload.ts';
 import { NO_LOGIN, printedJson, Wrangler } from './wrangler.ts';
 
+/** The code of the placeholder Worker that a first deployment uploads before it creates the queues. */
 const EMPTY_WORKER =
   'export default { fetch: () => new Response(null, { status: 404 }), queue: (batch) => batch.retryAll() };';
 
@@ -52,12 +53,16 @@ export class Account extends Wrangler {
       : await this.run(['auth', 'token', '--json'], { env: { WRANGLER_WRITE_LOGS: 'false' } });
     const login = tokenOutput?.code === 0 ? JSON.parse(printedJson(tokenOutput.stdout)) : { token };
     this.#api = new Api(login, this.environment.config.account_id ?? accountId);
+    // The id is unknown if none is configured and the login reaches several accounts.
     const { result: knownId } = await this.#api.accountId();
     if (!knownId) this.#api = new Api(login, await this.#rememberedAccountId());
     return this.#api;
   }
 
-  /** If the login reaches several accounts, wrangler may remember a choice. Only its debug log shows which. */
+  /**
+   * Returns the account that the user once chose in wrangler, if any. Only the URLs in wrangler's debug log show it, so
+   * this runs a harmless command and reads that log.
+   */
   async #rememberedAccountId(): Promise<string | undefined> {
     const { output } = await this.run(['secret', 'list'], {
       env: { WRANGLER_LOG: 'debug', WRANGLER_WRITE_LOGS: 'false' },
@@ -86,7 +91,10 @@ export class Account extends Wrangler {
     this.requireSuccess(`The secret ${name} could not be deleted.`, await this.run(['secret', 'delete', name]));
   }
 
-  /** With `mayBeTooLong`, returns false instead of failing if the account's plan refuses the retention. */
+  /**
+   * Creates a queue that keeps messages for `retentionS` seconds, and returns true. The account's plan may not allow
+   * that long. With `mayBeTooLong`, such a refusal returns false instead of throwing.
+   */
   async createQueue(
     queue: string,
     retentionS: number,

@@ -22,7 +22,8 @@ export async function connectCloudflare(deploying: Deploying): Promise<string | 
   const zone = await api.zoneOf(domain);
   const zoneId = zone.result;
   const isSendingOff = await offerToEnableSending(deploying, zone, domain);
-  // This environment gets no events if it has no queue for them, or if production needs those of the same domain.
+  // A domain can have only one subscription. So this environment gets no events if production sends from the same
+  // domain and needs them, or if it has no queue for them. `cloudflareSteps` words the instructions for the user.
   if (!queue || leavesEventsToProduction(environment, domain)) return cloudflareSteps(environment, from, zoneId);
   await warnOfJurisdiction(deploying, queue);
   const takeoverSteps = environment.isProduction && (await takeOverSubscription(deploying, queue, domain));
@@ -42,6 +43,7 @@ async function offerToEnableSending(
   zone: Reply<string>,
   domain: string,
 ): Promise<boolean> {
+  // If the domain's zone was not found, its setup is unknown too, and inherits the `fault` of that lookup.
   const readSetup = () => (zone.result ? api.sendingDomain(zone.result, domain) : { ...zone, result: undefined });
   let setup = await readSetup();
   let isOff = setup.result?.sends === false;
@@ -84,6 +86,7 @@ async function takeOverSubscription(
     const id = otherQueue && (await api.emailSubscription(otherQueue, domain)).result;
     if (!id) continue;
     const remove = ['queues', 'subscription', 'delete', otherQueue, '--id', id, '--force'];
+    // Moving the subscription is tried first, because Cloudflare may refuse a new one even after a deletion.
     await api.redirect(id, queue);
     // If the redirect did not work, delete the subscription. The caller creates a new one.
     if ((await api.emailSubscription(otherQueue, domain)).result && !(await account.succeeds(remove)))

@@ -12,8 +12,10 @@ type Item = object | string;
  * returned unless the new item is the only difference.
  */
 export function withItem(path: string, text: string, keys: string[], item: Item): string | undefined {
+  // In TOML, a `[[a.b]]` table at the end of the file adds an item to the list `a.b`, wherever its other items are.
   const changed = isToml(path) ? append(text, formatList(path, keys, item)) : withJsonItem(text, keys, item);
   const expected = parseConfig(path, text);
+  // `parseConfig` returns a string if the file cannot be parsed.
   if (changed === text || typeof expected === 'string') return undefined;
   pushAt(expected, keys, item);
   return isDeepStrictEqual(parseConfig(path, changed), expected) ? changed : undefined;
@@ -55,11 +57,11 @@ function withLastChild(text: string, parent: Node, added: string): string {
   // The last item does not begin its line, so continue that line.
   if (indent === undefined) return insert(text, [[end, `, ${added}`]]);
   // The list has one item per line. Insert after any trailing comments, and keep the use of trailing commas.
-  const rest = text.slice(end, parent.offset + parent.length - 1).replace(/[\r\n]\s*$/, '');
-  const hasComma = stripComments(rest).includes(',');
+  const afterLast = text.slice(end, parent.offset + parent.length - 1).replace(/[\r\n]\s*$/, '');
+  const hasTrailingComma = stripComments(afterLast).includes(',');
   return insert(text, [
-    [end, hasComma ? '' : ','],
-    [end + rest.length, `\n${indent}${added}${hasComma ? ',' : ''}`],
+    [end, hasTrailingComma ? '' : ','],
+    [end + afterLast.length, `\n${indent}${added}${hasTrailingComma ? ',' : ''}`],
   ]);
 }
 

@@ -39,7 +39,8 @@ pub struct Body {
 }
 
 impl Body {
-    /// Returns how many bytes may be written to the database: the text, and the files that do not go to the file store.
+    /// Returns an upper bound of the bytes that this request writes to the database, so that memory can be reserved for
+    /// the write. They are the text, and the files that do not go to the file store (R2).
     pub(super) fn database_bytes(&self, store: Option<&impl FileStore>) -> usize {
         let sizes = self.uploads.iter().filter_map(Upload::bytes).map(Bytes::len);
         // Small files stay in the database even if there is a file store.
@@ -53,9 +54,13 @@ impl Body {
 /// Collects a body chunk by chunk, and enforces its size limits.
 #[derive(Debug)]
 pub struct BodyReader {
+    /// The text so far. It becomes `None` once the body exceeds a limit, and further chunks are then discarded.
     text: Option<Vec<u8>>,
+    /// A limit of 0 means that the endpoint ignores the body or will refuse the caller. Nothing is kept then, and the
+    /// text counts as empty instead of too long.
     text_bytes_max: usize,
     read_bytes_left: usize,
+    /// Only the endpoints that accept attachments have one.
     extractor: Option<Extractor>,
 }
 
@@ -102,12 +107,13 @@ impl BodyReader {
         Some((self.text.as_ref()?.len(), files))
     }
 
-    /// Adds the next chunk. Returns `false` if the caller should stop reading.
+    /// Adds the next chunk, and returns whether to read on. A text over its limit is discarded, but reading stops only
+    /// when `read_bytes_left` is used up.
     pub fn push(&mut self, part: &[u8]) -> bool {
         match (&mut self.text, &mut self.extractor) {
             (Some(text), Some(extractor)) => extractor.push(part, text),
             (Some(text), None) if self.text_bytes_max > 0 => text.extend_from_slice(part),
-            // Where no handler would look at the body, it counts as empty.
+            // The body is ignored, or has been discarded.
             _ => {}
         }
         let should_continue = part.len() <= self.read_bytes_left;

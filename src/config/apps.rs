@@ -1,9 +1,9 @@
 //! Parses `PRODUCER_RULES`, which restricts the apps ("producers") that submit mails. For example, `shop:
 //! families=receipt per_day=5000` limits the app `shop` to one family (kind of mail) and a daily quota.
 //!
-//! An app is identified by the name of its token or service binding. Rules can also be stored in the secret that holds
-//! a token. If an app has both, its entry in `PRODUCER_RULES` replaces the token's rules entirely. The methods of
-//! `Config` that apply an app's rules are here too.
+//! Rules can also be stored with a token, in the Worker secret that holds it. If an app has rules in both places, its
+//! entry in `PRODUCER_RULES` replaces the token's rules entirely. The methods of `Config` that apply an app's rules are
+//! here too.
 
 use super::read::{self, Lookup, SettingError};
 use super::tokens::{TokenList, is_name};
@@ -19,9 +19,10 @@ const PER_DAY_MAX: u32 = 1_000_000_000;
 /// An app and its rules. Without rules it may use all app endpoints, except those that are forwarded to Resend.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct App {
-    /// The name of its token, or the beginning of the token's hash.
+    /// The name of its token or service binding. A token need not have a name. Its app then goes by the token's *id*,
+    /// the beginning of its hash.
     pub name: String,
-    /// The ids (hash prefixes) of its tokens, under which its mails were recorded before it had a name.
+    /// The ids of its tokens. They find the mails that were recorded before the tokens were given a name.
     pub tokens: Vec<String>,
     /// `mails=own`: it can access only the mails that it submitted, and has its own namespace for idempotency keys.
     pub has_own_mails: bool,
@@ -122,10 +123,7 @@ impl Config {
         self.caller.as_ref().is_none_or(|app| app.may_use(family))
     }
 
-    /// The ids (hash prefixes) of the calling app's API tokens.
-    ///
-    /// If the settings give a token no app name, its mails are recorded under its id. These ids therefore find the
-    /// mails from before the app was named.
+    /// The ids of the calling app's tokens.
     pub fn caller_tokens(&self) -> Vec<String> {
         self.caller.as_ref().map(|app| app.tokens.clone()).unwrap_or_default()
     }
@@ -197,6 +195,7 @@ pub(super) fn daily_limits(apps: &[App], app_tokens: &TokenList, policy: &Policy
         let per_day = app.per_day?;
         let has_token = app_tokens.usable_names().contains(&app.name);
         Some(DailyLimit {
+            // Part of the quota is reserved for these families, such as sign-in codes.
             urgent: policy.urgent_families().filter(|family| app.may_use(family)).collect(),
             names: app.names(),
             per_day: if has_token { per_day } else { 0 },

@@ -25,10 +25,12 @@ const fn optional(name: &'static str, label: &'static str, input: Input) -> Fiel
     }
 }
 
+// A `Reference` normally comes with the link to the page, and is asked for only if the URL lacks it.
 const MAIL: Field = required("id", "Id of the mail", Input::Reference);
 const INPUT: Field = required("hash", "Hash of the input", Input::Reference);
-// The type `email` would refuse addresses with letters outside ASCII.
+// `Typed` gives the HTML input's type. The type `email` would refuse addresses with letters outside ASCII.
 const ADDRESS: Field = required("address", "Email address", Input::Typed("text"));
+// `Family` is a drop-down list of these (value, label) pairs, followed by all families.
 const FAMILY: Field = optional("family", "Family", Input::Family(&[("", "All families")]));
 const SCOPE: Field = required(
     "scope",
@@ -38,6 +40,7 @@ const SCOPE: Field = required(
 const APP: Field = optional("app", "App", Input::Typed("text"));
 const FROM: Field = optional("recordedFrom", "Recorded from (UTC)", Input::Typed("datetime-local"));
 const UNTIL: Field = optional("recordedUntil", "Recorded until (UTC)", Input::Typed("datetime-local"));
+// `End` is a drop-down list of durations. Its text labels the empty first choice.
 const SUPPRESSION_END: Field = optional("until", "Duration", Input::End("Until it is lifted"));
 const SUPPRESSION_REASON: Field = optional(
     "reason",
@@ -81,8 +84,13 @@ const PURGE: &str = "A canceled mail is not sent, unless an admin brings it back
 const SUPPRESS: &str = "Sealpost stops every mail to a suppressed recipient, including those that are waiting.";
 const LIFT: &str = "New mails to this recipient go out again. Mails that were suppressed meanwhile are not sent. The provider may keep a suppression list of its own.";
 
-/// `page` takes the operation, the menu tab, the title and the introduction.
-/// The first match wins, so an operation's entry without `when` comes last.
+/// Every action. An entry has up to three parts:
+///
+/// - `page` takes the operation, the menu tab to highlight, the title and the introduction.
+/// - `when` restricts the entry to requests in which a parameter has this value, or any value for `*`. For example, a
+///   link to `retry_dead` with `ids` opens "Retry the mail", and one without opens "Retry dead letters". The first
+///   match wins, so an operation's entry without `when` comes last.
+/// - `form` lists the fields that the operator fills in.
 #[rustfmt::skip]
 pub(super) const ACTIONS: [OperationPage; 29] = [
     page("send_again", "/mails", "Send the mail to another address",

@@ -2,12 +2,13 @@
 //! session ends when it expires, at sign-out, or when its token is removed from the configuration. The database stores
 //! only the sessions that were signed out. A person signed in by Cloudflare Access needs no session cookie.
 //!
-//! A second cookie records that the operator has chosen to see personal data, and why. A third holds the words of their
-//! recent searches, which must not appear in URLs.
+//! Pages hide personal data until the operator chooses to see it. A second cookie records that choice, with a *note*
+//! that gives the reason. A third holds the words of recent searches, which may be personal data and so must not appear
+//! in URLs.
 //!
 //! All these values contain a *proof*, `expiry.signature`, which `confirmation` creates and `is_confirmed` checks:
 //!
-//! | Value           | Format               | Signed with the operator's name |
+//! | Value           | Format               | Covers the operator's name, and |
 //! |-----------------|----------------------|---------------------------------|
 //! | session cookie  | `name.proof`         | the hash of their token         |
 //! | CSRF token      | `proof`              | the session cookie's proof      |
@@ -93,7 +94,8 @@ pub(super) struct Session<'a> {
     config: &'a Config,
     /// The operator, as the operator log names them.
     pub(super) operator: Operator,
-    /// The signature of the session cookie. Empty if Cloudflare Access signed the person in.
+    /// The session cookie's proof. All other proofs cover it, so they are valid only in this session. It is empty if
+    /// Cloudflare Access signed the person in, and their proofs are then tied only to their name.
     proof: String,
 }
 

@@ -38,14 +38,15 @@ pub async fn record_replay(
     let mut transaction = recording.begin();
     recording.insert(&mut transaction);
     if is_backfill {
-        // Keep operators from retrying our own failed mails about these facts, then mark the facts as sent elsewhere.
-        // `also_claimed` would extend the first step to mails that a Worker has locked for sending.
+        // Sealpost may have a mail of its own about such a fact, which would now be a duplicate. If that mail has
+        // failed, forbid operators to retry it. A mail that a Worker has claimed for sending is left alone.
         transaction.add(query!(
             "replays/mark_backfilled",
             intents = recording.identities(),
             now,
             also_claimed = false
         ));
+        // If it is still waiting, end it as sent by another system.
         transaction.add(query!("replays/mark_external", intents = recording.identities(), now));
     }
     // Store this request's counts, from which the totals are computed.
@@ -67,7 +68,7 @@ pub struct ReplayPrediction {
     pub position: usize,
     /// The existing mail that has the intent's key or `id`.
     pub id: Option<String>,
-    /// That row's state.
+    /// That mail's state.
     pub status: Option<Status>,
     /// Whether the key is known, but for a different recipient or content.
     pub changed: bool,

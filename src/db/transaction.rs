@@ -1,7 +1,9 @@
 //! Builds a transaction statement by statement. A statement whose rows are needed returns a typed [`Handle`], and one
 //! that may abort the transaction gets a [`Guard`] name, so callers never refer to statements by position.
 //!
-//! Most writes begin with the schema guard, a statement that fails if this Worker does not fit the database's schema.
+//! Most writes begin with the schema guard, a statement named `SCHEMA` that fails if this Worker does not fit the
+//! database's schema. A read has no such statement. Its own first statement gets that name instead, so that the missing
+//! tables of a database that was never migrated are also reported as a schema mismatch.
 
 use core::marker::PhantomData;
 
@@ -14,9 +16,8 @@ use crate::ports::database::{
 /// A transaction that has not been sent yet.
 pub(super) struct TransactionBuilder {
     transaction: Transaction,
-    /// Set until a read gets its first statement. `add` names that statement `SCHEMA`, so that its failure is reported
-    /// as a schema mismatch.
-    checks_schema: bool,
+    /// True only for a read that has no statement yet.
+    names_next_statement_schema: bool,
 }
 
 /// Finds the rows of one statement, as values of `T`, in the [`Results`] of the transaction that it was added to.
@@ -25,15 +26,15 @@ pub(super) struct Handle<T> {
     row: PhantomData<fn() -> T>,
 }
 
-/// What the statements of a transaction returned. Every method fails with [`DatabaseError::Shape`] if the statement has no result
-/// or a row does not fit.
+/// What the statements of a transaction returned. Every method fails with [`DatabaseError::Shape`] if the statement has
+/// no result or a row does not fit.
 pub(super) struct Results(Vec<Rows>);
 
 impl TransactionBuilder {
-    /// A read. It needs no schema guard: its first statement fails if the database was never migrated.
+    /// A read. It is sent again after a lost response.
     pub(super) fn read() -> Self {
         Self {
-            checks_schema: true,
+            names_next_statement_schema: true,
             ..Self::without_schema_guard(Mode::Read, Repeat::Safe)
         }
     }
@@ -43,7 +44,8 @@ impl TransactionBuilder {
         Self::with_schema_guard(Mode::Write, Repeat::Never)
     }
 
-    /// A write that begins with the schema guard and is sent again after a lost response. The caller's comment says why that is safe.
+    /// A write that begins with the schema guard and is sent again after a lost response. It may therefore run twice,
+    /// and the caller's comment says why that is safe.
     pub(super) fn repeatable_write() -> Self {
         Self::with_schema_guard(Mode::Write, Repeat::Safe)
     }
@@ -59,11 +61,12 @@ impl TransactionBuilder {
     pub(super) const fn without_schema_guard(mode: Mode, repeat: Repeat) -> Self {
         Self {
             transaction: Transaction::new(mode, repeat, Vec::new()),
-            checks_schema: false,
+            names_next_statement_schema: false,
         }
     }
 
-    /// Sets what the transaction is for, which a nearly full Durable Object needs to know. The default is `Other`.
+    /// Sets what the transaction is for; the default is `Other`. A nearly full database in a Durable Object refuses the
+    /// kinds that lead to a provider call, so that no mail is sent whose outcome cannot be stored.
     pub(super) const fn set_kind(&mut self, kind: TransactionKind) {
         self.transaction.kind = kind;
     }
@@ -71,7 +74,7 @@ impl TransactionBuilder {
     /// Adds a statement whose rows are not needed.
     #[inline(never)]
     pub(super) fn add(&mut self, mut statement: Statement) {
-        if core::mem::take(&mut self.checks_schema) {
+        if core::mem::take(&mut self.names_next_statement_schema) {
             statement.guard = Some(SCHEMA);
         }
         self.transaction.statements.push(statement);
@@ -180,7 +183,8 @@ pub(super) async fn read_first<T: FromRow>(
     Ok(read_rows(database, statement).await?.decode()?.into_iter().next())
 }
 
-/// Not generic over the row, so that the Worker has this future once and not once for each type of row.
+/// Runs one statement as a read, and returns its rows undecoded. It is not generic over the row, which keeps the Wasm
+/// small: its code is compiled once, and not for each type of row.
 pub(super) async fn read_rows(database: &impl Database, statement: Statement) -> Result<Rows, DatabaseError> {
     let mut transaction = TransactionBuilder::read();
     transaction.add(statement);

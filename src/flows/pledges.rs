@@ -89,7 +89,8 @@ pub async fn pledge<W: World>(world: &W, config: &Config, body: &Value) -> Resul
             "donorName": name,
             "amount": money::format_amount(&currency, &amount),
             "beneficiary": beneficiary,
-            // The form's id is not used, because a page could put any text into it and have it mailed to any address.
+            // The receipt quotes our random request id. The form's id is chosen by the visitor, who could use it to
+            // have any text mailed to any address.
             "reference": request,
             "pledgedOn": text::day(now),
         },
@@ -134,8 +135,14 @@ enum Amount {
     Ambiguous([String; 2]),
 }
 
-/// Reads digits with the separators of any country: `1,250.50`, `1.250,50`, `1 250`, `1'250`. With one separator and
-/// three digits after it, nobody can tell thousands from a fraction.
+/// Parses an amount in any country's notation; `None` if it is invalid. Spaces and apostrophes are dropped, and the
+/// points and commas decide the rest:
+///
+/// - None, as in `1250`: a whole number.
+/// - The same one repeated, as in `1.250.000`: they mark thousands.
+/// - Both kinds, as in `1.250,50`: the last is the decimal mark.
+/// - One that could mark thousands, as in `1.250`: ambiguous. A guess could be wrong by a factor of 1000.
+/// - One that could not, as in `49,90`, `0.125` or `1250.125`: it is the decimal mark.
 fn amount(text: &str) -> Option<Amount> {
     let between_thousands = |c: char| c.is_whitespace() || matches!(c, '\'' | '\u{2019}');
     let text = text.trim().replace(between_thousands, "");
@@ -144,15 +151,12 @@ fn amount(text: &str) -> Option<Amount> {
     };
     let (whole, fraction) = text.rsplit_once(last_separator)?;
     let amount = if whole.contains(last_separator) {
-        // A repeated separator marks thousands, so there is no fraction.
         normalise_amount(&without_grouping(&text, &[last_separator])?, None)
     } else if whole.contains(SEPARATORS) {
-        // Of two different separators, as in `1.250,50`, the last one is the decimal mark.
         normalise_amount(&without_grouping(whole, &SEPARATORS)?, Some(fraction))
     } else if !whole.starts_with('0')
         && let Some(digits) = without_grouping(&text, &SEPARATORS)
     {
-        // One separator before three digits, as in `1.250`, is ambiguous.
         let as_fraction = unambiguous_spelling(&normalise_amount(whole, Some(fraction))?);
         return Some(Amount::Ambiguous([normalise_amount(&digits, None)?, as_fraction]));
     } else {

@@ -110,6 +110,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Purged,
             is_unknown_app.then_some(NO_SUCH_APP)
         },
         items: purged.kinds,
+        // With this hash, an operator's confirmation applies only to the mails that the preview (a dry run) showed.
         mark: selection_hash(purged.ids),
     })
 }

@@ -216,7 +216,7 @@ proptest! {
             || (entries.len() <= 16 && entries.iter().all(|hash| hash.len() == 64 && hash.bytes().all(|byte| byte.is_ascii_hexdigit())));
         prop_assert_eq!(outcome.is_ok(), legal, "{}", list);
         if let Ok(config) = outcome {
-            // `app_tokens` holds the apps' tokens. An empty list closes the API to all apps.
+            // An empty list closes the API to all apps.
             prop_assert_eq!(config.app_tokens.is_closed(), list.trim().is_empty());
             prop_assert!(!config.app_tokens.admits(&token) || token == "test");
             prop_assert_eq!(
@@ -235,7 +235,6 @@ proptest! {
                 unique.sort_unstable();
                 unique.dedup();
                 prop_assert!(unique.len() == ids.len() && ids.len() <= SECRETS_MAX);
-                // `primary` returns the primary secret, which must be the first in the setting.
                 prop_assert_eq!(ring.primary().id(), ids[0]);
             }
             Err(error) => prop_assert!(hostile::hides_input(&error)),

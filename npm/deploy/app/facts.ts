@@ -12,6 +12,7 @@ import type { Config, Environment } from '../environment.ts';
 /** One environment of the app's wrangler file; `env` is '' for its top level. */
 export type AppConfig = Pick<Config, 'name' | 'services' | 'account_id' | 'route' | 'routes'> & {
   env: string;
+  /** Set if the app is a Pages project instead of a Worker. */
   pages_build_output_dir?: string;
 };
 
@@ -21,6 +22,7 @@ export interface LocalApp {
   file: string;
   configs: AppConfig[];
   scripts: Record<string, string>;
+  /** Whether the app uses Cloudflare's Vite plugin. */
   hasCloudflarePlugin: boolean;
 }
 
@@ -32,7 +34,10 @@ export interface AppFacts {
   /** The app's Worker and all Workers that receive events, by name. Null means that Cloudflare has no such Worker. */
   workers: Record<string, Deployed | null>;
   accountId: string | undefined;
-  /** The Workers that receive production's events. Empty when production itself is being deployed. */
+  /**
+   * The Workers that receive production's events, so that `deploy` notices if staging would send its events there too.
+   * Empty when production itself is being deployed.
+   */
   productionWorkers: string[];
 }
 
@@ -75,7 +80,8 @@ function readLocalApp(): Pick<AppFacts, 'local' | 'localFault'> {
     const { wranglerConfig: configPath, hasCloudflarePlugin = false } = readApp(folder) ?? {};
     const wrangler = loadWrangler();
     if (!configPath) return { localFault: 'its wrangler file was not found' };
-    // With a path, wrangler does not follow `.wrangler/deploy/config.json` to the app's last build.
+    // The path is given explicitly. Otherwise wrangler could follow `.wrangler/deploy/config.json`, and read the
+    // configuration of the app's last build instead of the file that the user edits.
     const names = ['', ...Object.keys(wrangler.experimental_readRawConfig({ config: configPath }).rawConfig.env ?? {})];
     const configs = names.map((env) => ({
       ...wrangler.unstable_readConfig({ config: configPath, env }, { hideWarnings: true }),

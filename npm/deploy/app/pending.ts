@@ -1,12 +1,15 @@
 // Decides whether the user's app has to be deployed after Sealpost, and whether `deploy` may do that itself.
 //
-// The app's bindings to Sealpost are called senders here, and Sealpost's bindings to the app are called handlers.
+// The two Workers call each other through service bindings. The app sends mail through its bindings to Sealpost, the
+// *senders*. Sealpost delivers events through its bindings to the app, the *handlers*. A sender that was added to the
+// app's wrangler file, or an export that a handler calls, works only once the app is deployed again.
 import type { Deployed } from '../api.ts';
 import { isWorkersBuilds } from '../ci.ts';
 import type { Service } from '../environment.ts';
 import type { Facts } from '../facts.ts';
 import { type AppConfig, configFor, type LocalApp } from './facts.ts';
 
+/** The export of Sealpost's Worker that a sender calls. */
 const ENTRYPOINT = 'SealpostBinding';
 
 /**
@@ -30,10 +33,13 @@ export function findPendingApp(facts: Facts): PendingApp | undefined {
   const { environment } = facts;
   const { local, workers } = facts.app;
   const config = local && configFor(environment, local);
+  // The deployed bindings of a Pages project are not checked. The user gets a warning about that instead.
   if (!config || config.pages_build_output_dir) return undefined;
   const { name: worker, env } = config;
   const senders = sendersOf(config).filter(({ service }) => service === environment.workerName);
   const handlers = environment.handlers.filter(({ service }) => service === worker);
+  // Cloudflare is asked about the app only if Sealpost is set up for bindings. `workers` then has an entry for it,
+  // which is null if the app is not deployed.
   const wasLookedUp = worker in workers;
   if (!wasLookedUp || senders.length + handlers.length === 0) return undefined;
   const deployed = workers[worker];
@@ -53,6 +59,7 @@ function chooseHow(
   if (!PLAIN_SCRIPT.test(commandsOf(scripts, 'deploy').join(' && '))) return 'say';
   // Without Cloudflare's Vite plugin, an older wrangler ignores CLOUDFLARE_ENV, and would replace production.
   if (env && !hasCloudflarePlugin) return 'say';
+  // Deploying Sealpost's staging, for example, must not deploy the app's production.
   if ((env || 'production') !== environment.title) return 'say';
   // In Cloudflare's CI, wrangler would upload the app in Sealpost's place.
   if (isWorkersBuilds(shell)) return 'say';
@@ -85,6 +92,7 @@ function describeMissing(
   const missingParts = senders.filter((sender) => !has(sender)).map(({ binding }) => `this binding ${binding}`);
   for (const { entrypoint } of handlers) {
     const isNamedExport = entrypoint && entrypoint !== 'default';
+    // `entrypoints` is undefined if Cloudflare does not describe the app's code. No export counts as missing then.
     if (isNamedExport && entrypoints && !entrypoints.includes(entrypoint)) missingParts.push(entrypoint);
   }
   return missingParts.length > 0 ? `is deployed without ${missingParts.join(' and ')}` : undefined;

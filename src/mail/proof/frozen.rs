@@ -32,8 +32,8 @@ pub struct FrozenBody {
 /// Freezes a request body.
 pub fn freeze(body: String) -> FrozenBody {
     let files: Vec<StoredFile> = split_at_references(&body).filter_map(|(_, file)| file).collect();
-    // The prefix makes verification fail in an older release without file references, which would otherwise send the
-    // reference as if it were the file.
+    // After a rollback, a release that knows no file references may read this body, and would send a reference as if it
+    // were the file. That release hashes without the label, so its verification fails and it sends nothing.
     let label = if files.is_empty() { "" } else { "with files " };
     let sha256_hex = hex::encode(Sha256::new_with_prefix(label).chain_update(&body).finalize());
     FrozenBody {
@@ -138,7 +138,7 @@ impl FrozenBody {
         &self.body
     }
 
-    /// SHA-256 of the body: 64 lower-case hex digits.
+    /// The hash to store with the body, as [`freeze`] computed it: 64 lower-case hex digits.
     pub fn sha256_hex(&self) -> &str {
         &self.sha256_hex
     }

@@ -8,9 +8,12 @@ use crate::mail::status::STATES;
 
 /// Generates three things from one list: the table `OPERATIONS`, the enum of response types, and the dispatch function.
 ///
-/// An entry looks like `shows(Viewer, "name", "/path", handler => Variant(Response), "About.", [LIMIT]).by_post()`.
-/// `$kind` is the constructor `shows` or `changes`, and `$modifier` is a method such as `by_post`; all are defined
-/// below.
+/// An entry looks like `shows(Viewer, "name", "/path", handler => Variant(Response), "About.", [LIMIT]).by_post()`:
+///
+/// - `shows` declares an operation that only reads, and `changes` one that writes.
+/// - `Viewer` is the role that the operator needs.
+/// - `handler` returns a `Response`, which `OperationResponse::Variant` wraps.
+/// - The help text and the arguments follow, and then any methods of `Operation` that adjust the entry.
 ///
 /// The table cannot hold the handlers itself, because they are generic over `World`, the trait for all IO.
 macro_rules! operations {
@@ -89,7 +92,8 @@ pub(super) const fn shows(
     }
 }
 
-/// An operation that changes something, by POST and in one transaction that writes.
+/// An operation that changes something, by POST. It writes in one transaction, so an id that the caller supplies
+/// (`orderId`) can keep a repeated request from running it twice.
 pub(super) const fn changes(
     role: Role,
     name: &'static str,
@@ -105,7 +109,8 @@ pub(super) const fn changes(
 }
 
 impl Operation {
-    /// Marks an operation that writes in several transactions.
+    /// Marks an operation that writes in several transactions. `orderId` does not protect it, so it must be safe to
+    /// repeat.
     pub(super) const fn in_steps(self) -> Self {
         Self {
             is_one_write: false,

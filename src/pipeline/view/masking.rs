@@ -11,15 +11,17 @@ use crate::render::template::Rendered;
 const SEARCHED_BYTES_MAX: usize = 512 * 1024;
 
 impl MailView<'_> {
-    /// Masks the secrets in a text of the app, such as a file's name. Of a withheld (sensitive) mail, nothing remains.
+    /// Masks the secrets in a text that the app supplied, such as a file's name. If the mail is withheld, which means
+    /// that nobody may read its content, the whole text becomes asterisks (`HIDDEN_CODE`).
     pub(crate) fn mask(&self, text: &str) -> String {
         if self.is_withheld() {
             return HIDDEN_CODE.to_owned();
         }
         let mut secrets = self.secrets.clone();
         if self.mail.revision > 0 && self.mail.template.is_some() {
-            // A revision (a later version of a mail) may inherit the earlier version's secret. The one that the app
-            // sent with it is then not stored but may occur in the text, so mask anything of the same shape.
+            // Suppose an app sends a mail with the code 1234, and then a correction (a higher revision) with 5678. The
+            // correction inherits 1234, so that the recipient sees only one code. 5678 is then not among the stored
+            // secrets, but may still occur in this text. So anything of the same shape as a secret is masked too.
             secrets.add_alike(text);
         }
         secrets.hide(text)
@@ -30,8 +32,10 @@ impl MailView<'_> {
         self.secrets.hide(text)
     }
 
-    /// Masks the secrets in an HTML or text part. If markup splits a code, such as with a box for each digit, the whole
-    /// part is hidden.
+    /// Masks the secrets in an HTML or text part.
+    ///
+    /// Markup can split a code, such as with a box for each digit, and masking then misses it. So the masked part is
+    /// searched again without its tags. If a secret shows up there, the whole part is hidden.
     pub(super) fn mask_part(&self, part: &str) -> String {
         if !self.has_secrets() {
             return part.to_owned();
@@ -65,6 +69,8 @@ impl MailView<'_> {
         for secret in content.secret.values_mut() {
             *secret = stand_in(secret).to_owned();
         }
+        // The template's data can hold secrets too: under the name `SECRET`, or repeated in any other value.
+        // `hide_in_data` applies `replace` to every string, and hides numbers that equal one of `secrets`.
         if let Body::Data(data) = &mut content.body {
             let secrets = self.content.secrets();
             for (name, value) in data {

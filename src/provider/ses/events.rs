@@ -34,7 +34,8 @@ pub(super) fn read(body: &[u8], environment: &str) -> ParsedEvent {
         return ParsedEvent::OtherEnvironment;
     }
     let subtype = text("/bounce/bounceSubType").unwrap_or_default();
-    // `member` is the JSON object that describes the event, and `list` is its array of recipients, if it has one.
+    // `member` names the JSON object that describes the event, and `list` names the array of recipients in it. For
+    // events without such an array, `list` is empty and finds nothing.
     let (event_type, member, list) = match kind {
         "Send" => (EventKind::Sent, "mail", ""),
         "Delivery" => (EventKind::Delivered, "delivery", "recipients"),
@@ -72,7 +73,8 @@ pub(super) fn read(body: &[u8], environment: &str) -> ParsedEvent {
             Some("Transient") => BounceKind::Transient,
             _ => BounceKind::Undetermined,
         }),
-        // An out-of-office reply also arrives as a bounce, with the subtype `General` and no diagnostic code.
+        // Whether the receiving server certainly refused the mail. Not every bounce proves that: SES also reports an
+        // out-of-office reply as one, with the subtype `General` and no diagnostic code.
         is_refusal: is_bounce
             && (subtype != "General"
                 || entries
@@ -98,6 +100,7 @@ fn affected_recipients(entries: &[Json], event_type: EventKind) -> EventRecipien
     match (addresses.as_slice(), entries.len()) {
         ([], 0) => EventRecipients::Nobody,
         ([recipient], 1) => EventRecipients::One(recipient.clone()),
+        // Recipients are listed, but none of their addresses can be parsed.
         ([], _) => EventRecipients::Unclear,
         // If the mailbox provider hides who complained, SES lists all recipients at that provider.
         _ if event_type == EventKind::Complained => EventRecipients::Unclear,

@@ -1,8 +1,10 @@
-//! Decides which operands of a failed template expression, such as `price - discount`, may have caused the failure.
+//! Decides which operands of a failed template expression, such as `price - discount`, may have caused the failure. The
+//! template engine reports only that the subtraction failed, but the app needs to know which value to correct.
 //!
-//! The template compiler puts a check behind each operand: `price|_number("price #120")`. The trace has every value
-//! that passed a check, with the check's argument. That argument, the *site*, consists of the operand's name, a sign
-//! for the expected type, and the offset in the file.
+//! The template compiler puts a filter, the *check*, behind each operand: `price|_number("price #120")`. Its argument,
+//! the *site*, begins with the operand's name, a sign for the expected type, and the offset in the file. The `Trace` of
+//! a rendering lists each value that a check let through, with its site. Such a value can still have the wrong type: a
+//! price of `"free"` fails only in the subtraction.
 
 use minijinja::Value;
 
@@ -13,9 +15,13 @@ use crate::render::trace::{Operand, Trace};
 // The signs in a site.
 const NUMBER: char = '#';
 const NUMBER_OR_NUMERIC_STRING: char = '$';
+/// A time, currency or link. The filter that formats such a value validates it itself.
 const VALIDATED_BY_FILTER: char = '!';
 
-/// Returns the operands that passed a check in the last evaluation of the expression, the latest first.
+/// Returns the operands of the evaluation that failed, the latest first. `expression` is its source, with the checks.
+///
+/// Rendering stopped at the failure, so these operands are the last in the trace. Going backwards, they end at a site
+/// of another expression, or at a repeated site, which comes from an earlier iteration of a loop.
 pub(super) fn checked_operands<'a>(trace: &'a Trace, expression: &str) -> Vec<&'a Operand> {
     let mut operands: Vec<&Operand> = Vec::new();
     for operand in trace.operands.iter().rev() {
@@ -29,7 +35,12 @@ pub(super) fn checked_operands<'a>(trace: &'a Trace, expression: &str) -> Vec<&'
     operands
 }
 
-/// Returns the invalid operands, or else those that may be invalid, or else a divisor of zero.
+/// Returns the operands to blame. The first case that applies decides:
+///
+/// - Some are certainly invalid, such as `"free"` in a subtraction, or a line break in a subject.
+/// - Some cannot be judged, because their sites expect no particular type.
+/// - All are valid, but the expression divides and its latest operand is 0, which is taken to be the divisor.
+/// - Otherwise none is blamed.
 pub(super) fn suspects_among<'a>(
     latest_first: &[&'a Operand],
     code: RenderError,

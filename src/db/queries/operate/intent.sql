@@ -4,15 +4,18 @@ SELECT
   id, seq, family, revision, status, cause, dead_class, delivery, delivery_at, delivery_detail, resend,
   replay_batch, resolved_at, attempt_count, publish_count, claim_count, pruned_at, app_tokens,
   not_before, not_after, provider, provider_message_id, last_error, created_at, updated_at, settled_at, app,
-  -- `doubts` counts the attempts that the provider may have accepted. `first_copy_provider` is set if the mail is sent
-  -- a second time on purpose after such an attempt (`at_least_once`).
+  -- `doubts` counts the attempts that the provider may have accepted, as after a timeout. With `at_least_once`, such a
+  -- mail is also sent through the fallback provider, at the risk of a duplicate. These two sends of one mail are its
+  -- first and second copy. `first_copy_provider` is NULL for all other mails.
   doubts, first_copy_provider,
-  -- The original, if an operator created this mail by sending another one again.
+  -- The original, if an operator created this mail by sending another one again. It is in `resend_of` if that was the
+  -- decision about an unknown outcome, and otherwise in `copy_of`.
   coalesce(resend_of, copy_of) AS resend_of,
   -- The provider request, if the mail shares it with others. A request for one mail has that mail's idempotency key as
   -- its id.
   iif(request_id <> idempotency_key, request_id, NULL) AS batch_id,
-  -- A mail that waits for its app's daily quota has only a placeholder here.
+  -- A mail that waits for its app's daily quota has no known time. The column then holds its deadline or a date in the
+  -- far future, which would mislead.
   iif(cause = 'app_limit', NULL, next_attempt_at) AS next_attempt_at,
   -- A mail with a single recipient has no row in `outbox_recipients`.
   max(1, (SELECT count(*) FROM outbox_recipients r WHERE r.outbox_id = o.id)) AS recipients,
@@ -20,9 +23,9 @@ SELECT
   coalesce(json_array_length(left_out), 0) AS recipients_left_out,
   -- {limited_people} lists the recipients whom the limit `max_per_recipient` excluded.
   coalesce(json_array_length({limited_people}), 0) AS recipients_limited,
-  -- `state_of` is NULL unless the reported state is that of another mail.
-  -- {reported_mail_seq} picks the mail whose state is reported for `o`: itself, or one that an operator
-  -- sent in its place.
+  -- If an operator has sent another mail in place of this one, the app still knows only this id, and so is told the
+  -- other mail's state. {reported_mail_seq} picks the mail whose state is reported. `state_of` is that mail's id, or
+  -- NULL if it is this mail itself.
   (SELECT reported.id FROM outbox reported WHERE reported.seq = nullif({reported_mail_seq}, o.seq)) AS state_of,
   -- {state} is the state that operators see, such as 'waiting' or 'delivered'.
   {state} AS state,

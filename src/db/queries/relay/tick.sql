@@ -1,8 +1,8 @@
--- Records a run (tick) of the relay (the job that runs every minute) for `/health`, and returns how many mails are
--- still due. The count stops at 1000, which is enough to show a backlog, and leaves out bulk mails that wait to be
--- queued.
+-- Records a run of the relay, the job that checks unfinished mails every minute and queues those that are due.
+-- `relay_health` has a single row, from which `/health` learns whether the relay runs and keeps up.
 --
--- `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
+-- Returns `remaining`, the number of mails whose check (`relay_at`) is still due after this run. The count stops at
+-- 1000, which is enough to show a backlog.
 INSERT INTO relay_health (id, last_tick_at, published, settled, remaining, broker_error)
 SELECT
   -- :published counts the mails that this run queued, and :moved (stored as `settled`) those whose state it changed
@@ -27,7 +27,7 @@ ON CONFLICT (id) DO UPDATE
 SET
   last_tick_at = excluded.last_tick_at, published = excluded.published, settled = excluded.settled,
   remaining = excluded.remaining,
-  -- The queue's last error stays until a publication succeeds, because a tick that queued nothing has not tested the
-  -- queue.
+  -- A run without an error may have queued nothing, so it does not prove that the queue works again. The last error
+  -- stays until the queue accepts messages, when `clear_queue_error.sql` removes it.
   broker_error = coalesce(excluded.broker_error, relay_health.broker_error)
 RETURNING remaining

@@ -15,12 +15,13 @@ WHERE id IN (
   SELECT o.id
   FROM mail
   CROSS JOIN outbox o ON o.id = mail.id
-  -- Skip a mail with attempts that the provider may have accepted.
+  -- `doubts` counts attempts that the provider may have accepted, as after a timeout. We may have sent such a mail
+  -- ourselves, which `external` would deny.
   WHERE o.doubts = 0
     -- An unfinished mail (`relay_at` is set) ends only if no Worker has it locked for sending.
     AND (o.status = 'dead_letter' OR (o.relay_at IS NOT NULL AND coalesce(o.claim_expires_at, 0) <= :now))
-    -- Several mails can share one batch request to the provider. Skip the mail if that request is being sent or may
-    -- have been accepted. Otherwise the next Worker builds a new request without this mail.
+    -- Several mails can share one batch request to the provider. If that request is being sent or may have been
+    -- accepted, it is too late to take this mail out of it. Otherwise the next Worker builds a new request without it.
     AND NOT EXISTS (
       SELECT 1
       FROM outbox batch_mail
