@@ -34,7 +34,8 @@ export function openBackup(path: string, { migrations }: State): BackupFile {
     throw refusal('is of a newer release than the Worker: deploy that release first');
   if (appliedMigrations.length === migrations.length - 1) return file;
 
-  // Only the main file is copied, but an export from Turso may have rows in its write-ahead log.
+  // Migrate a copy, so that the backup keeps its schema. An export from Turso may have rows in its write-ahead log,
+  // which is not copied, so move those into the main file first.
   file.all('PRAGMA wal_checkpoint');
   const copy = new Scratch(join(tmpdir(), 'sealpost-restore'), path).file;
   for (const script of migrations.slice(appliedMigrations.length + 1)) copy.run(script);
@@ -50,6 +51,8 @@ export function checkFits(
 ): void {
   const path = options.file;
   const info = file.info();
+  // A move to another database begins with a backup that closes the former one to new mail. `awaits` is that backup's
+  // id. An earlier backup would lack the mails that arrived in between.
   if (state.awaits && state.awaits !== info?.id)
     throw new Failure(`${path} is not the backup that closed the former database, so it lacks mails.
 If that backup is lost, put wrangler.toml back, run ${deploy()} and ${command('restore --reopen')}, and begin the move again.

@@ -30,7 +30,15 @@ export interface List {
   leftOut: LeftOut[];
 }
 
-/** `defaultReason` is the value of `--reason`, which applies to rows without a reason of their own. */
+/**
+ * Reads the file's rows. `defaultReason` is the value of `--reason`, which applies to rows without a reason of their
+ * own. Each row ends in one of these ways:
+ *
+ * - It gives an entry for each of its addresses.
+ * - It is left out with a `why`, because it cannot be read or does not clearly call for a suppression.
+ * - It says that its address was reactivated: the provider has lifted the suppression. Then all rows for that address
+ *   are left out, because an old bounce would suppress it again.
+ */
 export function readList(bytes: Buffer, fileName: string, defaultReason?: Reason): List {
   const text = decodeFile(bytes);
   const { unit, rows } = rowsOf(text);
@@ -84,7 +92,7 @@ function addEntries(list: List, candidateEntries: Entry[], reactivated: Set<stri
 interface Layout {
   /** The normalised column names. Empty if the file has no header. */
   names: string[];
-  /** For each column, the key of `COLUMNS` that its name matches. */
+  /** What each column holds, such as `address` or `remark`. Undefined if its name is not recognised. */
   roles: (string | undefined)[];
   /** The reason that the file's name or columns imply, as in "bounces.csv", if they imply exactly one. */
   reason?: Reason;
@@ -127,7 +135,7 @@ function addressesWithoutHeader({ cells }: Row): Addresses {
   return hasUnreadable ? { why: 'one of its addresses cannot be read' } : addresses;
 }
 
-/** All cells that hold addresses must hold the same ones. */
+/** All cells that hold addresses must hold the same ones. Otherwise one may be no recipient, but the sender. */
 function agreedAddresses(addressesByCell: string[][]): Addresses {
   const lists = addressesByCell.filter((list) => list.length > 0);
   if (lists.length === 0) return { why: 'it has no address that can be read' };

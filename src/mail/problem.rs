@@ -117,6 +117,7 @@ impl Pointer {
 #[derive(Debug, Default)]
 pub(crate) struct Problems {
     errors: Vec<FieldError>,
+    /// The number of errors that refuse the request, including those for which `errors` had no room.
     found: usize,
 }
 
@@ -132,7 +133,8 @@ impl Problems {
         self.list_without_failing(error);
     }
 
-    /// Adds an error that is listed if there is another one, but does not refuse the request by itself.
+    /// Lists an error without refusing the request. This is for a mail whose refusal is decided later: if another mail
+    /// of the request is invalid anyway, the app learns about both in one response.
     pub(crate) fn list_without_failing(&mut self, error: FieldError) {
         if self.errors.len() < FIELD_ERRORS_MAX {
             self.errors.push(error);

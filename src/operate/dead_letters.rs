@@ -17,7 +17,7 @@ use crate::mail::time::Millis;
 use crate::ports::World;
 use crate::ports::database::DatabaseError;
 
-/// How often the mails are read again because a concurrent retry changed them.
+/// The most rounds of reading, deciding and writing. Another round is needed if a mail changes after it was read.
 const ROUNDS_MAX: u32 = 3;
 
 // The API's codes for the `result` of a mail that is left unchanged.
@@ -28,8 +28,8 @@ pub(super) const WOULD_FAIL_AGAIN: &str = "still_unreadable";
 /// Retries the mails among `ids` that are in the state `expected`, and returns the decision for each. Unknown ids are
 /// left out.
 ///
-/// A mail that must no longer be sent is stopped, one that this version cannot render is left unchanged, and the rest
-/// go back to `retry`. `unsendable` has the sequence numbers of mails that the caller knows would fail again.
+/// `unsendable` has the sequence numbers of mails that the caller knows would fail again, for example because their
+/// template is still missing.
 pub(crate) async fn retry<W: World>(
     world: &W,
     config: &Config,
@@ -67,7 +67,15 @@ pub(crate) async fn retry<W: World>(
     Ok(decided)
 }
 
-/// Works out a mail's new state from the step that it would take if it were dequeued now.
+/// Works out a mail's new state from the step that it would take if it came out of the queue now. The first case that
+/// fits applies:
+///
+/// - It is not in the state `expected`, for example because a colleague has just retried it. It is left unchanged.
+/// - A rule stops it, and it had failed or was purged. It keeps that state, which is final already.
+/// - A rule would make it a dead letter again. It is left unchanged.
+/// - Another rule stops it. The dead letter gets that rule's state, such as `suppressed`.
+/// - It is among the `unsendable`. It is left unchanged, and the reason why it was given up is reported.
+/// - Otherwise it goes back to `retry`, even if it then has to wait, for example for a pause.
 fn decide(
     mail: &Mail,
     expected: Status,
@@ -95,7 +103,6 @@ fn decide(
         ..mail.clone()
     };
     match next_step(&reset_mail, &conditions, now) {
-        // A purged or failed mail that must not be sent already has a final state.
         NextStep::Stop(_, cause) if expected != Status::DeadLetter => leave_unchanged(STAYS_ENDED, cause.as_str()),
         NextStep::Stop(Status::DeadLetter, cause) => leave_unchanged(WOULD_FAIL_AGAIN, cause.as_str()),
         NextStep::Stop(status, cause) => decision(status.as_str(), cause.as_str(), Some(status)),

@@ -31,6 +31,7 @@ pub(super) async fn config(env: &Env) -> Result<Arc<Config>, SettingError> {
         return Ok(config);
     };
     let state = backup::state(EdgeWorld::new(&config, env).database()).await;
+    // The variable stays set after the restore. Only the database knows that it has opened since that backup.
     let is_restored = state.is_ok_and(|state| state.open_since_ids.contains(awaited));
     if !is_restored {
         return Ok(config);

@@ -48,6 +48,7 @@ function fullMail(store: Store, { origin }: URL, mail: Mail) {
     links: linksOf(html ?? '', text ?? ''),
     attachments: attachments.map((file, index) => ({
       ...file,
+      // An attachment that the app gave only as a `path` has no bytes here, so there is nothing to download.
       url: file.bytes === null ? null : origin + filesPath(mail) + index,
     })),
   };

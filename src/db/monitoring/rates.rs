@@ -67,13 +67,15 @@ pub(in crate::db) fn count(transaction: &mut TransactionBuilder) {
 
 /// Adds the statements that pause any of `families` whose bounce or complaint rate is too high.
 ///
-/// They must run after [`count`], and before the time of the last tick is overwritten. Safe to retry: a family already
-/// paused this way is skipped. An operator's pause is copied first, so that it resumes when the new pause is lifted.
+/// They must run after [`count`], and before the time of the last tick is overwritten, because that time shows which
+/// bounces are new. Safe to retry: a family already paused this way is skipped.
 pub(in crate::db) fn pause_bouncing(transaction: &mut TransactionBuilder, families: &[&str], now: Millis) {
     if families.is_empty() {
         return;
     }
     let families = json(&families);
+    // An operator may have paused the family already, say until Friday. The new pause overwrites that one, so save a
+    // copy, which applies again if the new pause is lifted before Friday.
     transaction.add(query!("monitoring/copy_pauses", families = &families, now));
     transaction.add(query!(
         "monitoring/pause_bouncing",
@@ -84,8 +86,9 @@ pub(in crate::db) fn pause_bouncing(transaction: &mut TransactionBuilder, famili
         now,
         mails_max = JUDGED_MAILS_MAX
     ));
-    // Have the alarm reported again if a family was paused, and drop the copies of pauses that were not overwritten.
+    // All pauses share one alarm. If it is raised already, report it again, so that the new pause is noticed.
     transaction.add(query!("monitoring/renew_pause_alarm"));
+    // Drop the copies of the pauses that were not overwritten.
     transaction.add(query!("monitoring/drop_pause_copies"));
 }
 

@@ -1,5 +1,5 @@
-//! Cancels one mail at the request of its app or an operator. If the mail was sent again as a new row, that copy is
-//! canceled too.
+//! Cancels one mail at the request of its app or an operator. An operator may have sent the mail again, for example
+//! after it failed. That creates a *copy* with an id of its own, which is canceled too.
 
 use super::operator_log::Attribution;
 use crate::db::row::{derive_with, row};
@@ -32,7 +32,7 @@ pub struct Canceled {
     /// True if the mail is part of a stored batch request to the provider. That request cannot be changed, so the mail
     /// cannot be canceled alone.
     pub is_in_batch: bool,
-    /// The state reported for the requested id, which takes the mail's copies into account.
+    /// The one state that the API shows for the mail and its copies together, such as `sent` if any of them was sent.
     pub reported_status: Status,
     /// The reason code for `reported_status`.
     pub reported_cause: String,
@@ -40,8 +40,9 @@ pub struct Canceled {
 
 /// Cancels a mail and its copies, and returns them all. The list is empty if there is no such mail.
 ///
-/// The SQL sorts the most relevant mail last: one that is still unfinished, or else one canceled this way, or else the
-/// newest.
+/// A cancellation succeeds only if it leaves nothing to be sent. The mail that decides this comes last: one that is
+/// still unfinished, or else a canceled one, or else the newest. If A failed and its copy B is being sent, the list is
+/// A, B, and the caller responds that the mail cannot be canceled at the moment.
 ///
 /// `by` is set for an operator. That transaction writes the operator log, so it is not retried if the database's
 /// response is lost. An app's cancellation is safe to retry, because a second run changes nothing.

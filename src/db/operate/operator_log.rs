@@ -29,7 +29,7 @@ parts!(Line);
 /// Who runs an operation, and why.
 #[derive(Clone, Copy, Debug)]
 pub struct Attribution<'a> {
-    /// Identifies the operator by a prefix of the hash of their API token.
+    /// The operator's name: that of their API token, the beginning of an unnamed token's hash, or an email address.
     pub operator: &'a str,
     /// The operator's note; at most [`NOTE_CHARS_MAX`] characters.
     pub note: Option<&'a str>,

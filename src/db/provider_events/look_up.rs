@@ -36,8 +36,8 @@ pub async fn due(
     read_all(database, statement).await
 }
 
-/// How many finished mails are examined to find a sent one for `UnknownMail::cursor`. On an account busy enough to need
-/// a cursor, at least one in a hundred was sent.
+/// The provider's list is read backwards in time, so a search starts at a *cursor*: a mail of ours that was sent
+/// slightly later. This many finished mails are examined to find one that was sent.
 const CURSOR_ROWS_MAX: i64 = 100;
 
 /// The parameters of `begin`.
@@ -61,7 +61,7 @@ pub struct BeginRequest<'a> {
 pub struct UnknownMail {
     /// The mail's id.
     pub id: String,
-    /// The mail. Its content is loaded only if the provider request with which it was first sent is no longer stored.
+    /// The mail. Its content is loaded only if `request_body` is gone, to rebuild the recipient and subject from it.
     pub stored: StoredMail,
     /// The provider to query; `None` if no request was ever stored for the mail.
     pub provider: Option<String>,
@@ -74,9 +74,10 @@ pub struct UnknownMail {
     pub last_at: Option<Millis>,
     /// JSON array of the message ids that the provider gave its attempts.
     pub message_ids: String,
-    /// The stored body of the send request, in the provider's own format. It is personal data.
+    /// The stored send request, in the provider's own format. It has the recipient and subject to search for, which are
+    /// personal data.
     pub request_body: Option<String>,
-    /// Its place among the mails of that body, from 0.
+    /// The mail's index in that request, which may be a batch of several.
     pub request_position: Option<usize>,
     /// The provider's id of a later mail of ours, from which the provider's list can be read backwards. `None` if none
     /// was sent soon after.

@@ -57,7 +57,10 @@ pub enum KeyValue {
 }
 
 impl Identity {
-    /// Returns the identity with its texts trimmed and in Unicode NFC, followed by the original if that differs.
+    /// Returns the spellings under which an earlier request for this mail is looked up.
+    ///
+    /// The first has its key fields trimmed and in Unicode NFC, so that a stray space does not cause a second mail. The
+    /// original follows if it differs, to find a mail that was recorded without normalising.
     pub(crate) fn spellings(&self) -> Vec<Self> {
         let mut normalised = self.clone();
         if let Self::Tuple(fields) = &mut normalised {

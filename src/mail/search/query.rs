@@ -140,7 +140,8 @@ pub fn recipient_in(query: &str) -> Option<Address> {
     }
 }
 
-/// The words that a mail's search text must all contain, each in one of its two spellings.
+/// Returns the words that a mail must all contain. Each has two spellings, such as `muller` and `mueller`, of which
+/// either may match.
 pub fn words_of(query: &str) -> Vec<[String; 2]> {
     // Split `order#4711` into two words.
     let mut query_words = query_words(&query.replace('#', " #"));
@@ -152,7 +153,8 @@ pub fn words_of(query: &str) -> Vec<[String; 2]> {
     words.filter(|[word, _]| !word.is_empty()).take(WORDS_MAX).collect()
 }
 
-/// Returns the folded word and an alternative spelling, so that `Müller` and `mueller` find each other.
+/// Returns the word without case and accents, and an alternative spelling, so that `Müller` and `mueller` find each
+/// other: both give `muller` and `mueller`. A word without an alternative is returned twice.
 fn spellings(piece: &str) -> [String; 2] {
     let word = fold(piece);
     // `longer` spells `ü` as `ue`, and `shorter` reduces `ue` to `u`.

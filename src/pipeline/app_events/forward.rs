@@ -18,7 +18,8 @@ use crate::ports::{Field, Level, Log as _, World};
 use crate::provider::Provider;
 use crate::provider::webhook::UnlabelledMail;
 
-/// For how long after its first call a mail with an unclear result may still be retried.
+/// A mail is *ambiguous* if its call to the provider had no clear result, as after a timeout. The call may be repeated
+/// for this long after the first one.
 const REPEATED_FOR: Duration = Duration::from_secs(24 * 3_600);
 
 /// Forwards an event that belongs to no recorded mail. Returns true if the app accepted it or has not subscribed to it,
@@ -41,9 +42,9 @@ pub async fn forward(
     };
     // `mail` is set if the event describes a sent mail that could be ours, although it has no Sealpost id.
     if let Some(mail) = &event.mail {
-        // The event may concern one of our *ambiguous* mails, whose call had no clear result, so that its message id is
-        // not recorded. Forwarding it would notify the app twice and could expose the mail's secrets, so the provider
-        // has to retry later. The closure derives each candidate's subject from its stored content.
+        // The provider's id of an ambiguous mail is not recorded, so an event about it can look foreign. Forwarding
+        // that event would notify the app twice and could expose the mail's secrets. So compare it with our ambiguous
+        // mails to the same recipient, and have the provider retry later if one matches.
         let hash = recipient_hash(&config.recipient_secret, &mail.to);
         let candidates = ambiguous_mails(world.database(), provider, &hash, &mail.message_id, |our_mail| {
             MailView::of(our_mail, config)?.sent_subject()

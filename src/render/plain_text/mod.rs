@@ -67,6 +67,8 @@ enum TextKind {
     #[default]
     Words,
     Css,
+    /// Text directly inside an element with a style such as `font-size:0`. Its children may set a readable size of
+    /// their own, so the element is not hidden as a whole.
     TooSmallToRead,
 }
 
@@ -127,7 +129,8 @@ impl Converter {
         true
     }
 
-    /// When the possible preview line ends, erases it if it was one paragraph without a link. No text precedes it.
+    /// When the possible preview line ends, erases it if it was one paragraph without a link, and so no button. It
+    /// precedes all other text, so clearing the whole output erases nothing else.
     fn track_possible_preview(&mut self, token: &Token) {
         let Some(element) = &mut self.possible_preview else {
             return;

@@ -103,6 +103,7 @@ fn execute(sim: &Rc<Sim>, who: Invocation, transaction: &Transaction) -> Result<
     });
     if result.is_ok() && transaction.mode == Mode::Write {
         sim.oracle.check_commit(who, sim.now(), &sim.store);
+        // Only some runs deploy limits such as an app's daily quota.
         if !sim.plan.successive_limits.is_empty() && releases_held_mails(transaction) {
             sim.oracle.check_daily_release(who, sim.now());
         }
@@ -137,8 +138,8 @@ fn outcome(result: &Result<Vec<Rows>, WireError>) -> String {
     }
 }
 
-/// Whether the Worker must crash at this transaction, because it stores the provider request of the run's poison mail.
-/// With `by_call`, that mail crashes the Worker at the provider call instead.
+/// Whether the Worker must crash at this transaction. A run may have a *poison* mail, which crashes the Worker that
+/// tries to send it: when its provider request is stored or, with `by_call`, only when the provider is called.
 fn stores_poison_request(transaction: &Transaction, poison: &Poison) -> bool {
     !poison.by_call
         && transaction.statements.iter().any(|statement| {
@@ -158,7 +159,7 @@ fn marks_as_published(transaction: &Transaction) -> bool {
     statements.any(|statement| statement.sql.contains("cause = 'published'"))
 }
 
-/// Whether a transaction releases mails that `per_day` has held.
+/// Whether a transaction releases mails that waited because their app had used up its daily quota.
 fn releases_held_mails(transaction: &Transaction) -> bool {
     let mut statements = transaction.statements.iter();
     statements

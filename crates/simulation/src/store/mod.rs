@@ -27,7 +27,7 @@ mod soon_gone;
 pub type Rewrite = (&'static str, &'static str);
 pub type Rewrites = &'static [Rewrite];
 
-/// A statement of the program, ready to run.
+/// A statement of the Worker, ready to run.
 struct Prepared {
     statement: rusqlite::Statement<'static>,
     columns: Vec<String>,
@@ -41,7 +41,8 @@ struct Prepared {
 pub struct Store {
     /// It lives as long as the process, so that its statements can be kept beside it.
     connection: &'static Connection,
-    /// Whether transactions go through the protocol's bytes and not straight to the engine.
+    /// Whether transactions are encoded in Hrana, the database's wire protocol, instead of going straight to the
+    /// engine.
     protocol: bool,
     /// The SQL that empties every table.
     clear_sql: String,
@@ -51,6 +52,7 @@ pub struct Store {
     prepared: RefCell<HashMap<(usize, usize), Prepared>>,
     /// Which rewrites found their text at least once.
     applied_rewrites: RefCell<Vec<bool>>,
+    /// Copies of the tables that the invariant checks read after every transaction. A write to a table drops its copy.
     cache: Cache,
     /// Collects the tables that a statement may write while it is compiled, for invalidating `cache`.
     written_tables: Targets,
@@ -155,7 +157,7 @@ impl Store {
         Some(self.rewrites[unused].0)
     }
 
-    /// Compiles a statement of the program, with the planted bug's replacements.
+    /// Compiles a statement of the Worker, with the planted bug's replacements.
     fn prepare(&self, Statement { sql, names, args, .. }: &Statement) -> rusqlite::Result<Prepared> {
         let text = self.rewritten(sql);
         // Discard the tables that earlier statements left in the collector.
@@ -174,6 +176,8 @@ impl Store {
 
     /// Runs one transaction as the server does: every statement or none.
     pub fn execute(&self, transaction: &Transaction) -> Result<Vec<Rows>, WireError> {
+        // Mails marked with `SOON_GONE` lose a field of their data as they are stored. This imitates a deployment whose
+        // template needs a field that the waiting mails lack.
         let transaction = &without_soon_gone(transaction);
         if self.protocol {
             // Runs with the protocol must equal runs without it. Bypassing the cache here exposes a cache that is

@@ -16,7 +16,8 @@ WHERE seq IN (
   UNION ALL
   SELECT seq
   FROM (
-    -- Mails that were prepared for a provider account (`provider_scope`) that is configured again.
+    -- Mails that have waited since the provider account (`provider_scope`) was changed. The former account may have
+    -- accepted them, so another could send them twice. They resume when the former one is configured again.
     SELECT o.seq
     FROM json_each(:providers) p
     CROSS JOIN outbox o INDEXED BY outbox_other_account

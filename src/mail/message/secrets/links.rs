@@ -13,8 +13,12 @@ const TOKEN_NAMES: [&str; 4] = ["code", "token", "otp", "pin"];
 
 /// Returns the tokens among a link's path segments and parameter values.
 ///
-/// The main token is the longest parameter value, or else the last path segment. Other parts count too if they are too
-/// long for an id, or look random and are at least as long as the main token.
+/// The *main token* is the longest parameter value that may be a token, or else the last such path segment. Other parts
+/// count too if they are too long for an id, or look random and are at least as long as the main token.
+///
+/// - `/orders/100234?key=x7Kp92mQ4z` gives `x7Kp92mQ4z`. The order number is shorter, and stays readable.
+/// - `/reset/x7Kp92mQ4z?user=100234` gives both. The user's id is taken for the main token, so the real one would stay
+///   readable if no other part counted.
 pub(super) fn likely_tokens(url: &Url) -> Vec<&str> {
     let segments = Vec::from_iter(path_candidates(url));
     let values = Vec::from_iter(parameter_candidates(url).filter(|value| !is_url_or_path(value) && !is_name(value)));

@@ -51,11 +51,11 @@ pub(super) fn read(body: &[u8], environment: &str) -> ParsedEvent {
         return ParsedEvent::NotAboutAMail;
     }
     let data = value_at(&event, "/data");
+    // Sealpost *labels* each mail with its id and environment twice: in tags, and in the `Message-ID` as a fallback.
+    // Resend repeats both in its events. Tag values are sent escaped, which `tags::restore` undoes.
     let (header_id, header_environment) = message_id_header(data).and_then(parse_message_id_header).unzip();
     let environment_tag = tag(data, ENVIRONMENT_TAG);
-    // Sealpost labels each mail with its id and environment twice: in tags (escaped, hence `restore`), and in the
-    // `Message-ID` as a fallback. The environment is checked first, so that a faulty event is reported only by the
-    // deployment that sent the mail.
+    // The environment is checked first, so that a faulty event is reported only by the deployment that sent the mail.
     let is_other_environment = match environment_tag {
         Some(value) => tags::restore(value).as_deref() != Some(environment),
         None => header_environment.is_some_and(|other| other != environment),
@@ -137,7 +137,8 @@ fn has_label(data: &Json) -> bool {
         || header.is_some_and(|(id, _)| could_be_generated_here(id))
 }
 
-/// Returns (detail name, JSON pointer) pairs for an event type.
+/// Lists the details that an event of this type may have, such as a bounce's message: each one's name, and the JSON
+/// pointer to it in the event.
 pub(super) const fn detail_pointers(event_type: EventKind) -> &'static [(&'static str, &'static str)] {
     match event_type {
         EventKind::Bounced => &[

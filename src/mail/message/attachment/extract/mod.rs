@@ -113,7 +113,10 @@ impl Extractor {
         }
     }
 
-    /// Reads the next chunk of the body, and appends all of it but the files to `text`.
+    /// Reads the next chunk of the body, and appends it to `text` with a placeholder for each file.
+    ///
+    /// For example, `{"attachments":[{"content":"SGk="}]}` becomes `{"attachments":[{"content":"\u00000"}]}`. The
+    /// placeholder is a NUL and the index 0, under which `uploads` holds the decoded bytes, `Hi`.
     pub fn push(&mut self, mut chunk: &[u8], text: &mut Vec<u8>) {
         while !chunk.is_empty() {
             let Some(file) = &mut self.file else {
@@ -127,7 +130,6 @@ impl Extractor {
                 return;
             };
             self.total = self.total.saturating_add(file.upload.bytes().map_or(0, Bytes::len));
-            // Write the placeholder: a JSON string of NUL and the file's index.
             text.extend_from_slice(format!(r#""\u0000{}""#, self.uploads.len()).as_bytes());
             self.uploads.extend(self.file.take().map(|file| file.upload));
             chunk = rest;
