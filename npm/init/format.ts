@@ -35,8 +35,12 @@ export function formatCommands(app: string, file: string): string[] {
 }
 
 /**
- * Writes the changes, and runs the app's tools on them. A tool fixes only files that are new or passed its check
- * before, so that the user's own lines are not reformatted.
+ * Writes the changes, and runs the app's tools on them. `app` is the app's folder. `project` is Sealpost's folder, such
+ * as `mail/`, and the files directly in it are skipped. For each tool and file there are three cases:
+ *
+ * - The file failed the tool's check before the change. It is not fixed, since that would alter the user's own lines.
+ * - The file passed the check. It is fixed.
+ * - The file is new. It is fixed, and if a linter still objects (exit code 1), that linter is disabled for the file.
  */
 export async function writeAndFormat(app: string, project: string, changes: Changes): Promise<void> {
   const paths = [...changes.files.keys()].filter(
@@ -61,7 +65,6 @@ export async function writeAndFormat(app: string, project: string, changes: Chan
       const isNew = !existsSync(path);
       if (!isNew && (await exitCode(check, path)) !== 0) continue;
       fixes.push(async () => {
-        // Exit code 1 means that problems remain. In a file that `init` has created, disable the tool instead.
         if ((await exitCode(fix, path)) === 1 && isNew && mute) writeFileSync(path, `${mute}\n${textOf(path)}`);
       });
     }

@@ -46,8 +46,12 @@ pub(super) fn step_tone(step: &str) -> Tone {
     }
 }
 
-/// Describes a mail's state, from the response of the operation `explain`. That operation's own text is replaced where
-/// it mentions fields of the API.
+/// Describes a mail's state in a sentence. `explained.text` is the API's sentence, which is reworded here where it
+/// mentions fields of the API. It is always kept in two cases, because the sentences below would omit a fact:
+///
+/// - An operator has replaced the mail by a new one, and the state shown is that mail's (`state_of`).
+/// - The mail waits for a retry, but the provider may have accepted it already, as after a timeout. `doubts` counts
+///   such attempts.
 pub(super) fn state_text(explained: &Explained, recipients: &[RecipientState]) -> &'static str {
     let is_replaced = explained.state_of.is_some();
     let warns_of_possible_acceptance = explained.doubts > 0 && explained.why.text_if_maybe_accepted().is_some();

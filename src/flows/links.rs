@@ -48,7 +48,12 @@ fn is_word(c: char) -> bool {
     c.is_alphanumeric() || (!c.is_ascii() && !c.is_whitespace())
 }
 
-/// Whether words with dots between them, and perhaps a slash at the end, name a host.
+/// Whether words with dots between them, and perhaps a slash at the end, name a host. They do in four cases:
+///
+/// - They contain an IPv4 address: `1.2.3.44`.
+/// - A word follows `www.`: `www.evil`.
+/// - One of `ALWAYS_LINKED_ENDINGS` follows a dot: `X.Com`.
+/// - Another top-level domain follows a dot, and is not a surname: `Evil.Li` and `t.co`, but not `A.Li`.
 fn is_host(candidate: &str) -> bool {
     let labels: Vec<&str> = candidate.split('.').collect();
     let is_number = |label: &&str| label.trim_end_matches('/').parse::<u8>().is_ok();

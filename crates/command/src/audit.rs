@@ -1,7 +1,11 @@
 //! `sealpost audit verify`: checks that nobody has altered the operator log, the audit trail of operators' actions.
 //!
-//! The log is a hash chain: each line has a *link*, the hash of that line and the previous link. This command downloads
-//! all lines and recomputes the links locally, so it does not have to trust the server.
+//! The log is a hash chain: each line has a *link*, the hash of that line and the previous link. The *relay*, a job
+//! that runs (*ticks*) every minute, adds the links, so the newest lines may have none yet. This command downloads all
+//! lines and recomputes the links locally.
+//!
+//! Somebody who can write to the database could alter a line and recompute all later links. To detect that, the user
+//! notes the last link and passes it to the next run as `--since`. A rewritten chain no longer contains it.
 
 use anyhow::Context as _;
 use clap::Arg;
@@ -85,10 +89,10 @@ pub(super) async fn verify(invocation: &Invocation<'_, impl Host>) -> anyhow::Re
 struct Chain<'a> {
     last_seq: i64,
     last_link: String,
-    /// A link from an earlier run, until it is found. If it never is, the whole chain has been rewritten.
+    /// The link given as `--since`, until a line with it is found.
     missing_link: Option<&'a String>,
     linked: u64,
-    /// New lines have no link until the next run (*tick*) of the *relay*, a job that runs every minute.
+    /// The number of lines that have no link yet.
     unlinked: u64,
 }
 

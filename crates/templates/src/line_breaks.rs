@@ -54,7 +54,14 @@ impl<'a> Line<'a> {
         self.expects_tag_name = matches!(token, Token::BlockStart);
     }
 
-    /// `before_break` is the whole source up to the end of this line.
+    /// Returns the edit that this line needs. `before_break` is the whole source up to the end of the line.
+    ///
+    /// - The line does not end in a tag or comment, or its author has written `+%}`: the break is kept without an edit.
+    /// - It has text: a `+` keeps the break.
+    /// - It has only tags, which may print something: it gets a [`SOFT_BREAK`].
+    /// - It prints nothing: the engine is right to drop the break.
+    ///
+    /// A `Rank` orders an edit among others at the same offset.
     fn edit_to_keep_break(&self, before_break: &str) -> Option<Edit> {
         let before_delimiter = before_break.strip_suffix("%}").or(before_break.strip_suffix("#}"))?;
         if before_delimiter.ends_with('+') {
@@ -63,7 +70,8 @@ impl<'a> Line<'a> {
         if self.has_text {
             return Some(Edit::insert(before_delimiter.len(), Rank::Last, "+"));
         }
-        // The empty comment makes the engine drop the real line break, so only the marker remains.
+        // With the marker in between, the real break no longer follows a tag, and would be kept. The empty comment
+        // makes the engine drop it again.
         self.may_print()
             .then(|| Edit::insert(before_break.len(), Rank::First, format!("{SOFT_BREAK}{{# #}}")))
     }

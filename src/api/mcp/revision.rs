@@ -42,8 +42,15 @@ pub(super) const fn refusal(status: u16, code: i32, message: &'static str) -> Re
     }
 }
 
-/// Whether the request uses the modern revision. Refuses one whose headers do not match its body, parts of which
-/// they repeat for proxies that route requests without parsing them.
+/// Whether the request uses the modern revision, and not one with a handshake.
+///
+/// - A modern request has its version and the client's capabilities in `params._meta`. It repeats the version, the
+///   method and a called tool's name in headers, for proxies that do not parse bodies. They must match, or a proxy
+///   would see a different call from the one that runs.
+/// - A request of a handshake revision has no version in `_meta`. Its header names that revision, or is absent, as in
+///   the handshake itself.
+///
+/// Every other request is refused.
 pub(super) fn is_modern(request: &Request<'_>, method: &str, params: &Value) -> Result<bool, Refusal> {
     let in_header = request.header("mcp-protocol-version");
     let meta = params.get("_meta").unwrap_or_default();

@@ -85,7 +85,8 @@ pub struct Repeating<E, C> {
     clock: C,
 }
 
-/// An exchange over HTTP. It keeps no stream (server-side session) open, so it can be dropped at any moment.
+/// An exchange through Hrana's `pipeline` endpoint. Each request opens a stream (a session on the server), runs the
+/// whole transaction, and asks to close the stream. Nothing spans two requests, so it can be dropped at any moment.
 #[derive(Debug)]
 pub struct Pipeline<T>(T);
 
@@ -196,7 +197,7 @@ impl<E: Exchange, C: Clock> Database for Repeating<E, C> {
                     lock_failures += 1;
                     lock_failures <= BUSY_RETRIES_MAX
                 }
-                // Statements ran and were rolled back. Only a repeatable transaction is retried.
+                // The transaction lost its lock midway, and was rolled back. Only a repeatable one is retried.
                 WireError::Aborted => {
                     lock_failures += 1;
                     repeatable && lock_failures <= BUSY_RETRIES_MAX
@@ -215,6 +216,8 @@ impl<E: Exchange, C: Clock> Database for Repeating<E, C> {
             };
             if !should_retry {
                 let error = database_error(error, &transaction.statements);
+                // Suppose that a write commits, its response is lost, and the retry finds the database busy. `Busy`
+                // would tell the caller that nothing was written, so the error must remain `Ambiguous`.
                 let may_have_written = lost_responses > 0 && transaction.mode == Mode::Write;
                 return Err(if may_have_written && claims_nothing_written(&error) {
                     DatabaseError::Ambiguous
@@ -232,8 +235,8 @@ fn retry_pause(earlier_retries: u32) -> Duration {
     Duration::from_millis(BUSY_PAUSE_MS << earlier_retries.min(6))
 }
 
-/// Whether the error promises that nothing was written. That holds only for the last attempt, and not for an earlier
-/// one whose response was lost.
+/// Whether callers take this error to mean that nothing was written. `SCHEMA` names the statement that aborts a
+/// transaction if the database's schema does not fit this program.
 fn claims_nothing_written(error: &DatabaseError) -> bool {
     matches!(
         error,

@@ -61,7 +61,6 @@ pub async fn reconcile(database: &impl Database, now: Millis) -> Result<(), Data
     let [day, end] = last_day(now);
     let count_day = query!(
         "provider_events/count_day",
-        // The providers that never send events.
         providers_without_events = json(&providers_without_events()),
         day,
         end,

@@ -140,8 +140,13 @@ pub(crate) fn is_of_ids_or_links(name: &str) -> bool {
 /// Whether a mail service could read an additional recipient from this header. That would bypass a test environment's
 /// list of allowed recipients.
 ///
-/// Every service has its own headers for that, so the value is checked instead of the name: for an at sign, an escape
-/// that could encode one, or JSON, which can refer to a stored mailing list.
+/// Every service has its own headers for that, so the value is searched for these signs:
+///
+/// - An at sign, also in its full-width and small forms.
+/// - The start of an escape that could encode one: a backslash, `%` (URLs), `=?` (MIME) or `&#` (HTML).
+/// - The start of JSON, which can refer to a mailing list that the service stores.
+///
+/// Sealpost's own headers are exempt. They show whom a redirected mail was meant for, and no caller can set them.
 pub(crate) fn may_name_recipients(name: &str, value: &str) -> bool {
     let name = name.to_ascii_lowercase();
     let signs = ["@", "\u{ff20}", "\u{fe6b}", "\\", "%", "=?", "&#", "{", "["];

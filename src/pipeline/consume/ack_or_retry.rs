@@ -53,15 +53,19 @@ pub(super) fn queue_holds_message(wait: Duration, timing: &Timing) -> bool {
     wait < timing.tick
 }
 
-/// Decides about the message of a mail on which this invocation holds no claim (lease).
+/// Decides about a message whose mail this invocation has not claimed. A claim is the temporary lock that a Worker
+/// needs to send a mail. The cases are:
+///
+/// - The mail is finished or needs an operator, as when the queue delivers a message twice: acknowledge.
+/// - Another Worker holds the claim. It may have crashed, so retry a second after the claim expires, allowing for the
+///   difference between the Workers' clocks (`skew`).
+/// - The mail is due within a `tick`: retry when it is due.
+/// - The mail is due later: acknowledge, and leave it to the scheduled job.
 pub(super) fn for_unclaimed_mail(mail: &MailState, now: Millis, timing: &Timing) -> AckOrRetry {
-    // The mail is finished, or needs an operator's decision.
     if mail.status.phase() != status::Phase::Open {
         return AckOrRetry::Acknowledge;
     }
     if let Some(end) = mail.claim_expires_at {
-        // Another Worker holds the claim, or crashed while holding it. Retry a second after the claim expires, allowing
-        // for the difference between clocks (`skew`).
         let wait = end.plus(timing.skew).since(now);
         return retry_after(wait.saturating_add(Duration::from_secs(1)));
     }

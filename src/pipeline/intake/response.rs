@@ -67,7 +67,11 @@ pub(crate) fn build_response(
     build_response_with_copies(intents, &Vec::from_iter(each_once), recorded, config, now)
 }
 
-/// Like `build_response`, for a request in which an intent may occur several times. Each occurrence gets a result.
+/// Like `build_response`, for a request that may list the same intent several times.
+///
+/// For the request `[A, B, A]`, the database was given the `distinct` intents `[A, B]`, and has returned a `recorded`
+/// row for each. The `occurrences` point to the positions 0, 1 and 0, and the last is a copy. The app gets three
+/// results, of which the third is a duplicate.
 pub(crate) fn build_response_with_copies(
     distinct: &[NewIntent],
     occurrences: &[Occurrence],
@@ -81,6 +85,7 @@ pub(crate) fn build_response_with_copies(
         let row = recorded
             .iter()
             .find(|row| row.position == occurrence.distinct_position)?;
+        // Each intent brings a fresh id. If the row has another, the database has found an existing mail instead.
         let duplicate = row.id != intent.id || occurrence.is_copy;
         accepted.mails.push(AcceptedIntent {
             id: row.id.clone(),
@@ -89,6 +94,7 @@ pub(crate) fn build_response_with_copies(
             duplicate_of: duplicate.then_some(if row.found_by_key { "key" } else { "id" }),
             status: row.status,
             cause: row.limit_cause.clone(),
+            // These two depend on pauses and blocked addresses, and are left for the caller to fill in.
             waits_for: None,
             stopped_by: None,
             secret: row
@@ -96,6 +102,7 @@ pub(crate) fn build_response_with_copies(
                 .as_deref()
                 .map(|origin| if origin == "stored" { "stored" } else { "reused" }),
         });
+        // A mail that the app has not scheduled gets the time 0, and so is due at once.
         let due_at = intent.not_before.unwrap_or(0);
         let is_due_soon = Millis::new(due_at) < now.plus(config.timing.tick);
         let is_held_by_limit = row.limit_cause.is_some();
@@ -107,6 +114,7 @@ pub(crate) fn build_response_with_copies(
                 due_at,
                 // This is true only for bulk mail that the relay lets into the queue.
                 is_bulk_admission: false,
+                // Whether the request may send the mail itself, which saves the trip through the queue.
                 inline_send: inline_send(intent, occurrences.len(), config, now),
             });
         }

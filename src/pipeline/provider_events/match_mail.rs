@@ -1,9 +1,9 @@
-//! Finds the mail that a provider event belongs to, when the event has only the provider's message id and we never
-//! received that id because the call's response was lost. Such a mail is *ambiguous*: it may or may not have been sent.
+//! Finds the mail that a provider's event (such as "delivered") is about, when the event's message id does not tell.
 //!
-//! The event is matched by recipient and subject, if exactly one ambiguous mail has both and no running call may be
-//! about to bring the id. The only possible mismatch is a mail that another program sends from the same domain, with
-//! the same subject and recipient.
+//! That happens when a call to the provider times out: the response with the id is lost, and the mail is *ambiguous*,
+//! because it may or may not have been sent. The event is then matched by recipient and subject. A match marks the mail
+//! as sent, so it is made only if no other mail of ours could be meant. It can still be wrong if another program sends
+//! the same subject to the same recipient from the same domain.
 
 use core::time::Duration;
 
@@ -25,27 +25,33 @@ pub(super) enum MailMatch {
     Undecidable,
 }
 
-/// Compares an event that happened `at` with the ambiguous mails to its recipient. `skew` is the tolerated difference
-/// between clocks.
+/// Compares an event that happened `at` with `candidates`, the ambiguous mails to its recipient.
 ///
-/// A mail that an operator has declared not sent has lost its subject. The event could concern that mail too, so it
-/// prevents a match until `LATE_MAX` after its first call.
+/// A mail *fits* if it has the event's subject, and its first call to the provider came before the event. The two
+/// clocks may differ by `skew`. A mail may have no subject left, as after an operator has declared it not sent. The
+/// operator could be wrong, so such a mail fits every subject until `LATE_MAX` after its first call.
+///
+/// The first case that applies decides:
+///
+/// 1. A mail is already known to have the event's message id: `Found`. It was sent a second time after a timeout, so it
+///    has two ids, and this is the one that its own row does not store.
+/// 2. A fitting mail is not finished yet: `CallRunning`.
+/// 3. Exactly one mail fits, and it has a subject: `Found`.
+/// 4. None fits, several do, or only one without a subject: `Undecidable`.
 pub(super) fn match_mail(candidates: Vec<AmbiguousMail>, subject: &str, at: Millis, skew: Duration) -> MailMatch {
-    // A mail that was sent twice on purpose may already have the event's message id stored for one copy.
     if let Some(known) = candidates.iter().find(|candidate| candidate.has_message_id) {
         return MailMatch::Found(known.id.clone());
     }
-    let is_alike = |candidate: &AmbiguousMail| match (&candidate.subject, candidate.first_call_at) {
+    let fits = |candidate: &AmbiguousMail| match (&candidate.subject, candidate.first_call_at) {
         (Some(mail_subject), Some(first_call)) => mail_subject.trim() == subject.trim() && first_call <= at.plus(skew),
         (None, Some(first_call)) => first_call <= at.plus(skew) && at.since(first_call) <= LATE_MAX,
         (_, None) => false,
     };
-    let alike: Vec<AmbiguousMail> = candidates.into_iter().filter(is_alike).collect();
-    if alike.iter().any(|candidate| candidate.status.phase() == Phase::Open) {
+    let fitting: Vec<AmbiguousMail> = candidates.into_iter().filter(fits).collect();
+    if fitting.iter().any(|candidate| candidate.status.phase() == Phase::Open) {
         return MailMatch::CallRunning;
     }
-    // Accept a match only if it is the only one, and has a subject.
-    match alike.as_slice() {
+    match fitting.as_slice() {
         [mail] if mail.subject.is_some() => MailMatch::Found(mail.id.clone()),
         _ => MailMatch::Undecidable,
     }

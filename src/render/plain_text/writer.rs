@@ -4,24 +4,27 @@ use html5gum::StartTag;
 
 use super::hidden::attribute;
 
-/// Zero-width characters with which HTML builders pad the preview line.
+/// Invisible characters with which HTML builders pad the preview line, the text that an inbox shows beside a subject.
 const PADDING: [char; 4] = ['\u{34f}', '\u{ad}', '\u{200b}', '\u{feff}'];
 /// A table cell with more characters than this is treated as a paragraph rather than a label or figure.
 const LABEL_CHARS_MAX: usize = 80;
 /// A cell with at least this many words is treated as a paragraph if it ends like a sentence.
 const SENTENCE_WORDS_MIN: usize = 4;
-/// Rows within more tables than this are not joined, since each level reads its text again.
+/// Rows within more tables than this are not joined into one line. Each enclosing row reads the text again, so deep
+/// nesting would take quadratic time.
 const TABLE_DEPTH_MAX: usize = 32;
 
 /// Lays out the text. Whitespace is held back until the next word, so that the gaps of adjacent tags merge into one.
 #[derive(Default)]
 pub(super) struct Writer {
+    /// The output so far. The caller clears it if it turns out to be only the preview line.
     pub(super) text: String,
     /// The line breaks to write before the next word. If there are none, the spaces are written.
     pending_breaks: usize,
     pending_spaces: usize,
     /// The open link's address, and where its words begin.
     link: Option<(String, usize)>,
+    /// Whether any link has been seen, by which the caller tells a button from the preview line.
     pub(super) has_link: bool,
     /// The open tables, each with its last row.
     tables: Vec<Row>,
@@ -85,6 +88,8 @@ impl Writer {
                 let Some((url, start)) = self.link.take() else { return };
                 let words = self.text.get(start..).unwrap_or_default().trim();
                 let target = url.trim_start_matches("mailto:").trim_start_matches("tel:");
+                // Plain text has no links, so the target follows the words: `Pay (https://…)`. It is left out if it
+                // would repeat them, or only points to a place within the mail.
                 if words != target && !url.is_empty() && !url.starts_with('#') {
                     let address = if words.is_empty() {
                         format!(" {target} ")
@@ -106,10 +111,11 @@ impl Writer {
         self.separate(name);
     }
 
-    /// Rewrites the finished row as one line: `<td><p>Tea</p></td><td><p>4.50</p></td>` would otherwise be two
-    /// paragraphs.
+    /// Joins the cells of the finished row into one line. For example, `<td><p>Tea</p></td><td><p>4.50</p></td>` has
+    /// been written as two paragraphs, and becomes `Tea  4.50`.
     ///
-    /// A row is left as it is if a cell has several paragraphs, or if several cells contain prose.
+    /// Mails also use tables for page layout, and such columns must stay apart. So a row is left as it is if fewer than
+    /// two cells have text, if a cell has several paragraphs, or if several cells contain prose.
     fn end_row(&mut self) {
         let row = self.tables.last_mut().map(core::mem::take).unwrap_or_default();
         let Some(&start) = row.cells.first() else { return };
@@ -143,7 +149,10 @@ impl Writer {
             // An outermost list is set off by a blank line, and a nested one only starts a new line.
             b"ul" | b"ol" | b"dl" => 1 + usize::from(self.lists.is_empty()),
             b"div" | b"tr" | b"li" | b"dt" | b"dd" | b"section" | b"header" | b"footer" | b"main" | b"center" => 1,
-            b"td" | b"th" => return self.pending_spaces = 2,
+            b"td" | b"th" => {
+                self.pending_spaces = 2;
+                0
+            }
             _ => 0,
         };
         self.pending_breaks = self.pending_breaks.max(breaks);

@@ -29,7 +29,9 @@ FROM (
     -- {is_for_app} keeps the events that apps are notified of: provider events, unsubscriptions, and outcomes such as
     -- 'sent' or 'failed'.
     AND {is_for_app}
-    -- {is_of_renamed_isolated_app} is true if the mail was recorded under a former name of an isolated app.
+    -- When an isolated app is renamed, its earlier mails keep the old name. Rule 2 would miss them, and their private
+    -- events would reach the common webhook. {is_of_renamed_isolated_app} is true for those mails.
     AND NOT {is_of_renamed_isolated_app}
 )
+-- This drops the NULL of rule 2, and the '' of rule 3 if there is no common webhook.
 WHERE endpoint IN (SELECT value FROM json_each(:endpoints))

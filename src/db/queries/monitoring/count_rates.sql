@@ -1,12 +1,14 @@
--- Adds the new rows of `events` to the daily delivery statistics. It runs every minute. move_rates.sql advances the
--- cursor in the same transaction. The `in_` columns are a histogram of the time until a provider accepted a mail.
+-- Adds the new rows of `events`, the history of all mails, to the daily delivery statistics. It runs every minute. In
+-- the same transaction, move_rates.sql records how far it has read, so that no event is counted twice.
 --
--- - `WHERE true` lets SQLite parse ON CONFLICT after a SELECT.
--- - `timed` counts the mails for which that time is known, and `waited_ms` is its sum.
+-- Besides the outcomes, the statistics record how long mails waited from being due until a provider accepted them.
+-- `timed` counts the mails whose wait is known, and `waited_ms` is the sum of their waits. `in_1s` counts those that
+-- waited at most a second, and likewise for the other `in_` columns.
 INSERT INTO outbox_rates
 SELECT *
 -- {uncounted_rates} sums the next uncounted events by day and kind of mail, in the columns of `outbox_rates`.
 FROM ({uncounted_rates}) AS uncounted
+-- Without a WHERE clause, SQLite would read the following ON as part of a join.
 WHERE true
 ON CONFLICT (day, family) DO UPDATE
 SET

@@ -1,8 +1,12 @@
--- Selects the mails of :providers that are due for a look-up, which queries the provider about a mail that may or may
--- not have gone out (status 'unknown'). Mails that were never looked up come first, then those whose next look-up
--- (`look_up_at`) is due.
+-- Selects the mails that are due for a look-up. When a provider's response is lost, a mail can end in the status
+-- 'unknown', and a look-up asks the provider whether it went out. Only mails of :providers are selected. A mail is left
+-- out after :look_ups_max look-ups, or once an operator has sent it again (`resolved_at`).
 --
--- A mail is left out after :look_ups_max look-ups, or once an operator has sent it again (`resolved_at`).
+-- The two halves differ only in `look_up_at`, the time of the next look-up. Each reads one range of the index on
+-- (look_up_at, seq), and stops at :rows_max.
+--
+-- 1. Mails that were never looked up. Their time is NULL, which sorts first in the result.
+-- 2. Mails whose time has come, the longest overdue first.
 SELECT id
 FROM (
   SELECT *

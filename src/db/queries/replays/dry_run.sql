@@ -1,6 +1,10 @@
--- Predicts, without writing anything, what would happen if an app submitted a backlog of mails (a replay). Each item
--- `requested` of the JSON list :intents is one requested mail. `o` is the stored mail that it duplicates, and is NULL
--- if `requested` is new.
+-- Predicts, without writing anything, what would happen if an app submitted a backlog of mails (a replay). It returns
+-- one row for each `requested` mail in the JSON list :intents. `o` is the stored mail that `requested` duplicates, and
+-- is NULL if `requested` is new.
+--
+-- An app has two ways to avoid duplicates: a deduplication key such as "order-7", and a label such as "digest", which
+-- merges requests for as long as the first one's mail is unfinished. Both are stored as hashes that depend on the app's
+-- settings, so a mail from before a change of settings has to be searched under its old hash.
 SELECT
   requested.key AS position, o.id,
   -- {reported_mail_seq} picks the mail whose state is reported: `o`, or one that an operator sent in its place.
@@ -11,12 +15,12 @@ SELECT
 FROM json_each(:intents) requested
 LEFT JOIN outbox o
   ON o.id = coalesce(
-    -- The first match wins. First, by deduplication key: its current hashes, then those from when the app shared its
-    -- keys with other apps.
+    -- The first match wins. These two search by key: under the app's own hashes, and then under those from when it
+    -- still shared its keys with other apps.
     {mail_by_key}, {mail_by_shared_key},
-    -- Then an unfinished mail with the same `send_id`, a label such as "digest" that merges requests.
+    -- This searches by label (`send_id`).
     {mail_by_send_id},
-    -- Finally the same, by the hash that the label had before the app's name or settings changed.
+    -- This searches by the hash that the label had before the app's name or settings changed.
     ({mail_by_former_send_id})
   )
 ORDER BY requested.key

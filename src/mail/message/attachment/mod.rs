@@ -85,7 +85,9 @@ impl StoredFile {
         format!("{REFERENCE}{} {} {}", self.key, self.bytes, self.sha256)
     }
 
-    /// Splits a JSON text at its first reference: the text before it, the file, and the text after it.
+    /// Splits a frozen request at its first reference, so that the file's base64 can be sent in its place.
+    ///
+    /// For example, `{"content":"\u0000file KEY 5 HASH"}` gives `{"content":"`, the file, and `"}`.
     pub(crate) fn first_in(body: &str) -> Option<(&str, Self, &str)> {
         // User text cannot fake this pattern, because inside a JSON string every quotation mark is escaped.
         const OPENING: &str = r#":"\u0000file "#;

@@ -1,8 +1,11 @@
-//! Shares the few concurrent connections of a webhook run (one invocation that posts events) among the app's endpoints,
+//! Shares the few concurrent connections of a webhook run (one invocation that posts events) among the apps' endpoints,
 //! so that a slow endpoint cannot delay the events of a fast one.
 //!
 //! Endpoints take turns, and are classed by their response time (`Speed`). While a faster class has work, each slower
-//! class is limited to a third of the connections. Hanging posts beyond that share are aborted.
+//! class is limited to a third of the connections.
+//!
+//! For example, endpoint A is alone, takes all of six connections, and stops responding. Then events for B arrive.
+//! Posts to A are aborted until B has its third, two connections.
 
 use core::time::Duration;
 use std::collections::VecDeque;
@@ -23,9 +26,13 @@ fn limited_share(connections: usize) -> usize {
 /// An endpoint's responsiveness during this run, ordered from fastest to slowest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Speed {
+    /// Its last response took less than `QUICK_TIME_MAX`.
     Quick,
+    /// It has not responded yet, and is not overdue.
     Unknown,
+    /// Its last response took `QUICK_TIME_MAX` or longer.
     Slow,
+    /// A response is overdue, or its last post timed out or was aborted.
     Hanging,
 }
 
@@ -44,7 +51,7 @@ pub(super) struct EndpointState {
     response_time: Option<Duration>,
     /// Since when posts are open and no response has come.
     silent_since: Option<Millis>,
-    /// Whether its last post timed out or was cut off.
+    /// Whether its last post timed out or was aborted.
     has_hung: bool,
 }
 
@@ -115,6 +122,7 @@ pub(super) fn fastest(states: &[EndpointState], now: Millis) -> Option<Speed> {
 struct Rank {
     open_posts: usize,
     started_posts: usize,
+    /// Whether earlier posts to it have failed, or have kept another run waiting.
     has_backlog: bool,
     index: usize,
 }
@@ -125,7 +133,8 @@ pub(super) fn next_to_post(states: &[EndpointState], connections: usize, now: Mi
     let several_have_work = states.iter().filter(|state| state.has_work()).count() > 1;
     let may_post = |state: &EndpointState| {
         let speed = state.speed(now);
-        // While others have work too, an endpoint of unknown speed gets only one connection.
+        // An endpoint that has not responded yet may turn out to hang, so it gets only one connection while others have
+        // work too.
         if speed == Speed::Unknown && several_have_work && state.open_posts > 0 {
             return false;
         }
@@ -143,14 +152,17 @@ pub(super) fn next_to_post(states: &[EndpointState], connections: usize, now: Mi
     ranks.min().map(|rank| rank.index)
 }
 
-/// Whether a hanging post must be aborted to make way for a responsive endpoint. Called when no connection is free.
+/// Whether a hanging post must be aborted, given that no connection is free. Both of these must hold:
+///
+/// - Hanging endpoints together hold more than a third of the connections.
+/// - An endpoint that does not hang holds less than a third, and waits for a connection: either to post, or to lease
+///   more events from the database.
 pub(super) fn must_abort_post(states: &[EndpointState], connections: usize, now: Millis) -> bool {
     let share = limited_share(connections);
     if count_open_posts(states, Speed::Hanging, now) <= share {
         return false;
     }
     let deserves_connection = |state: &EndpointState| state.open_posts < share && state.speed(now) != Speed::Hanging;
-    // An endpoint waits either to post, or to lease more events from the database.
     let next = next_to_post(states, connections, now).and_then(|index| states.get(index));
     next.is_some_and(deserves_connection)
         || states
@@ -158,8 +170,9 @@ pub(super) fn must_abort_post(states: &[EndpointState], connections: usize, now:
             .any(|state| state.needs_lease() && deserves_connection(state))
 }
 
-/// Whether a run that is out of time or subrequests should start its successor without awaiting its open posts. It
-/// should if only slow endpoints have open posts and a faster one has events waiting.
+/// A run that has used up its time or its allowance of requests normally awaits its open posts, and then starts the
+/// next run. Returns whether it must start that run at once, because a faster endpoint's events would otherwise wait
+/// only for the responses of slow or hanging ones.
 pub(super) fn must_hand_over(states: &[EndpointState], now: Millis) -> bool {
     let waiting = states.iter().filter(|state| state.has_unposted_events());
     let Some(fastest_waiting) = waiting.map(|state| state.speed(now)).min() else {

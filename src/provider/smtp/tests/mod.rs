@@ -82,6 +82,7 @@ impl Socket for Script {
 /// Mocks the callback before the final dot, and adds `[handover]` to the transcript.
 struct MockHandover {
     script: Script,
+    /// How long the mail has been retried.
     waited: RetryStage,
     /// `None` cancels the mail.
     final_reply_timeout: Option<Duration>,
@@ -135,13 +136,12 @@ fn send(replies: &[&str], mails: usize) -> (Vec<CallResult>, String) {
 
 /// Sends the request `body` `mails` times against the scripted replies. Returns the responses and the transcript.
 ///
-/// `waited` is how long the mail has been retried (`JustStarted` for a new mail). The last argument is the timeout for
-/// the final reply; `None` cancels the mail before the final dot.
+/// A `final_reply_timeout` of `None` cancels the mail before the final dot.
 fn converse(
     replies: &[&str],
     body: &str,
     mails: usize,
-    waited: RetryStage,
+    retry_stage: RetryStage,
     final_reply_timeout: Option<Duration>,
 ) -> (Vec<CallResult>, String) {
     let script = Script::default();
@@ -152,7 +152,7 @@ fn converse(
     let client = Client::new(script.clone());
     let mock_handover = MockHandover {
         script: script.clone(),
-        waited,
+        waited: retry_stage,
         final_reply_timeout,
     };
     let server = Server::parse(URL).unwrap();
