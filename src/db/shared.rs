@@ -57,7 +57,7 @@ struct Outcome<R> {
 /// - The group's transaction succeeds: every member gets its result.
 /// - It fails for a reason common to all, such as a busy database: every member gets the error.
 /// - One member's items may have failed it, or the leader crashes: each member calls `run` with its own items.
-/// - There is no lane, or no group can be joined: the caller does so from the start.
+/// - There is no lane, or no group can be joined: the caller simply calls `run` with its own items.
 pub(super) async fn run_batched<T: Item, R: 'static>(
     world: &impl World,
     lane: Option<String>,

@@ -118,7 +118,7 @@ struct Lane {
     open_group: Option<Rc<RefCell<Group>>>,
     opened_at: Millis,
     transactions_started: u64,
-    /// When the open group is due.
+    /// When the open group is *due*: it stops waiting for members, and starts its transaction.
     due_at: Millis,
     /// If set, the open group is due earlier, as soon as it has this many members.
     expected_members: Option<usize>,
@@ -148,6 +148,10 @@ impl Lane {
 
     /// Decides when the next group is due. It expects the callers of the `finished` group to return, in addition to
     /// those that are already waiting.
+    ///
+    /// - If the lane is busy and no client waits for its writes, the group gathers for all of `GATHER_IN_BACKGROUND`.
+    /// - Otherwise it starts as soon as the expected callers have joined. It waits at most 60 ms for three callers, and
+    ///   not at all for a single one.
     fn schedule_next_group(&mut self, finished: &Group, clock: &impl Clock) {
         let mut callers = finished.calls.len();
         if let Some(open) = &self.open_group {
@@ -311,7 +315,8 @@ impl Member {
         let (mut group, mut lane) = (self.group.borrow_mut(), self.lane.borrow_mut());
         group.outcome = Some(Rc::clone(&outcome));
         group.wake();
-        // Schedule the next group, unless a later transaction has already started.
+        // If this transaction took longer than `HOLD_MAX`, or the next group filled up, a later one may have started
+        // meanwhile. Its leader then does the scheduling.
         if lane.transactions_started == number {
             lane.schedule_next_group(&group, clock);
         }

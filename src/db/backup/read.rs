@@ -42,8 +42,9 @@ const EVENTS: [(&str, &[&str]); 3] = [
 
 /// Begins a backup, which supersedes any that is running, and writes a line to the operator log.
 ///
-/// A Worker has a `leave_mails_id` if `deploy --leave-mails` switched it to this database without a backup. It may
-/// reopen only a database that was closed after that switch, so the id is stored while the database is still open.
+/// `leave_mails_id` identifies the deployment, if any, that switched the Worker to this database without a backup. Such
+/// a Worker must not reopen a database that it found closed, because another may have sent its mails since. But it may
+/// reopen one that this backup closes, so `allow_reopening` records that it found the database open.
 pub async fn begin(
     database: &impl Database,
     state: &State,

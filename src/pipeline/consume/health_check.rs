@@ -1,9 +1,11 @@
-//! Tests whether a paused provider has recovered, with a request that has no recipient. This avoids risking a real mail
-//! as the test (the *probe*) while the fallback provider is sending.
+//! Tests whether a paused provider has recovered, while its mails go through the fallback provider.
 //!
-//! The scheduled job does this once a minute: it reserves the checks (one transaction), makes the calls, and stores the
-//! results (one transaction). After a crash in between, the reservations expire before the next run. A pause is
-//! identified by its *scope*, such as `provider:resend`.
+//! There are two kinds of test. A *probe* is a real mail, which a broken provider might lose. A *health check*, which
+//! this module makes, is a request without a recipient. It risks no mail, and a working provider simply refuses it.
+//!
+//! Once a minute, the scheduled job reserves the pauses so that nobody else tests them, makes the calls, and stores the
+//! results. If it crashes in between, the reservations expire. A pause is identified by its *scope*, such as
+//! `provider:resend`.
 
 use core::time::Duration;
 
@@ -104,7 +106,8 @@ const fn passes(signal: Option<Signal>) -> bool {
     )
 }
 
-/// Checks the provider up to `PASSES` times, stopping at the first failure, and returns the last result.
+/// Checks the provider up to `PASSES` times, stopping at the first failure, and returns the last result. A check that
+/// cannot end the pause runs only once: its sole use is that a failure renews the pause.
 async fn check_repeatedly(world: &impl World, config: &Config, check: &HealthCheck) -> Option<Signal> {
     let mut signal = check_once(world, config, &check.scope).await;
     for _ in 1..PASSES {

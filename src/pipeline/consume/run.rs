@@ -97,8 +97,8 @@ impl<'a, W: World> Run<'a, W> {
             true => (config.timing.connections(), config.timing.last_reply_time()),
             false => (0, Duration::ZERO),
         };
-        // Subtract the consumer's fixed overhead, and one subrequest for each SMTP connection. An SMTP call itself is
-        // free, but needs a transaction (`handover.rs`), so it counts like an HTTP call.
+        // Subtract the consumer's fixed overhead, and one subrequest for opening each SMTP connection. After that, an
+        // SMTP mail costs one subrequest like any other: its dialogue is free, but includes a database transaction.
         let calls_max = subrequests
             .left_after(CONSUMER_COST.saturating_add(smtp_connections))
             .max(1);
@@ -114,7 +114,12 @@ impl<'a, W: World> Run<'a, W> {
         }
     }
 
-    /// Claims, sends and settles these mails. If the claim fails, they get no outcome, and their messages are retried.
+    /// Claims, sends and settles these mails, in two phases:
+    ///
+    /// 1. The ordinary mails, together. If a poison message is due, they leave enough subrequests for it.
+    /// 2. The poison messages, one at a time, up to `POISON_MESSAGES_MAX` and while the subrequests last.
+    ///
+    /// If the first claim fails, the mails get no outcome, and the queue delivers their messages again.
     pub(super) async fn process(&mut self, ids: &[&str]) {
         let Some((claimed, lease)) = self.claim(ids, ClaimKind::AllDue).await else {
             return;

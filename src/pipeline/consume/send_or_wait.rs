@@ -56,7 +56,12 @@ pub(super) fn check_may_send(
     check_quiet_hours(request, world, now)
 }
 
-/// Fails for what no wait can help: an expired idempotency key, or a mail that must not go out.
+/// Fails in the three cases that no wait can help:
+///
+/// - The request is in doubt, and the provider may have forgotten the idempotency key by which it recognises a retry.
+///   Another call could then send the mails a second time.
+/// - One of its mails must not go out, for example because it has expired.
+/// - It is a frozen batch, and its body still contains a mail that has already ended unsent.
 fn check_stops(
     request: &ProviderRequest,
     steps: &[NextStep<'_>],
@@ -69,11 +74,9 @@ fn check_stops(
     }));
     let has_key_expired =
         request.key_first_seen_at().is_some() && !request.can_be_repeated(config, now, Duration::ZERO);
-    // Without the key, a retry could send the mails a second time.
     if has_key_expired && request.is_in_doubt() {
         return Err(stop_request(request, &stops, Cause::ProviderWindowClosed));
     }
-    // The frozen batch may also hold mails that have already ended unsent.
     if stops.iter().any(Option::is_some) || request.earlier.has_ended_mails {
         return Err(stop_request(request, &stops, Cause::BatchStopped));
     }
@@ -100,14 +103,18 @@ fn check_waits(request: &ProviderRequest, steps: &[NextStep<'_>], now: Millis) -
     Ok(())
 }
 
-/// Fails if the request's body is forbidden, outdated or unusable.
+/// Fails if the request's body must not be sent. The settings may have changed since it was frozen:
+///
+/// - A recipient is now forbidden. The request is discarded or, if it is in doubt, its mails end as `unknown`.
+/// - It is outdated, as after a change of the account at the provider. It is discarded too, but one in doubt is sent
+///   unchanged, because the provider deduplicates only identical requests.
+///
+/// An unusable body makes the mails dead letters, which wait for an operator.
 fn check_body(request: &ProviderRequest, steps: &[NextStep<'_>], config: &Config) -> Result<(), NotCalled> {
     if request.is_frozen() {
         let is_forbidden = has_forbidden_recipient(request, config);
-        // `next_step` asks for a new request if, for example, the account at the provider has changed since freezing.
         let is_outdated = steps.contains(&NextStep::Send(Payload::New));
         if request.is_in_doubt() {
-            // The provider deduplicates only identical requests, so even an outdated one is sent unchanged.
             if is_forbidden {
                 return Err(NotCalled::Ends(Status::Unknown, Cause::RecipientNotAllowed));
             }

@@ -64,8 +64,11 @@ impl Report {
     /// Whether the connection can be reused: the server ended with a success or a refusal other than 421 (closing), and
     /// awaits the next command.
     pub(super) fn is_connection_reusable(&self) -> bool {
+        let code = self.reply.code;
         // A successful health check ends at `Sender`, and a successful mail at `End`.
-        matches!((self.step, self.reply.code), (Step::Sender | Step::End, 200..=299) | (_, 400..=420 | 422..))
+        let has_succeeded = matches!((self.step, code), (Step::Sender | Step::End, 200..=299));
+        let is_refused_but_open = code >= 400 && code != refusal::CLOSING;
+        has_succeeded || is_refused_but_open
     }
 
     pub(super) fn into_response(self) -> CallResult {

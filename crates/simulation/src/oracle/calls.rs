@@ -111,17 +111,21 @@ impl Oracle {
         state.calls.len() - 1
     }
 
-    /// Checks that the calling version of the Worker sends only families (kinds of mail) that its `policy` enables. If
-    /// it lacks a family that another version has, it may only retry those mails of it that may have gone out.
+    /// Checks that the calling version of the Worker sends only families (kinds of mail) that its `policy` enables.
+    ///
+    /// After a rollback, the Worker may meet a mail whose family it does not know at all. It may call for such a mail
+    /// in two cases:
+    ///
+    /// - The mail is in doubt from an earlier call, whose outcome only a retry reveals.
+    /// - The mail is already `sent`, and its batch is being retried for the other members.
     pub fn check_families_live(&self, policy: &Policy, key: &str) {
         let mut state = self.inner.borrow_mut();
         for row in state.rows_for_key(key) {
-            // This call's own attempt is already counted, so more than one means an earlier unclear call. A `sent`
-            // mail has no new attempt: its batch is retried for the other members.
-            let unclear_attempts = state.unclear_attempts(&row);
+            // The count includes the attempt of this call, which has no outcome yet.
+            let has_earlier_unclear_call = state.unclear_attempts(&row) > 1;
             let may_send = match policy.family(&row.family) {
                 Some(family) => family.mode == Mode::Live,
-                None => unclear_attempts > 1 || row.status == "sent",
+                None => has_earlier_unclear_call || row.status == "sent",
             };
             if !may_send {
                 let what = format!("a call for {} by a version that does not send its family", row.id);

@@ -4,7 +4,7 @@
 //! A fact is a business event that should cause one mail. A row's request is *frozen* once its bytes are stored for all
 //! provider calls, and `request_hash` is then their hash. The invariants are:
 //!
-//! - No row disappears, and a fact has only one, apart from an operator's resends and copies.
+//! - No row disappears, and a fact has only one, unless an operator sends its mail again (`resend_of`, `copy_of`).
 //! - No state means "not sent" for a mail that may have gone out.
 //! - A `sent` row has its own message id, and stays `sent`.
 //! - A request's bytes and idempotency key do not change while the provider may have accepted it, unless the mail's

@@ -2,7 +2,7 @@
 //!
 //! Each call has its own connection, and every second one offers PIPELINING. The server reports to the oracle (the
 //! invariant checker) when the final dot that ends a message arrives, because only from then on can the mail have been
-//! accepted. The *handover* is the Worker's database write just before that dot.
+//! accepted. Just before that dot, the Worker records in its database that the mail may go out: the *handover*.
 
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
@@ -175,11 +175,12 @@ pub(super) async fn converse(
     scripted.before(&mailer.sim).await;
     let timeout = Duration::from_millis(mailer.timeout.unsigned_abs());
     let client = Client::new(&dialogue);
-    match handover.map(|handover| ObservedHandover {
-        dialogue: &dialogue,
-        handover,
-    }) {
-        Some(observed) => {
+    match handover {
+        Some(handover) => {
+            let observed = ObservedHandover {
+                dialogue: &dialogue,
+                handover,
+            };
             client
                 .send_in_dialogue(&server, &mail, &dialogue, timeout, &observed)
                 .await

@@ -14,8 +14,8 @@ SET
   next_attempt_at = change.next_attempt_at, relay_at = change.relay_at,
   -- Only some failures use up one of the mail's limited retries. The Worker says whether this one does.
   attempt_count = attempt_count + change.counts_as_attempt,
-  -- The retry delay grows with the number of claims, minus `claims_before`. Raising that keeps the delay as it is
-  -- when the mail merely has to wait, for one of the causes in :without_backoff.
+  -- The retry delay grows with each claim, and `claims_before` is the number of claims that do not count for it. This
+  -- claim does not count if the mail merely has to wait, for one of the causes in :without_backoff.
   claims_before = claims_before + iif(change.skips_backoff, 1, 0),
   -- `refusals` lists the providers' rejections of this mail. The Worker passes the list only if it has changed.
   refusals = coalesce(change.refusals, outbox.refusals),

@@ -86,11 +86,13 @@ SET
   status = 'processing', cause = 'claimed', claim_token = :token, claim_expires_at = :expires_at,
   claim_count = claim_count + 1,
   -- `lone_claim` records that a claim was made with :alone. If the previous one was, and left the mail 'processing',
-  -- the Worker has crashed even in isolation. `lone_deaths` counts those crashes.
+  -- the Worker has crashed even in isolation. `lone_deaths` counts those crashes, and after too many the mail is given
+  -- up.
   lone_deaths = lone_deaths + (status = 'processing' AND lone_claim = 1),
   lone_claim = :alone, suspect = 0, next_attempt_at = NULL, relay_at = :relay_at, updated_at = :now,
-  -- Monitoring measures a bulk mail's delay from `kept_until`, when it was queued. Set that here if the queueing has
-  -- not been recorded yet, unless the provider may have accepted an earlier attempt (`doubts`).
+  -- Bulk mail, such as a newsletter, waits on purpose, so monitoring counts it as late only from `kept_until`. That is
+  -- normally set when the mail is marked as queued, but a fast Worker can claim it first. A mail that the provider may
+  -- already have accepted (`doubts`) gets no such grace.
   kept_until = iif(bulk = 1 AND doubts = 0 AND status IN ('pending', 'retry'), :now, kept_until)
 WHERE
   id IN (
@@ -111,5 +113,6 @@ WHERE
   )
   -- If this statement is repeated after a lost response, it claims nothing more.
   AND NOT EXISTS (SELECT 1 FROM outbox WHERE claim_token = :token)
-  -- With :slot_by, the Worker wants the mails only if it can call the provider by that time.
+  -- A request that tries to send its new mails at once, without the queue, passes :slot_by. It gets the mails only if
+  -- the provider's rate limit allows a call by that time.
   AND (:slot_by IS NULL OR ({has_slot_in_time}))

@@ -4,9 +4,9 @@
 -- Each item `mail` of :mails has the ids of the mail, the new `attempt` and the stored provider `request`, and the time
 -- for which the Worker has planned the call (`planned_at`).
 --
--- That plan may be out of date. For example, it uses a rate limit from 12:00:00, but another Worker has since taken
--- that limit until 12:00:02. The calls then move by a `delay` of 2 seconds. Calls under the rate limit for urgent mail
--- (`urgent_lane`) have a delay of their own.
+-- Workers share the rate limits, so that plan may be out of date. For example, this Worker planned to begin at
+-- 12:00:00, but another has since booked all calls until 12:00:02. Our calls then move by a `delay` of 2 seconds.
+-- Urgent mail has a rate limit of its own (`urgent_lane`), and so a delay of its own.
 INSERT INTO attempts (id, outbox_id, claim_token, opened_at, planned_at, request_id, provider, ruled_out_at)
 WITH slots AS (
   -- Each item of :slots names a rate limit (`bucket`), and the time from which the plan uses it (`begins_at`). The
@@ -26,8 +26,8 @@ SELECT
   mail.value ->> 'attempt', o.id, :token, :now,
   (mail.value ->> 'planned_at') + iif(mail.value ->> 'urgent_lane', delay.urgent, delay.ordinary) AS starts_at,
   o.request_id, o.provider,
-  -- `ruled_out_at` means "certainly not accepted", so the mail can be retried after a crash. An SMTP server can accept
-  -- a mail only at the last step, so its attempt starts out that way, until hand_over.sql clears the column.
+  -- After a crash, an attempt counts as possibly sent unless `ruled_out_at` is set. An SMTP server cannot accept a mail
+  -- before the message's final dot, so an SMTP attempt starts with the column set. It is cleared just before that dot.
   iif(mail.value ->> 'uses_smtp', :now, NULL)
 FROM delay, json_each(:mails) mail
 -- CROSS JOIN fixes the join order, so that the list is read once.

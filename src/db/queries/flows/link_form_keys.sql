@@ -13,7 +13,8 @@ JOIN json_each(mail.value, '$.other_route_keys') other_key
 -- `known` is the row that points X at its mail.
 CROSS JOIN intent_keys known ON known.key = other_key.value
 CROSS JOIN outbox existing ON existing.id = known.outbox_id
--- X alone proves no repetition, because an unrelated form may have the same id. The stored submission proves it.
+-- An unrelated form with the same id could also have produced X, so link only if this very submission is stored. (If
+-- the stored one had other fields, the transaction would already have been refused.)
 WHERE EXISTS (SELECT 1 FROM form_submissions WHERE id = :id)
   -- If Ann's data was erased, the submission is gone. This condition then checks that `existing` is not another app's
   -- mail, and that the same person filled in its form.

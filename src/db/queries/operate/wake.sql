@@ -1,13 +1,14 @@
 -- Resumes paused mails, by making them due, once no pause holds them any more. It runs every minute, and in each
 -- transaction that can end a pause.
 --
--- A pause's `scope` is one family (kind of mail), or '*' for all. There are three cases:
+-- A pause's `scope` is one family (kind of mail), or '*' for all. It stops holding mail when it expires or an operator
+-- lifts it, even while its row is still in `pauses`. There are three cases:
 --
 -- - An operator lifts the pause of :lifted_scope. Up to :rows_max mails in that scope resume. Lifting 'newsletter'
 --   resumes newsletters, unless all mail is paused too.
 -- - No operator is involved, so :lifted_scope is NULL. Up to :rows_max mails of any family resume.
--- - No operator is involved, and a pause for a provider's used-up quota has expired. That happens many times before the
---   quota is renewed, so only :probes_max mails resume, to test it.
+-- - No operator is involved, and the expired pause was for a provider's used-up quota. The quota may still be used up,
+--   and the whole backlog would then be paused again. So only :probes_max mails resume, to test it.
 --
 -- {paused_families} is a recursive query that lists the families with paused mails, and a final NULL.
 WITH RECURSIVE {paused_families},
@@ -34,7 +35,7 @@ SET
   cause = CASE
     -- An operator has lifted the pause in this transaction, which set its end (`until`) to :now.
     WHEN EXISTS (SELECT 1 FROM pauses WHERE scope = :lifted_scope AND until = :now) THEN 'pause_lifted'
-    -- The pause has expired, but keeps its row until a test send succeeds.
+    -- The pause has expired.
     WHEN EXISTS (SELECT 1 FROM pauses WHERE scope IN ('*', outbox.family)) THEN 'pause_ran_out'
     -- The pause has been deleted.
     ELSE 'pause_lifted'
