@@ -8,7 +8,8 @@
 //
 // Without step 1, `deploy` refuses (`refuse` throws), unless A is empty.
 //
-// A plan also has an `epoch`, a number that grows with each change of database, so that a rollback is recognised.
+// Each version has an `epoch`, a number that grows with each change of database. Retiring A stores the new epoch in it.
+// If the Worker is then rolled back, the earlier version finds an epoch above its own, and leaves A closed.
 import { phaseOf } from '../backup/state.ts';
 import type { DatabasePlan } from './database-plan.ts';
 import type { Facts } from './facts.ts';
@@ -32,11 +33,12 @@ export interface RetireCondition {
 const IF_STILL_EMPTY: RetireCondition = {};
 export const UNCONDITIONALLY: RetireCondition = { force: true };
 
-/** Plans by the phase of the old database. */
+/** Plans the next version according to the state (phase) that the deployed Worker reports for the old database. */
 export function planMove(change: DatabaseChange): DatabasePlan {
   const { environment, running } = change;
   switch (phaseOf(running.databaseReport)) {
     case 'empty':
+      // There is nothing to move, so the new version accepts mail at once.
       return { ...freshStart(change, NO_BACKUP), retireCondition: canRetire(change) ? IF_STILL_EMPTY : undefined };
     case 'in_use':
       // A database in use cannot be replaced, but the same Worker may reach it under a new URL. A copy looks the same
@@ -63,7 +65,7 @@ export function planMove(change: DatabaseChange): DatabasePlan {
 }
 
 /**
- * Retires the old database. What happens to the new one depends on whether it is in use:
+ * Plans to retire the old database. What happens to the new one depends on whether it is in use (open, with mails):
  *
  * - It is not, as in an ordinary move: it waits for the backup.
  * - It is, and the mails were thought lost: it is taken for the lost database, found again, and needs no restore.
@@ -73,10 +75,10 @@ function handOver(change: DatabaseChange): DatabasePlan {
   // This is the id of the backup that holds the mails. If they were lost, it is `any_…`: any backup will do.
   const backup = change.running.databaseReport?.expects;
   if (!canRetire(change) || !backup) return refuse(change);
-  const plan = { epoch: nextEpoch(change), retireCondition: { backup } };
-  if (!isTargetInUse(change)) return { ...plan, startCondition: backup };
+  const withoutRestore = { epoch: nextEpoch(change), retireCondition: { backup } };
+  if (!isTargetInUse(change)) return { ...withoutRestore, startCondition: backup };
   const wereMailsLost = awaitsAnyBackup(backup);
-  return wereMailsLost ? plan : refuse(change);
+  return wereMailsLost ? withoutRestore : refuse(change);
 }
 
 /**

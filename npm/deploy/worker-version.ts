@@ -26,6 +26,7 @@ export interface WorkerVersion {
   migrationTag?: string;
   /** Where this exact version has responded to an admin's token. If it has not, this and all below are unset. */
   url?: string;
+  /** What the Worker says about its database, such as whether it has mails or waits for a restore. */
   databaseReport?: State;
   /** The Worker's list of its tokens. */
   listing?: Listing;
@@ -52,6 +53,7 @@ export async function findRunning(
   const candidates = [...consumerWorkers, environment.workerName, lastDeployedName].flatMap((name) => name ?? []);
   let running: WorkerVersion | undefined;
   for (const name of new Set(candidates)) {
+    // Even after a match, a candidate that cannot be read throws, and so stops the deployment.
     const workerBindings = name === environment.workerName ? bindings : await api.bindings(name);
     if (workerBindings && isSealpost(workerBindings) && !running) {
       const version = { ...describeVersion(name, workerBindings), migrationTag: await api.migrationTag(name) };
@@ -96,7 +98,8 @@ async function withAdminReports(
     const { status, body } = await requestWithTokens<State>(`${url}/v1/backup/state`, tokens, {});
     // A response from the previous version, or from another Worker, could describe another database.
     const isThisVersion = (body.deployment ?? undefined) === running.vars.DEPLOYMENT_ID;
-    if (status !== 200 || body.isClosed === undefined || !isThisVersion) continue;
+    const hasDatabaseReport = status === 200 && body.isClosed !== undefined;
+    if (!hasDatabaseReport || !isThisVersion) continue;
     const listed = (await requestWithTokens<Listing>(`${url}/v1/tokens`, tokens)).body;
     return {
       ...running,

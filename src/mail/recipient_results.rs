@@ -66,7 +66,12 @@ pub struct RecipientResult<'a> {
 }
 
 impl RecipientResults {
-    /// Returns each recipient's result, in order.
+    /// Returns each recipient's result, in order. The first case that applies to a recipient decides:
+    ///
+    /// 1. They are in `left_out` without a bounce, so Sealpost itself omitted them: they count as suppressed.
+    /// 2. Their own events give a result: they get it.
+    /// 3. An unattributed failure may concern them or somebody else: their result is unclear.
+    /// 4. Otherwise they inherit the unattributed result, if there is one.
     pub fn each(&self) -> impl Iterator<Item = RecipientResult<'_>> {
         let unattributed = self.unattributed_delivery();
         let failed_for_somebody = unattributed.is_some_and(|kind| self.may_have_failed_for_only_some(kind));
@@ -80,7 +85,6 @@ impl RecipientResults {
                 is_unclear: false,
             };
             match self.delivery_to(hash) {
-                // Sealpost itself left them out. Had the mail server refused them, they would have a bounce.
                 own if result.is_left_out && own != Some(EventKind::Bounced) => result.status = Status::Suppressed,
                 Some(own) => result.delivery = Some(own),
                 None if failed_for_somebody => result.is_unclear = true,
@@ -159,8 +163,9 @@ impl RecipientResults {
                 .iter()
                 .any(|other| other.hash == event.hash && other.event_type == kind.as_str())
         };
-        // If even the mail's worst result is no failure, SQL has already disproved all its bounces.
-        self.delivery.is_some_and(|worst| !worst.is_failure())
+        // The row's result ignores disproved bounces too. If it is no failure, this bounce must be one of them.
+        let failed_for_nobody = self.delivery.is_some_and(|worst| !worst.is_failure());
+        failed_for_nobody
             || recipient_has(EventKind::Opened)
             || recipient_has(EventKind::Clicked)
             || (may_be_out_of_office_reply && recipient_has(EventKind::Delivered))

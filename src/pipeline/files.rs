@@ -85,9 +85,11 @@ pub(crate) async fn delete_unreferenced(world: &impl World, keys: &[String]) -> 
 
 /// Deletes the old, unreferenced objects in the next page of the store.
 ///
-/// The first page is always listed, because it shows whether the store has more. If not, no position is needed, so an
-/// empty store costs no database request. Otherwise the page after the saved position takes its place. The empty
-/// position stands for the start of the store.
+/// The first page is always listed, because it shows whether the store has more. The cases are:
+///
+/// - It is the only page. It is swept without a position, so an empty store costs no database request.
+/// - There are more, and the saved position is empty. A new pass begins with the first page.
+/// - There are more, and a pass is under way. The page after the saved position is listed and swept instead.
 ///
 /// `subrequests` is the invocation's remaining budget of outgoing requests. Only those to the database count: one to
 /// read the position, and one to query the objects. Together they are `FILE_SWEEP_COST`.
@@ -102,8 +104,8 @@ pub(crate) async fn sweep(world: &impl World, config: &Config, subrequests: &mut
         listed.inspect_err(|_| log_failure(world, "list"))
     };
     let Ok(mut page) = list_after("").await else { return };
-    let tracks_position = page.has_more;
-    if tracks_position {
+    let has_several_pages = page.has_more;
+    if has_several_pages {
         let position = sweep_position(world.database()).await.unwrap_or_default();
         if !position.is_empty() {
             match list_after(&position).await {
@@ -127,9 +129,9 @@ pub(crate) async fn sweep(world: &impl World, config: &Config, subrequests: &mut
         .into_iter()
         .filter(|object| object.written_at <= written_until);
     let keys: Vec<String> = old.map(|object| object.key).collect();
-    if !keys.is_empty() || tracks_position {
+    if !keys.is_empty() || has_several_pages {
         subrequests.take(FILE_SWEEP_COST);
-        save_position_and_delete(world, &keys, tracks_position.then_some(&next_position)).await;
+        save_position_and_delete(world, &keys, has_several_pages.then_some(&next_position)).await;
     }
 }
 

@@ -146,20 +146,17 @@ impl Ledger {
     /// are free, so that the 20 fit as soon as the 10 are released.
     fn can_grant(&self, place: usize, budget: Budget, bytes: usize, now: Millis) -> bool {
         let granted_bytes: usize = self.granted(budget, now).map(|entry| entry.bytes).sum();
-        let mut bytes_in_use = granted_bytes + bytes;
-        if !budget.fits(bytes_in_use) {
+        if !budget.fits(granted_bytes + bytes) {
             return false;
         }
-        // Each earlier waiter must fit once the shares ahead of it are released.
-        for earlier in self
-            .entries
-            .iter()
-            .take(place)
-            .filter(|entry| entry.counts_for(budget, now))
-        {
+        // Go through the line from the front. Each waiter must fit beside the shares that have overtaken it: those
+        // granted further back in the line, and the new one.
+        let mut bytes_behind = granted_bytes + bytes;
+        let ahead = self.entries.iter().take(place);
+        for earlier in ahead.filter(|entry| entry.counts_for(budget, now)) {
             if earlier.is_granted {
-                bytes_in_use -= earlier.bytes;
-            } else if !budget.fits(bytes_in_use + earlier.bytes) {
+                bytes_behind -= earlier.bytes;
+            } else if !budget.fits(bytes_behind + earlier.bytes) {
                 return false;
             }
         }

@@ -9,6 +9,6 @@ NOT EXISTS (
   CROSS JOIN pace ON pace.name = bucket.value
   WHERE next_free_at > :slot_by AND name NOT LIKE 'urgent:%'
 )
--- Second, other Workers hold fewer than :claimed_max mails, because those mails are about to take the next calls. `>
--- ''` matches every claim, and lets SQLite use an index.
+-- Second, other Workers hold fewer than :claimed_max mails, because those mails are about to take the next calls.
+-- `claim_token > ''` matches every claim, and lets SQLite use an index.
 AND (SELECT count(*) FROM (SELECT 1 FROM outbox WHERE claim_token > '' LIMIT :claimed_max)) < :claimed_max

@@ -41,9 +41,10 @@ struct CallRound<'a, 'lease, W> {
     config: &'a Config,
     /// The consumer's lease on the mails. A call must end before the lease does.
     lease: &'a Lease,
+    /// The circuit breaker. It sees every response, and decides whether sending must pause or cool down.
     breaker: RefCell<&'a mut Breaker<'lease>>,
-    /// Just before an SMTP call completes its message, it records that the mail may now go out (a *handover*).
-    /// This lets concurrent calls share that transaction.
+    /// An SMTP server cannot accept a message before its end is sent. Just before that, the call records in the
+    /// database that the mail may now go out (a *handover*). Concurrent calls gather here to share that transaction.
     handovers: Handovers,
     /// The earliest time of the next call, by provider and `Lane` (the urgent or the ordinary share of its rate limit).
     /// It keeps calls apart even if earlier ones were late.
@@ -83,7 +84,7 @@ pub(super) async fn call_all(
             }
         }
         let now = world.now();
-        // A blocked request makes no call, so it need not delay the next one.
+        // For a blocked request, `call` only releases the mails, so it need not delay the next one.
         if round.blocked_by(request, now).is_none() {
             let next = now.plus(config.timing_of(request.provider).min_time_between_calls(lane));
             round.next_call_at.borrow_mut().insert((request.provider, lane), next);
@@ -98,7 +99,7 @@ pub(super) async fn call_all(
 
 impl<W: World> CallRound<'_, '_, W> {
     /// How long the next call has to wait: for its slot, for the minimum distance to the previous call, and for the end
-    /// of a short cooldown. `None` means that it may start.
+    /// of a short cooldown. `None` means that there is nothing to wait for: the call is due, or will be skipped.
     fn time_until_turn(&self, request: &ProviderRequest, lane: Lane, planned_at: Millis) -> Option<Duration> {
         let now = self.world.now();
         let turn = match self.blocked_by(request, now) {
@@ -107,8 +108,10 @@ impl<W: World> CallRound<'_, '_, W> {
             // Waiting is useless: the mail will be released without a call.
             Some(_) => return None,
         };
-        let next = self.next_call_at.borrow().get(&(request.provider, lane)).copied();
-        Some(turn.max(next.unwrap_or(turn)).since(now)).filter(|wait| !wait.is_zero())
+        let next_call_at = self.next_call_at.borrow().get(&(request.provider, lane)).copied();
+        let starts_at = turn.max(next_call_at.unwrap_or(turn));
+        let wait = starts_at.since(now);
+        if wait.is_zero() { None } else { Some(wait) }
     }
 
     /// Returns the pause or cooldown, caused by an earlier response, that blocks this request.
@@ -120,7 +123,7 @@ impl<W: World> CallRound<'_, '_, W> {
             .or(cooldown.copied().map(NotCalled::CoolingDown))
     }
 
-    /// Makes one call, and reports the response to the circuit breaker, which decides on pauses and cooldowns.
+    /// Makes one call, and reports the response to the circuit breaker.
     ///
     /// The call is skipped if a pause or cooldown has begun, if it could outlast the lease, or if one of its mails may
     /// no longer be sent.

@@ -10,12 +10,15 @@
 //! Here `receipt` is the mail's family (its kind), and 0 its revision, which the app raises to send another mail with
 //! the same key.
 //!
-//! | `KeySpaces`   | Which spaces                                              | The key is           |
-//! |---------------|-----------------------------------------------------------|----------------------|
-//! | `current`     | the one that the app uses now                             | looked up and stored |
-//! | `stored`      | those named after its tokens, which survive renaming it   | looked up and stored |
-//! | `lookup_only` | if it uses the shared space: private ones it may have had | only looked up       |
-//! | `shared`      | if it has a private space: the shared one it may have had | only looked up       |
+//! `KeySpaces` lists an app's spaces. A private space also exists under the id of each of the app's tokens, here
+//! `9f86`, so that its keys are still found after the app is renamed.
+//!
+//! | Field         | In step 1                      | In step 3      | The key is           |
+//! |---------------|--------------------------------|----------------|----------------------|
+//! | `current`     | `receipt`, which apps share    | `shop/receipt` | looked up and stored |
+//! | `stored`      | none                           | `9f86/receipt` | looked up and stored |
+//! | `lookup_only` | `shop/receipt`, `9f86/receipt` | none           | only looked up       |
+//! | `shared`      | none                           | `receipt`      | only looked up       |
 //!
 //! All spaces but `current` are called *former*, because the app may have used them under earlier settings.
 
@@ -49,15 +52,16 @@ impl Hashes {
     pub(super) fn of_intent(config: &Config, owners: &Arc<Owners>, intent: &Intent) -> Self {
         let family = config.policy.family(&intent.family);
         let spaces = key_spaces(owners, intent);
-        let mut hashes = Self::of_key(config, owners, &spaces, &intent.identity, intent.revision, &|secret| {
-            fingerprint(secret, intent)
-        });
+        // The fingerprint is a hash of the mail's content. It reveals a key that is reused for a different mail.
+        let hash_content = |secret: &Secret| fingerprint(secret, intent);
+        let (identity, revision) = (&intent.identity, intent.revision);
+        let mut hashes = Self::of_key(config, owners, &spaces, identity, revision, &hash_content);
         // A key can have several fields, whose order affects the hash. If a deployment has changed the family's fields
         // since the first request, the order used then is unknown, so every order is looked up.
-        for identity in possible_field_orders(&intent.identity, family) {
-            // The keys above already carry the hash of the content (the fingerprint), so it is not computed again.
+        for order in possible_field_orders(identity, family) {
+            // The keys above already carry the fingerprint, so it is not computed again.
             let no_fingerprint = |_: &Secret| String::new();
-            let reordered = Self::of_key(config, owners, &spaces, &identity, intent.revision, &no_fingerprint);
+            let reordered = Self::of_key(config, owners, &spaces, &order, revision, &no_fingerprint);
             hashes.also_look_up(reordered);
         }
         // Only mails from templates can share one-time codes and links among their revisions.
@@ -73,8 +77,7 @@ impl Hashes {
         hashes
     }
 
-    /// Computes only the hashes of the key and revision. `fingerprint` hashes the mail's content, which reveals a key
-    /// that is reused for a different mail.
+    /// Computes only the hashes of the key and revision. `fingerprint` hashes the mail's content with a secret.
     pub(crate) fn of_key(
         config: &Config,
         owners: &Arc<Owners>,

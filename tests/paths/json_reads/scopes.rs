@@ -1,4 +1,6 @@
-//! Finds the table that a column in an SQL statement belongs to, and the expression that defines the column.
+//! Finds the table that a column in an SQL statement belongs to, and the expression that defines the column. A test
+//! uses this to trace JSON that SQL reads back to its source. In `SELECT j.value FROM json_each(o.body) j`, the table
+//! of `j.value` is `json_each(o.body)`, and its defining expression is `o.body`.
 //!
 //! Every `usize` is the position of a token. `table_at` is where a table reference starts: at a table's name, at
 //! `json_each`, or at the parenthesis that opens a subquery. The `find_token…` methods skip whole pairs of parentheses,
@@ -15,11 +17,13 @@ impl Tokens<'_> {
     /// For an unqualified column, `alias` is empty. Its table is then a stored one that is listed with this column in
     /// `JSON_COLUMNS`, or one for which the statement itself defines the column.
     pub fn table_of_column(&self, at: usize, alias: &str, column: &str) -> Option<usize> {
-        let provides_column = |table_at: &usize| match (alias, self.get(*table_at)) {
-            ("", name) => {
+        let provides_column = |table_at: &usize| {
+            let name = self.get(*table_at);
+            if alias.is_empty() {
                 JSON_COLUMNS.contains(&(name, column)) || self.column_definition_end(*table_at, column).is_some()
+            } else {
+                name == alias || self.alias(*table_at) == Some(alias)
             }
-            (_, name) => name == alias || self.alias(*table_at) == Some(alias),
         };
         let tables = (1..self.tokens.len()).filter(|table_at| self.starts_table_reference(*table_at));
         let visible = tables

@@ -213,12 +213,12 @@ impl Attempt<'_> {
         let is_form = [Way::Pledge, Way::Demo].contains(&request.way);
         let list = listed_mails(response);
         let omits_mails = is_form && list.is_none();
-        let mut items = match list {
+        let items = match list {
             Some(list) => list.as_slice(),
             None if omits_mails => &[],
             None => std::slice::from_ref(response.get("mail").unwrap_or(response)),
-        }
-        .iter();
+        };
+        let mut items = items.iter();
         for (at, mail) in request.mails.iter().enumerate() {
             // A permissive batch accepts its valid mails even if others are refused. It lists a refused mail under
             // `errors`, and has no item for it.
@@ -228,8 +228,11 @@ impl Attempt<'_> {
                 continue;
             }
             let item = items.next().unwrap_or(&Json::Null);
-            let stored_row = sim.oracle.row_of(&mail.name).filter(|_| omits_mails);
-            let id = stored_row.as_ref().map_or(item["id"].as_str(), |row| Some(&row.id));
+            let stored_row = sim.oracle.row_of(&mail.name);
+            let id = match &stored_row {
+                Some(row) if omits_mails => Some(row.id.as_str()),
+                _ => item["id"].as_str(),
+            };
             sim.oracle
                 .check_returned_id(&mail.name, id.unwrap_or("nothing"), self.asked_at, sim.now());
             self.check_same_mail_as_before(mail, item);
@@ -361,6 +364,8 @@ fn check_not_dropped(sim: &Sim, mail: &Fact, row: &OutboxRow) {
     }
 }
 
+/// Whether anybody may have asked for the cancellation: an app or operator canceled any mails in this run, or this mail
+/// was replaced by a correction or by an operator's copy.
 fn may_be_canceled(sim: &Sim, mail: &Fact, row: &OutboxRow) -> bool {
     let has_occurred = |situation| sim.oracle.report().events.contains_key(situation);
     let corrects_it = |request: &Request| request.replaces.contains(&mail.name) && is_recorded(sim, &request.mails[0]);

@@ -8,9 +8,10 @@
 //! - The fallback gets a mail only if the primary is paused or has already been tried. While one provider
 //!   works, a mail probes the other only if health checks cannot be relied on.
 //!
-//! A Worker reads the pauses when it claims (leases) a mail, and they may change before its call. So a call is a
-//! violation only if it is wrong under every state of the pauses since the claim. A mail in doubt (one that a provider
-//! may have accepted) must stay with that provider, which `calls.rs` checks.
+//! A mail is *in doubt* if a provider may have accepted it, as after a timeout. It must then stay with that provider.
+//!
+//! A Worker reads the pauses when it *claims* a mail, that is, locks it with a token. They may change before its call,
+//! so a call is a violation only if it is wrong under every state of the pauses since the claim.
 
 use std::collections::BTreeSet;
 
@@ -88,14 +89,16 @@ impl Oracle {
         state.report.checked(NoNeedlessSwitch);
         if is_fallback {
             state.report.count_situation(coverage_name(provider));
-            if state.could_use_provider(primary, &rows, &token, body) {
-                let what = format!("{} goes to {provider} although its own provider works", rows[0].id);
-                state.add_violation(NoNeedlessSwitch, what);
-                state.check_no_needless_probe(provider, &rows, &token, who.clock_at(now));
-            }
-        } else if state.could_use_provider(fallback, &rows, &token, body) {
-            state.check_no_needless_probe(provider, &rows, &token, who.clock_at(now));
         }
+        let other_provider = if is_fallback { primary } else { fallback };
+        if !state.could_use_provider(other_provider, &rows, &token, body) {
+            return;
+        }
+        if is_fallback {
+            let what = format!("{} goes to {provider} although its own provider works", rows[0].id);
+            state.add_violation(NoNeedlessSwitch, what);
+        }
+        state.check_no_needless_probe(provider, &rows, &token, who.clock_at(now));
     }
 }
 

@@ -6,7 +6,7 @@
 //! `visit_branch`, which returns the values that the code needs. They stay optional unless the caller adds them.
 //!
 //! A value that is only tested, as in `{% if paid %}`, may be missing and may have any type (`Kind::Tested`).
-//! `visit_condition` records such a use. It also serves for a block's filter, of which nothing is demanded either.
+//! `visit_condition` records such a use.
 //!
 //! A `Referent` is what a name or expression stands for, such as a path in the data, a macro or a computed value.
 
@@ -40,11 +40,13 @@ impl<'a> Analyser<'a, '_> {
             }),
             Stmt::SetBlock(set) => {
                 self.with_output_captured(|walk| walk.statements(&set.body));
-                set.filter.iter().for_each(|filter| self.visit_condition(filter));
+                if let Some(filter) = &set.filter {
+                    self.visit_expression(filter, Use::Optional, Kind::Tested);
+                }
                 self.bind(&set.target, Referent::Computed);
             }
             Stmt::FilterBlock(filtered) => {
-                self.visit_condition(&filtered.filter);
+                self.visit_expression(&filtered.filter, Use::Optional, Kind::Tested);
                 self.statements(&filtered.body);
             }
             Stmt::AutoEscape(escaped) => self.statements(&escaped.body),
@@ -119,6 +121,7 @@ impl<'a> Analyser<'a, '_> {
             Referent::Data(list) => Some([list, vec![ITEM.to_owned()]].concat()),
             _ => None,
         };
+        // Within the body, `may_be_skipped` says whether some items may not get here. No value becomes required then.
         let outer_may_be_skipped = self.may_be_skipped;
         self.may_be_skipped = is_filtered || for_loop.filter_expr.is_some();
         let needs = self.visit_branch(|walk| {
@@ -132,7 +135,8 @@ impl<'a> Analyser<'a, '_> {
             });
         });
         self.may_be_skipped = outer_may_be_skipped;
-        // Of a needed path such as `items.[].name`, require only the steps after those that lead to the item.
+        // If the body needs `items.[].name`, each item must have a `name`. That says nothing about whether `items` is
+        // required, so the first `item.len()` steps of the path are left as they are.
         if let Some(item) = item {
             let within_item = needs.paths.iter().filter(|path| path.starts_with(&item));
             within_item.for_each(|path| self.shape.require(path, item.len()));

@@ -8,12 +8,14 @@
 --   `first_copy_provider` records where the first copy went. A mail that has this set gets no third copy.
 --
 -- Each item of :changes names a mail, and says in `discards_request` why the Worker wants its request discarded.
+-- `discarded` lists those requests, and the final WHERE takes out the ones that must be kept.
 WITH discarded AS (
   -- A row for each request. A batch request has several mails, and max() means "for any of them".
   SELECT
     mail.request_id,
     -- The provider refused a batch because of one mail.
     max(change.value ->> 'discards_request' = 'refused') AS was_refused,
+    -- The third case: the Worker gives up on the first copy, and has not done so before.
     max(change.value ->> 'discards_request' = 'first_copy' AND mail.first_copy_provider IS NULL) AS wants_second_copy,
     -- The recipients whom the Worker wants to omit next time. They become part of `left_out`.
     max(change.value ->> 'omitted_from_retry') AS omitted_from_retry
@@ -28,10 +30,14 @@ UPDATE outbox
 SET
   -- {without_request} clears the columns about the request, and replaces an idempotency key that has been used.
   {without_request},
-  -- `doubts` counts the mail's attempts that may have been accepted, with this request or an earlier one.
-  -- - With none, the mail is no longer tied to a provider, or to our account there (`provider_scope`).
-  -- - Otherwise a first copy may be out, and news of it may still come. The account is kept, and both provider columns
-  --   end up naming that copy's provider: `first_copy_provider` if it was set before, and else the old `provider`.
+  -- `doubts` counts the mail's attempts that may have been accepted, with this request or an earlier one. While there
+  -- are any, news of the first copy may still come, so the mail keeps that copy's provider and our account
+  -- (`provider_scope`). With providers A and B:
+  --
+  --   The discarded request                     doubts   new `first_copy_provider`   new `provider`
+  --   was refused by A                          0        NULL                        NULL
+  --   timed out at A                            1        A                           A
+  --   was the second copy, which B refused      1        still A                     A again
   first_copy_provider = iif(doubts > 0 AND first_copy_provider IS NULL, provider, first_copy_provider),
   provider = iif(doubts > 0, coalesce(first_copy_provider, provider), NULL),
   provider_scope = iif(doubts > 0, provider_scope, NULL),
@@ -41,6 +47,7 @@ SET
   goes_alone = goes_alone OR was_refused OR wants_second_copy
 FROM discarded
 WHERE outbox.request_id = discarded.request_id
+  -- Mails that have ended are left as they are.
   AND outbox.settled_at IS NULL
   -- Keep the request if any of its mails `o` still needs it.
   AND NOT EXISTS (

@@ -5,16 +5,12 @@
 -- - When the mail may have been accepted: from `first_at` to `last_at`.
 -- - Where to start: the list is read backwards in time, so `cursor` is the message id of a slightly later mail.
 --
--- The names used below:
---
--- - {mails_to_look_up} joins each item `listed` of :ids to its mail `o`, and keeps those that still need a look-up.
--- - {look_up_columns} supplies `id`, `family`, `template`, `template_version`, `revision`, `left_out` and `content`. If
---   a mail was sent twice on purpose, its first request is deleted, and recipient and subject are rebuilt from these.
--- - {look_up_provider} is the provider to ask. `provider_scope` is our account there, and `look_ups` counts the
---   searches so far.
--- - The view `possible_attempts` has the attempts that the provider accepted or may have accepted.
+-- The view `possible_attempts` has the attempts that the provider accepted or may have accepted.
 WITH mail AS MATERIALIZED (
   SELECT
+    -- {look_up_columns} supplies `id`, `family`, `template`, `template_version`, `revision`, `left_out` and `content`.
+    -- Recipient and subject are rebuilt from these if the request was deleted in order to send the mail a second time.
+    -- `provider` is whom to ask, `provider_scope` is our account there, and `look_ups` counts the searches so far.
     {look_up_columns}, {look_up_provider} AS provider, o.provider_scope, o.look_ups, o.request_id, o.request_position,
     -- The mail's index in :ids, so that the result has the same order.
     listed.key AS place,
@@ -24,6 +20,7 @@ WITH mail AS MATERIALIZED (
       FROM possible_attempts a
       WHERE a.outbox_id = o.id
     ) AS last_at
+  -- Joins each item `listed` of :ids to its mail `o`, and keeps those that still need a look-up.
   FROM {mails_to_look_up}
 )
 SELECT
