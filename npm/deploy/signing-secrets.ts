@@ -3,7 +3,8 @@
 //
 // The list can only be replaced as a whole. Suppose that a colleague has added the webhook `shop`, and this machine now
 // adds `blog`: uploading the list that this machine has `saved` would lose the secret of `shop`. So a list is uploaded
-// only if the user has passed it, the Worker has none, or the Worker confirms it by reporting the same hash.
+// only if the user has passed it as an environment variable, the Worker has none, or the Worker reports a hash which
+// confirms that this machine knows its list.
 import { Failure } from '../lib/say.mjs';
 import { withSecrets } from '../lib/webhook.mjs';
 import type { Facts } from './facts.ts';
@@ -63,6 +64,7 @@ function planSavedList(facts: Facts): SigningPlan {
   if (!facts.secretNames.includes(APP_WEBHOOK)) return { isKnownHere: true, listToUpload: newList };
 
   const workerHash = reportedHash(facts);
+  // If the Worker reports no hash, this machine's last upload is the best guess at its list.
   const changesList = savedList && sha256(newList) !== (workerHash ?? lastUploadHash);
   const isConfirmed = savedList && workerHash && [sha256(savedList), lastUploadHash].includes(workerHash);
   if (isConfirmed) return { isKnownHere: true, listToUpload: changesList ? newList : undefined };

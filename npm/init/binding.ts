@@ -14,14 +14,20 @@ export interface Project {
   config: RawConfig;
 }
 
+// `env` names an environment of a wrangler file, or is '' for the file's top level.
+const tableOf = (config: RawConfig, env: string) => (env ? config.env?.[env] : config);
+const keysOf = (env: string, key: string) => (env ? ['env', env, key] : [key]);
+const inEnv = (env: string) => (env ? ` in env.${env}` : '');
+
 /**
- * Plans the binding for one environment of the app; `env` is '' for the top level. The first case that applies decides:
+ * Plans the binding for one environment of the app. The first case that applies decides:
  *
  * - The app has the binding already: nothing is planned.
  * - The project has no Worker for this environment: the user is told how to add one.
  * - The app has a wrangler file without SEALPOST, and the project's same environment allows exactly one app: that file
  *   is edited.
- * - The project allows some app, but something is left to decide: the user is shown the binding to add.
+ * - The project allows some app, but the user has to decide, for example between several apps, or whether to replace a
+ *   binding that uses a token: the user is shown the binding to add.
  * - The project allows no app: the user is told to set BINDING_APPS first, and then to add the binding.
  */
 export function addBinding(app: WorkerApp, env: string, project: Project, changes: Changes): void {
@@ -29,10 +35,11 @@ export function addBinding(app: WorkerApp, env: string, project: Project, change
   // A binding with an entrypoint is complete. One without it calls Sealpost's HTTP API, with a token.
   if (existingBinding?.entrypoint) return;
 
-  // If the project lacks this environment, its top level stands in, in two cases: for production, which is what the top
-  // level then is, and for an existing binding, which already names the Worker to use.
+  // The project may lack this environment. Its top level is its production Worker, so it stands in for production. It
+  // also does if an existing binding already names the Worker to use.
   const projectEnv = tableOf(project.config, env) ? env : '';
-  if (projectEnv !== env && env !== 'production' && !existingBinding) {
+  const hasWorker = projectEnv === env || env === 'production' || Boolean(existingBinding);
+  if (!hasWorker) {
     changes.addManualStep(
       `The app's env.${env} has no binding SEALPOST. If it sends mail, give it a Sealpost of its own:`,
       `npx sealpost init --env ${env}`,
@@ -82,7 +89,3 @@ function bindingTo(service: string, allowedApps: string[]) {
   const app = allowedApps.length > 1 ? `one of ${allowedApps.join(', ')}` : (allowedApps[0] ?? 'app');
   return { binding: 'SEALPOST', service, entrypoint: 'SealpostBinding', props: { app } };
 }
-
-const tableOf = (config: RawConfig, env: string) => (env ? config.env?.[env] : config);
-const keysOf = (env: string, key: string) => (env ? ['env', env, key] : [key]);
-const inEnv = (env: string) => (env ? ` in env.${env}` : '');

@@ -29,7 +29,8 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     context.visit.page(200, "/attention", &"Needs attention", &body)
 }
 
-/// Renders a tile with a count for each kind of task. An argument is `None` if it was not read, and is then left out.
+/// Renders a tile with a count for each kind of task. An argument is `None` if reading it failed or the page does not
+/// need it. Its count is then left out.
 pub(super) fn tiles(
     stats: Option<&QueueStats>,
     undelivered: Option<Paged<UndeliveredMail>>,
@@ -76,8 +77,7 @@ fn configuration_tile(
     let input_count = stats.map(|stats| stats.quarantined);
     let event_count = events.map(|page| page.items.len().saturating_as());
     let mail_count = undelivered.map(|page| page.items.len().saturating_as());
-    let (mut total, mut descriptions, mut target) = (0_i64, Vec::new(), None);
-    for (count, path, description, tone) in [
+    let lists = [
         (input_count, "parking", "unreadable input", Tone::Bad),
         (
             event_count,
@@ -86,18 +86,21 @@ fn configuration_tile(
             Tone::Bad,
         ),
         (mail_count, "undelivered", "mails without a report", Tone::Warn),
-    ] {
+    ];
+    let (mut first_read, mut first_with_entries) = (None, None);
+    let (mut total, mut descriptions) = (0_i64, Vec::new());
+    for (count, path, description, tone) in lists {
         let Some(count) = count else { continue };
-        let is_first_with_entries = count > 0 && total == 0;
-        if target.is_none() || is_first_with_entries {
-            target = Some((path, tone));
-        }
+        first_read = first_read.or(Some((path, tone)));
         if count > 0 {
+            first_with_entries = first_with_entries.or(Some((path, tone)));
             descriptions.push(description);
         }
         total = total.saturating_add(count);
     }
-    let Some((path, tone)) = target else { return html! {} };
+    let Some((path, tone)) = first_with_entries.or(first_read) else {
+        return html! {};
+    };
     if descriptions.is_empty() {
         descriptions.push("reports, input and events");
     }

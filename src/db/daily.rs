@@ -112,12 +112,13 @@ pub(super) fn release(transaction: &mut TransactionBuilder, config: &Config, now
     let has_limits = !config.daily_limits.is_empty();
     let (limits, day) = (json(&config.daily_limits), day_of(now));
     if has_limits {
-        // Delete old counters, and the reservations of mails that are not about to be sent. That includes mails that
-        // wait on purpose, as in a pause, and those whose family (kind of mail) is switched off. A wait is on purpose
-        // if monitoring does not count it as late.
+        // Delete old counters, and the reservations of mails that will not be sent soon, which would keep other mails
+        // waiting. Such a mail has ended, waits on purpose (as in a pause), or is of a family (kind of mail) on hold.
+        // `is_late` marks the waits that are not on purpose.
+        let deliberate_waits = Wait::causes(|wait| !wait.is_late);
         transaction.add(query!(
             "daily/prune",
-            deliberate_wait_causes = json(&Wait::causes(|wait| !wait.is_late)),
+            deliberate_wait_causes = json(&deliberate_waits),
             is_held_by_family = config.policy.is_held_by_family(),
             day,
             rows_max = PRUNED_ROWS_MAX

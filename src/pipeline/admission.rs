@@ -31,8 +31,8 @@ const ADMITTED_MAX: i64 = 10_000;
 /// Mails are admitted for this many ticks. With one, the queue would run empty before each tick; with more, an urgent
 /// mail would wait behind them.
 const ADMITTED_TICKS: u32 = 2;
-/// A burst lasts at most half as long as a consumer may wait for a slot (`rate_limit_wait`), because urgent mails use
-/// some of its slots too.
+/// A queue consumer receives a burst's mails at once, and waits for each one's slot, up to `rate_limit_wait`. A burst
+/// lasts at most half that time, because urgent mails may take some of its slots and push its last mails back.
 const BURSTS_PER_RATE_LIMIT_WAIT: i64 = 2;
 /// The number of mails in a batch call, which the provider's rate limit counts as a single call.
 const BATCH_MAILS: i64 = 100;

@@ -46,9 +46,10 @@ function* violations(schema, value, name) {
   } = lastAlternative(schema);
   /** Builds a list with one item more than the limit `count`. */
   const oneMoreThan = (count, make) => Array.from({ length: count + 1 }, (_, index) => make(index));
-  // 0.5 is an invalid value for every field, so an error about it proves that the parser reads the field. `/emails` has
-  // exceptions: it converts a numeric subject or file name to text, and drops an invalid `content_type`.
-  if (name && name !== 'content_type') yield [name, ['subject', 'filename'].includes(name) ? {} : 0.5];
+  // A value of the wrong type must cause an error, which proves that the parser reads the field. 0.5 serves for all
+  // but three fields of `/emails`: a numeric subject or file name becomes text, and a bad `content_type` is dropped.
+  const wronglyTyped = ['subject', 'filename'].includes(name) ? {} : 0.5;
+  if (name && name !== 'content_type') yield [name, wronglyTyped];
   if (allowedValues) yield [name, 'other'];
   if (maxLength) yield [name, 'x'.repeat(maxLength + 1)];
   if (maximum) yield [name, maximum + 1];

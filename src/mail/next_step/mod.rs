@@ -4,7 +4,8 @@
 //!
 //! Before its first attempt, a mail's provider request is *frozen*: stored byte for byte. If an attempt ends without a
 //! clear result, the provider may have accepted the mail. It is then retried with exactly that request, which the
-//! provider deduplicates, and if it has to be stopped it ends as `unknown`, never as unsent.
+//! provider deduplicates until the request's idempotency key expires. If such a mail has to be stopped, it ends as
+//! `unknown`, never as unsent.
 //!
 //! Mails that share one batch request are decided one by one here. The consumer (`pipeline::consume::send_or_wait`)
 //! ensures that they are sent, delayed and stopped together.
@@ -50,6 +51,7 @@ pub fn next_step<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -
     if mail.status.phase() != Phase::Open {
         return NextStep::Nothing;
     }
+    // A consumer claims (leases) a mail while it sends it.
     if let Some(end) = if_future(mail.claim_expires_at, now) {
         return NextStep::NotDue(Why::BeingSent, Some(end));
     }
@@ -91,13 +93,12 @@ pub fn next_step<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -
     }
     // If one of several recipients was suppressed after freezing, a new request has to leave them out.
     let may_mail_all_recipients = conditions.suppression_in_request(mail, now).is_none();
-    NextStep::Send(
-        if conditions.settings.keeps_request_of(mail) && may_mail_all_recipients {
-            Payload::Frozen
-        } else {
-            Payload::New
-        },
-    )
+    let can_reuse_request = conditions.settings.keeps_request_of(mail) && may_mail_all_recipients;
+    if can_reuse_request {
+        NextStep::Send(Payload::Frozen)
+    } else {
+        NextStep::Send(Payload::New)
+    }
 }
 
 /// Returns why the mail must not be sent any more, and its final state. If several reasons apply, the first below wins.
@@ -105,7 +106,8 @@ pub fn next_step<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -
 fn reason_to_stop(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> Option<(Status, Cause)> {
     let settings = &conditions.settings;
     let is_due = if_future(mail.due_at(), now).is_none();
-    // An outdated frozen request is replaced only when the mail is due, so no template is needed before then.
+    // A request has to be rendered if none is frozen, or if a deployment has changed the mail's provider or account
+    // since. In the second case that happens only once the mail is due.
     let needs_a_request = mail.request_sha256.is_none() || (is_due && !settings.keeps_request_of(mail));
 
     // A mail in a batch that may have been accepted must stay in it, so that the batch can be retried unchanged.

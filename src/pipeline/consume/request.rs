@@ -82,8 +82,8 @@ pub(super) struct ClaimedMail {
     pub(super) left_out: Vec<usize>,
     /// The version of the template, if this claim has rendered the mail from one.
     pub(super) template_version: Option<&'static str>,
-    /// Whether the request may have an older release's unsubscribe link, which has only the mail's id and needs a
-    /// database row to find the recipient.
+    /// Whether its unsubscribe link may need a database row to find the recipient, as those of older releases do. It
+    /// is true until this claim renders the mail, because a frozen request may come from such a release.
     pub(super) link_needs_row: bool,
     /// The mail's position in its app's daily quota (`per_day`), if that applies.
     pub(super) quota_position: Option<QuotaPosition>,
@@ -118,7 +118,6 @@ pub(super) fn group_by_request(read: &mut Claimed<'_>, world: &impl World, confi
             size: 0,
             left_out: mail.left_out.clone(),
             template_version: None,
-            // Assume an old link, until `render.rs` renders the mail anew and clears this.
             link_needs_row: true,
             quota_position: None,
             mail,
@@ -142,7 +141,7 @@ pub(super) fn group_by_request(read: &mut Claimed<'_>, world: &impl World, confi
             body,
             files: Vec::new(),
             mails: vec![claimed],
-            batch_size: Some(earlier.mails).filter(|mails| *mails > 1),
+            batch_size: (earlier.mails > 1).then_some(earlier.mails),
             earlier,
         });
     }
@@ -223,8 +222,8 @@ impl ProviderRequest {
         provider::named(self.provider).is_some_and(Provider::uses_smtp)
     }
 
-    /// The scopes (all mail, a family or a provider) of the pauses for which this call tests whether sending works
-    /// again.
+    /// The circuit breaker pauses sending after failures, and lets a call through as a *probe* of whether it works
+    /// again. Returns the scope (all mail, a family or a provider) of each pause that this call probes.
     pub(super) fn probed_scopes(&self, breaker: &Breaker<'_>) -> Vec<String> {
         let pauses = self
             .mails

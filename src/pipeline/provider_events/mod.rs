@@ -1,7 +1,7 @@
 //! Records the events that a provider reports after accepting a mail, such as a delivery, bounce or complaint. An event
 //! can also prove that an *ambiguous* mail, whose call had no clear result, was sent. A missing event proves nothing.
 //!
-//! The IO steps, and what a crash right after each leaves behind:
+//! An event is handled in these steps:
 //!
 //! 0. *Match* (one read), only if an event carries no id of ours: read the ambiguous mails to its recipient.
 //! 1. *Record* (one transaction): the event, the acceptance that it proves, the delivery state and any suppression. An
@@ -158,8 +158,8 @@ async fn match_and_store(
         EventRecipients::One(address) => Some(recipient_hash(&config.recipient_secret, address)),
         EventRecipients::Each(_) | EventRecipients::Unclear | EventRecipients::Nobody => None,
     };
-    // A complaint can arrive after its mail was deleted. Matching it by subject could then wrongly mark a newer mail as
-    // sent.
+    // With `delete_after`, old mails are deleted, and a complaint about one can still arrive. Step 0 could take it for
+    // proof that a newer mail with the same recipient and subject was sent, so such complaints skip that step.
     let mail_may_be_deleted = config.timing.delete_after.is_some() && event.event_type == EventKind::Complained;
     // Step 0.
     if !mail_may_be_deleted

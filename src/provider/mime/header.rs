@@ -35,7 +35,8 @@ const ESCAPED_IN_PARAMETER: &AsciiSet = &NON_ALPHANUMERIC.remove(b'.').remove(b'
 /// Writes the subject or a custom header, choosing the encoding by the header's name.
 pub(super) fn encode_header(name: &str, value: &str) -> String {
     let lower = name.to_ascii_lowercase();
-    // Standard headers such as `Disposition-Notification-To` hold addresses.
+    // A standard header that ends in `-To`, such as `Disposition-Notification-To`, holds addresses. An `X-` header is
+    // not standard, so it may hold any text.
     let has_addresses = lower.ends_with("-to") && !lower.starts_with("x-");
     let ascii = if lower == MESSAGE_ID && !value.contains('<') {
         // The app has left out the angle brackets that an id needs.

@@ -64,10 +64,10 @@ const HANGING_PERMILLE: u32 = 200;
 const HANGING_SUBREQUESTS: u32 = 10;
 /// How long the webhook needs to detect a hanging endpoint, in ms.
 const HANG_DETECTION_MS: i64 = 1_000;
-/// This many events must be posted within [`SOON_MS`].
+/// In a calm run, this many waiting events must be posted within [`SOON_MS`] (2 s) of the webhook's start.
 ///
-/// With the smallest subrequest budget, an invocation posts three events in up to 180 ms, and then starts a successor.
-/// A chain has at most 17 invocations, after which the remaining events wait for the next tick.
+/// An invocation that has used up its subrequests starts a successor. With the smallest budget, each posts three events
+/// in up to 180 ms, so 30 events take 1.8 s.
 const SOON_EVENTS: usize = 30;
 /// An injected crash happens within this many awaits of a webhook invocation.
 const CRASH_AWAITS_MAX: u32 = 10;

@@ -5,7 +5,8 @@
 //! - A mail is held only by its own app's quota, and is released when quota is free.
 //!
 //! A row is a mail in `outbox`. Only one simulated app has `per_day`, and its rows are "metered". A row is "held"
-//! (`is_over_limit`) while it waits for quota, and "in doubt" if the provider may have accepted it.
+//! (`is_over_limit`) while it waits for quota, "claimed" while a Worker has leased it for sending, and "in doubt" if a
+//! call had no clear result, so that the provider may have accepted it.
 //!
 //! A mail's "share" is how far it may fill the quota. With `per_day` = 100, bulk mail stops once 80 are used, which
 //! leaves room for more important mail.
@@ -36,7 +37,7 @@ struct PossibleUse {
     row: String,
     /// The days on which it may have been counted. There are two if its invocation ran past midnight.
     days: RangeInclusive<i64>,
-    /// The number of the transaction in which a consumer claimed (leased) the row.
+    /// The number of the transaction that claimed the row.
     claim_transaction: u64,
 }
 
@@ -73,10 +74,10 @@ impl Oracle {
         let quota_users = state.rows.values().filter(uses_quota);
         let used_at_most: usize = quota_users.map(|row| state.recipients_of(row).len()).sum();
         state.report.checked(NoFalseDailyLimit);
-        if deployed
+        let has_room = deployed
             .per_day
-            .is_none_or(|quota| used_at_most < state.share_of(held, quota as usize, day(who, now)))
-        {
+            .is_none_or(|quota| used_at_most < state.share_of(held, quota as usize, day(who, now)));
+        if has_room {
             let what = format!(
                 "{} waits on with at most {used_at_most} of {:?} used",
                 held.id, deployed.per_day
@@ -141,14 +142,18 @@ impl State {
         }
     }
 
-    /// Counts a starting call against `per_day`. The retry of a mail in doubt is covered by the earlier call.
+    /// Updates the `Charge` of each metered row in a provider call that starts now, with the idempotency key `key`:
+    ///
+    /// - The call repeats one in doubt. That earlier call may have sent the mail, so any charge for it stands.
+    /// - Otherwise no earlier call sent the mail, so this call's charge replaces any earlier one. If a deployment has
+    ///   removed `per_day`, the row is left without a charge.
     pub(super) fn charge_daily_limit(&mut self, who: Invocation, now: i64, key: &str) {
         let Some(invocation) = self.limits.invocations.get(&who.invocation) else {
             return;
         };
         let per_day = invocation.deployed.per_day;
         let rows = self.rows_for_key(key);
-        // The call carries the rows with this idempotency key. If one has no claim, the call repeats an earlier batch.
+        // An unclaimed row can only be in the call because an earlier batch is repeated unchanged.
         let is_in_doubt = rows.iter().any(|row| {
             row.claim_token
                 .as_ref()
@@ -170,7 +175,6 @@ impl State {
                     self.daily_quota.charges.insert(row.id, charge);
                 }
                 None if is_in_doubt => {}
-                // The limit has been removed, so this call is free, and the earlier one certainly sent nothing.
                 None => drop(self.daily_quota.charges.remove(&row.id)),
             }
         }
@@ -183,7 +187,8 @@ impl State {
     ///
     /// 1. Earlier recipients had filled the mail's share before it was claimed.
     /// 2. The day has more mails than the highest quota that was deployed on it.
-    /// 3. The day has more mails of this share or a smaller one than fit into this share.
+    /// 3. The day has more mails of this share or a smaller one than fit into this share. With `per_day` = 100, the
+    ///    81st bulk mail is such a case.
     pub(super) fn check_per_day(&mut self, row: &OutboxRow) {
         let Some(charge) = self.daily_quota.charges.get_mut(&row.id) else {
             return;

@@ -1,7 +1,9 @@
 //! Infers at build time what a template's operators demand of the mail's data.
 //!
 //! `{{ price * 2 }}` means that `price` must be present (`Use::Required`) and must be a number (`Kind::Number`).
-//! `visit_expression` handles such an operand in three steps, which can also be taken singly:
+//! A function's `usage` says how its expression's result is used: in a condition, for example, it is `Optional`.
+//!
+//! `visit_expression` handles an operand in three steps, which can also be taken singly:
 //!
 //! 1. `resolve` finds its `Referent`: a known path in the data, data at an unknown path, or a computed value.
 //! 2. `record_use` notes the demand on that path. `Kind::Tested`, for a mere condition, allows any type.
@@ -84,8 +86,10 @@ impl<'a> Analyser<'a, '_> {
             BinOpKind::Lt | BinOpKind::Lte => visit_operands(Required, Optional, Kind::Printable),
             BinOpKind::Gt | BinOpKind::Gte => visit_operands(Optional, Required, Kind::Printable),
             BinOpKind::Concat => visit_operands(usage.for_operands(), usage.for_operands(), Kind::Printable),
-            // `+` joins texts as well as adding numbers. Without a string literal, an operand is probably a number
-            // (`Summand`). In a sum of money it must be one, or "1" + "2" would give "12".
+            // `+` also joins texts, so its three cases differ:
+            // - Beside a string literal, as in `"Hi " + name`, an operand may have any type.
+            // - In a sum of money it must be a number, or "1" + "2" would give "12".
+            // - Elsewhere it is only assumed to be a number, which is what `Summand` means.
             BinOpKind::Add if has_text(left) || has_text(right) => visit_operands(Required, Required, Kind::Any),
             BinOpKind::Add if usage == Use::MoneyOperand => visit_operands(usage, usage, Kind::Summand),
             BinOpKind::Add => visit_operands(Required, Required, Kind::Summand),
@@ -100,8 +104,8 @@ impl<'a> Analyser<'a, '_> {
         Referent::Computed
     }
 
-    /// Analyses one side of a comparison such as `plan == "pro"`, and records the other's strings for its TypeScript
-    /// type.
+    /// Analyses one side of a comparison. For `plan == "pro"` or `plan in ["pro"]`, it records "pro" as a possible
+    /// value of `plan`, for the TypeScript type that is generated for the mail's data.
     fn visit_compared(&mut self, side: &'a Expr<'a>, other: &'a Expr<'a>) {
         if let Referent::Data(path) = self.visit_expression(side, Optional, Kind::Tested) {
             let choices = items_of(other).unwrap_or(core::slice::from_ref(other));
@@ -116,6 +120,7 @@ impl<'a> Analyser<'a, '_> {
     fn string_formatting(&mut self, operation: &'a Spanned<BinOp<'a>>, usage: Use) {
         let right = &operation.right;
         self.format_with_filter(operation);
+        // A tuple or list is analysed item by item, and a map as a whole.
         let items = match right {
             Expr::Map(_) => None,
             _ => items_of(right),
@@ -125,17 +130,20 @@ impl<'a> Analyser<'a, '_> {
         }
     }
 
-    /// Rewrites Python's `"%.2f" % price`, which the engine lacks, to the filter `format`.
+    /// Rewrites Python's `%` formatting, which the template engine lacks, to the filter `format`:
+    ///
+    /// - `"%.2f" % price` becomes `"%.2f"|format(price)`.
+    /// - `"%s of %s" % (page, pages)` becomes `"%s of %s"|format(*(page, pages))`, where `*` spreads the tuple.
     fn format_with_filter(&mut self, operation: &Spanned<BinOp<'_>>) {
-        let after = operation.left.span().end_offset as usize;
-        let sign = self.files.text(self.file).get(after..).and_then(|rest| rest.find('%'));
-        let start = after + sign.unwrap_or_default();
+        let left_end = operation.left.span().end_offset as usize;
+        let after_left = self.files.text(self.file).get(left_end..);
+        let percent_at = left_end + after_left.and_then(|rest| rest.find('%')).unwrap_or_default();
         let splat = if matches!(operation.right, Expr::Tuple(_)) {
             "*"
         } else {
             ""
         };
-        self.edit(Edit::insert(start, Rank::Closing, format!("|format({splat}")).replacing_until(start + 1));
+        self.edit(Edit::insert(percent_at, Rank::Closing, format!("|format({splat}")).replacing_until(percent_at + 1));
         self.edit(Edit::insert(operation.span().end_offset as usize, Rank::Closing, ")"));
     }
 }

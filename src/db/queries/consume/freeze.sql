@@ -11,9 +11,9 @@ SET
   -- The provider, our account there, and the positions of the recipients who are excluded from the mail.
   provider = mail.value ->> 'provider', provider_scope = :provider_scope, left_out = mail.value ->> 'left_out',
   updated_at = :now,
-  -- Tells the job that deletes old mails whether this one's unsubscribe link works without a database row:
-  -- * The start of the request's hash means that it does. The mark thus holds for this exact request only.
-  -- * NULL means that it may not: a link that an older release has rendered contains nothing but the mail's id.
+  -- An unsubscribe link that an older release rendered needs a database row to find its recipient, and the job that
+  -- deletes old mails must allow for that. This column marks a request without such a link. It holds the start of the
+  -- request's hash instead of a flag, so that the mark no longer counts if the request is replaced.
   standalone_request = iif(mail.value ->> 'link_needs_row', NULL, substr(mail.value ->> 'sha256', 1, 8))
 FROM json_each(:mails) mail
 WHERE outbox.id = mail.value ->> 'id'

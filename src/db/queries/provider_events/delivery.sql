@@ -42,8 +42,8 @@ report (id, person, news, at, detail, is_refusal) AS (
     ),
     r.news, r.at, r.detail, r.is_refusal
   FROM receipts r
-  -- {counts_for_delivery} leaves out events about another copy of the mail (one with another provider message id). It
-  -- keeps some of them if the mail was sent twice on purpose.
+  -- A mail that went out twice has events for both copies. {counts_for_delivery} keeps those of the copy whose message
+  -- id is stored. If the second copy was deliberate, the delivery of either one counts.
   JOIN outbox o ON o.id = r.outbox_id AND {counts_for_delivery}
   WHERE r.outbox_id IN (SELECT id FROM touched)
   UNION ALL
@@ -73,13 +73,13 @@ ranked AS (
   CROSS JOIN json_each(:ranks) kind ON kind.key = news
 ),
 judged AS (
-  -- Step 3: mark the bounces that other events disprove. An event without a person counts for everybody.
+  -- Step 3: mark the bounces that other events disprove. The proof must be an event about the same person, or one
+  -- without a person. `max(condition) OVER` is true if any event in that window meets the condition.
   SELECT
     *,
     CASE
       -- A transient bounce that is not a refusal may be an out-of-office reply, so a delivery disproves it.
       WHEN detail = 'transient' AND NOT ranked.is_refusal
-        -- `max(condition) OVER` means "for any event": of this recipient, or of the whole mail.
         THEN max(is_delivery) OVER same_recipient OR max(is_delivery AND person IS NULL) OVER same_mail
       -- An open or a click disproves any bounce but a permanent one.
       WHEN detail <> 'permanent'
