@@ -15,7 +15,8 @@ const NOT_IGNORED = 1;
 const escapePattern = (name: string): string => name.replace(/[\\*?[ ]/g, '\\$&').replace(/[\r\n]/g, '?');
 
 /**
- * Has Git ignore a file that is yet to be written. `pattern` must match its name. The cases are:
+ * Makes Git ignore a file that is yet to be written. `pattern` is the rule to add: the file's name, or a wildcard that
+ * matches it, such as one for all temporary files. The cases are:
  *
  * - Git tracks a file of this name: the name is refused.
  * - Git ignores it already: nothing changes.

@@ -5,6 +5,7 @@
 import { Failure } from '../lib/say.mjs';
 import { type DatabaseChange, isSameOrCopy } from './move.ts';
 
+/** For a user who may have copied the database instead of moving it. `deploy` is the command line to suggest. */
 export const copyAdvice = (deploy: string): string =>
   `A copy lacks the latest mails, and would send its waiting ones a second time. Name a new, empty database, and run \`${deploy}\` for the steps of a move.
 If only the copy is left, save it with \`turso db export\`, and give that file to \`restore\`: see "A lost database" in docs/backups.md.`;
@@ -30,13 +31,14 @@ function explainRefusal(change: DatabaseChange): string {
     return `wrangler.toml gives the Worker another name, and its mails are in ${oldDatabase}. Nothing was uploaded.
 Put the name back: the provider's events and the links in sent mails lead to it, too.
 ${leaveAdvice}`;
+  // Both databases report the same creation time.
   if (isSameOrCopy(change))
     return `${newDatabase} is ${oldDatabase} under another address, or a copy of it. Nothing was uploaded.
 To tell which, the deployed Worker must have its database open, and respond to an admin's token in SEALPOST_OPERATOR_TOKEN.
 If the old address is gone, and you are sure that this is no copy, run \`${deploy} --leave-mails\`.
 ${copyAdvice(deploy)}`;
-  const what = databaseReport ? 'has mails' : 'may have mails';
-  const summary = `wrangler.toml changes the database from ${oldDatabase} to ${newDatabase}, and the first ${what}. Nothing was uploaded.
+  const hasOrMayHaveMails = databaseReport ? 'has mails' : 'may have mails';
+  const summary = `wrangler.toml changes the database from ${oldDatabase} to ${newDatabase}, and the first ${hasOrMayHaveMails}. Nothing was uploaded.
 If you did not mean to move, your wrangler.toml may be older than the deployment.`;
   if (!databaseReport)
     return `${summary}

@@ -38,14 +38,15 @@ export async function createQueues(deploying: Deploying): Promise<void> {
  * - Accepted: the plan is paid.
  * - Refused, with a jurisdiction: either setting may be the cause. wrangler.toml is changed only after the shorter
  *   retention has succeeded, which proves that the plan is free.
- * - Refused, without one: the plan is free. wrangler.toml is changed before the queue is created, because a run after a
- *   crash in between would skip an existing queue, and never detect the plan.
+ * - Refused, without one: the plan is free, and wrangler.toml is changed first. If the queue came first and the command
+ *   then crashed, the next run would skip that queue, and might never detect the plan.
  */
 async function createAndDetectPlan(
   { account, environment }: Deploying,
   queue: string,
   jurisdiction?: string,
 ): Promise<CloudflarePlan> {
+  // With `mayBeTooLong`, a refusal of the settings returns false instead of throwing.
   const acceptsPaidRetention = await account.createQueue(queue, RETENTION_S.paid, jurisdiction, { mayBeTooLong: true });
   if (acceptsPaidRetention) return 'paid';
   if (jurisdiction) {

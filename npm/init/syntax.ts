@@ -24,8 +24,12 @@ export function programOf(text: string): Program | undefined {
 
 /** Maps every descendant of `node` to its parent. */
 export function parentsIn(node: Node, found = new Map<Node, Node>()): Map<Node, Node> {
-  for (const child of Object.values(node).flat())
-    if (typeof child?.type === 'string') parentsIn(child, found.set(child, node));
+  for (const child of Object.values(node).flat()) {
+    const isNode = typeof child?.type === 'string';
+    if (!isNode) continue;
+    found.set(child, node);
+    parentsIn(child, found);
+  }
   return found;
 }
 
@@ -68,13 +72,13 @@ export function property(object: Node | undefined, name: string): Node | undefin
 /** Adapts `code` to the indentation, quotation marks and semicolons that the module `text` uses first. */
 export function inStyleOf(text: string, code: string): string {
   // `code` is written with two spaces for each level, single quotes and semicolons.
-  const step = /\{\r?\n(\t| +)/.exec(text)?.[1] ?? '  ';
-  const indented = code.replace(/^( {2})+/gm, (spaces) => step.repeat(spaces.length / 2));
+  const indentUnit = /\{\r?\n(\t| +)/.exec(text)?.[1] ?? '  ';
+  const indented = code.replace(/^( {2})+/gm, (spaces) => indentUnit.repeat(spaces.length / 2));
   const nodes = nodesIn(programOf(text));
-  const string = nodes.find(({ type }) => type === 'StringLiteral');
+  const firstString = nodes.find(({ type }) => type === 'StringLiteral');
   const statement = nodes.find(({ type }) => /^(ImportDeclaration|ReturnStatement|ExpressionStatement)$/.test(type));
   const semicolon = statement && text[(statement.end ?? 0) - 1] !== ';' ? '' : ';';
-  const quote = text[string?.start ?? -1] ?? "'";
+  const quote = text[firstString?.start ?? -1] ?? "'";
   return indented.replaceAll("'", quote).replace(/;$/gm, semicolon);
 }
 
@@ -115,5 +119,7 @@ export function insertProperty(
   if (existingValue) return rest.length > 0 ? insertProperty(existingValue, rest, value, text) : undefined;
   const code = `${key}: ${rest.reduceRight((inner, name) => `{ ${name}: ${inner} }`, value)}`;
   const [first] = object.properties;
-  return first ? insertItemBefore(first, code, text) : [(object.start ?? 0) + 1, ` ${code} `];
+  if (first) return insertItemBefore(first, code, text);
+  const afterOpeningBrace = (object.start ?? 0) + 1;
+  return [afterOpeningBrace, ` ${code} `];
 }

@@ -1,12 +1,15 @@
 //! The pipeline's timeouts, rate limits and retention periods: their defaults, bounds and consistency checks.
 //!
-//! Several settings depend on each other, because of two rules:
+//! Several settings depend on each other, because of three rules:
 //!
 //! A Worker locks (*claims*) a mail while it sends it, and the lock must outlast the work. By default that is up to
 //! 30 s until the rate limit allows the call (its *slot*), 10 s for the call, 10 s to store the result, and 3 s spare.
 //!
 //! A repeated call sends no second mail only while the provider remembers its idempotency key: the *provider window*.
 //! By default the window is 24 hours, of which the last hour (the *margin*) is not relied on.
+//!
+//! After a crash, the provider's records may be searched for the mail. `LEASE_MS` tells that search how long the
+//! crashed attempt may have gone on. It does not set the length of a claim, but must not be shorter than one.
 
 use core::time::Duration;
 
@@ -20,9 +23,7 @@ use crate::ports::subrequests::{CONSUMER_COST, Subrequests};
 
 /// Cloudflare's limit on messages in a queue batch. It also limits how many mails are claimed or queued at once.
 pub const BATCH_MAX: usize = 100;
-/// The maximum of `LEASE_MS`. Despite its name, that setting does not determine how long a claim lasts. It says how
-/// long a crashed Worker's attempt may have gone on, when the provider's records are searched for the mail. Cloudflare
-/// ends a queue consumer after 15 minutes, so no attempt goes on longer.
+/// The maximum of `LEASE_MS`. Cloudflare ends a queue consumer after 15 minutes, so no attempt goes on longer.
 const LEASE_MS_MAX: u64 = 14 * 60 * 1_000;
 /// The minimum of `LEASE_MS`, which is the shortest possible claim: one call and two database requests of 100 ms each,
 /// and `CLAIM_SPARE_TIME`.

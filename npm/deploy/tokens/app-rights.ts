@@ -14,7 +14,8 @@ import { droppedRulesWarning, hasOwnSecret, isPlaceholder } from './token.ts';
 export function checkAppRules(review: Review): void {
   const { before, after } = review;
   for (const name of new Set([...before.apps, ...after.apps].map((app) => app.name))) {
-    const [oldEntry, newEntry] = [before, after].map(({ apps }) => apps.find((app) => app.name === name)?.rules);
+    const oldEntry = before.apps.find((app) => app.name === name)?.rules;
+    const newEntry = after.apps.find((app) => app.name === name)?.rules;
     const tokenRules = readableTokenRules(review, name);
     const hasUnreadableToken = tokenRules.length === 0 && hasOwnSecret(review.secretNames, 'app', name);
     const app = { name, oldEntry, tokenRules, hasUnreadableToken };
@@ -40,10 +41,10 @@ function readableTokenRules({ listing, after }: Review, name: string): string[] 
   // bound app: another Worker that sends over a service binding, and so needs no token.
   const applicable = tokens.filter((token) => !isPlaceholder(token) || after.boundApps.includes(name));
   return applicable.flatMap(({ ownRules, namedIn, rules: rulesInForce }) => {
-    // Release 0.4.0 lists only the rules in force. If the app has an entry, those are the entry's, and the token's own
-    // stay unknown.
-    const inferredRules = namedIn.includes('PRODUCER_RULES') ? [] : rulesInForce;
-    return ownRules ?? inferredRules;
+    // A Worker of release 0.4.0 lists no `ownRules`. The rules in force are the token's own only if no entry has
+    // replaced them.
+    const hasEntry = namedIn.includes('PRODUCER_RULES');
+    return ownRules ?? (hasEntry ? [] : rulesInForce);
   });
 }
 

@@ -67,10 +67,13 @@ export async function untilApplied(
   const deadline = Date.now() + Number(wait) * 1_000;
   while (true) {
     const response = await requestWithTokens<Listing>(store.url + path, tokens);
-    // The Worker's own refusals have a `code`. One without it is a proxy's, and proves as little as a server error.
+    // Only a success or the Worker's own refusal shows which tokens it knows. A refusal without a `code` comes from a
+    // proxy in front of it.
     const isConclusive = response.status === 200 || (response.status < 500 && response.body.code !== undefined);
     if (isConclusive && isApplied(response)) return;
-    const mayStillApply = Date.now() < deadline && (response.error !== 'ECONNREFUSED' || (await store.willListen?.()));
+    const hasTimeLeft = Date.now() < deadline;
+    const refusesConnections = response.error === 'ECONNREFUSED';
+    const mayStillApply = hasTimeLeft && (!refusesConnections || (await store.willListen?.()));
     if (!mayStillApply) {
       const why = isConclusive ? `it has not after ${wait} s` : `it does not tell (${reasonOf(response)})`;
       return report(`The change is stored, and the Worker at ${store.url} should follow it; ${why}.`);

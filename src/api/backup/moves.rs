@@ -33,6 +33,7 @@ impl<D: Database> StepContext<'_, D> {
         }
         let has_backup = !arguments.backup.is_empty();
         if !arguments.force {
+            // Refuse if the database is already retired for a different move.
             require_unmoved(&view)?;
             let loses_nothing = if has_backup {
                 view.lossless_backup() == Some(&arguments.backup)
@@ -47,9 +48,9 @@ impl<D: Database> StepContext<'_, D> {
         }
         // A mail may arrive after the check above, so the transaction has to test for emptiness again.
         let needs_empty = !arguments.force && !has_backup;
-        // If the upload fails, the running version must be able to reopen this database. A version that came here
-        // without a backup (`deploy --leave-mails`) may do so only if the database stored that deployment's id while
-        // still open, as proof that its data is current. This is the last chance to store it.
+        // `deploy --leave-mails` switches databases without a backup, and gives its version an id. That version may
+        // reopen a closed database only if the database stored the id while still open. The running version may be such
+        // a one, and must be able to reopen this database if the upload fails. So its id is stored now.
         let id_to_record = view.unrecorded_leave_mails_id();
         moves::retire(
             self.database,

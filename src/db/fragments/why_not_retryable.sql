@@ -32,6 +32,6 @@ CASE
         AND (other.seq > o.seq OR other.status = 'sent' OR coalesce(other.settled_at, other.resolved_at) IS NULL)
     )
     THEN 'already_sent_again'
-  -- The app may have replaced it with one of its next 100 mails to this person.
+  -- The app has since submitted what may be a newer version, so a retry could deliver an outdated mail after it.
   WHEN {may_be_replaced} THEN 'maybe_replaced'
 END

@@ -160,6 +160,7 @@ pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -
     // Activate a pause that was stored behind this one, if there is any.
     transaction.add(query!("operate/next_pause", scope, now));
     transaction.add(delete_obsolete_behind(scope, now));
+    // Two groups of mails are woken: those that wait for a provider to become available, and those that were paused.
     let for_provider = transaction.fetch(wake_for_provider(scope, now));
     let woken = transaction.fetch(wake(Some(scope), now));
     // A repeated lift finds no pause to end, so nothing was logged above. Log it if it has woken further mails. This

@@ -31,14 +31,13 @@ use super::wait::{Wait, Waiting};
 const PROBE_POLL: Duration = Duration::from_secs(2);
 /// The polling interval of a mail that waits for a health check's result.
 const HEALTH_CHECK_POLL: Duration = Duration::from_secs(15);
-/// The longest time for which a refused mail lets other mails probe first, in multiples of `settings.pause`, the length
-/// of a first pause.
-const YIELDED_PAUSES_MAX: u32 = 2;
+/// A refused mail lets other mails probe first, for longer with each refusal. Only this many refusals count.
+const COUNTED_REFUSALS_MAX: u32 = 2;
 
 /// Whether a mail goes through one particular provider.
 enum Verdict<'a> {
     Use,
-    /// The mail's other provider is safer, so that one's verdict decides.
+    /// This provider has been failing, and the mail's other one is safer. That one's verdict decides.
     PassOver,
     Wait(Waiting<'a>),
 }
@@ -121,7 +120,12 @@ impl<'a> Route<'_, 'a> {
         shortest_wait.map_or(Ok(current_provider), Err)
     }
 
-    /// Judges one of the mail's `candidates`.
+    /// Judges `provider`, which is one of the mail's `candidates`. The first case that applies decides:
+    ///
+    /// 1. A setting, or a pause of the family or of all mail, holds the mail back: it waits.
+    /// 2. The provider has no pause: the mail uses it.
+    /// 3. The provider's pause blocks the mail: it waits.
+    /// 4. That pause lets the mail through, but the provider may still be failing: `probe_verdict` weighs the risk.
     fn verdict(&self, provider: &str, candidates: &[&str]) -> Verdict<'a> {
         if let Some(waiting) = self
             .family_or_global_pause_wait(provider)
@@ -187,8 +191,8 @@ impl<'a> Route<'_, 'a> {
     /// 2. The pause is in force, or is being tested: the mail waits. The reason given is `ProviderRefuses` for a
     ///    partial pause, and `reason_if_full` for a full one.
     /// 3. The pause has expired, but this mail was refused and may have a bad address. As the probe, it would renew the
-    ///    pause although the provider works. So it lets others probe first, for one `settings.pause` per refusal,
-    ///    unless an operator has lifted the pause.
+    ///    pause although the provider works. So it lets others probe first, unless an operator has lifted the pause.
+    ///    For each refusal it waits as long as a first pause lasts (`settings.pause`).
     /// 4. Otherwise the mail may be the probe: no wait.
     fn pause_wait(&self, reason_if_full: Wait, pause: &'a Pause, provider: &str) -> Option<Waiting<'a>> {
         let (mail, settings) = (self.mail, &self.conditions.settings);
@@ -207,7 +211,7 @@ impl<'a> Route<'_, 'a> {
         let may_have_bad_address =
             pause.is_partial() || mail.last_error.as_deref().is_some_and(ProviderCode::is_partial_pause);
         // This is 0 if the provider last said only "try later", as in greylisting, which is no sign of a bad address.
-        let refusals = mail.refusals_unless_deferred_by(provider).min(YIELDED_PAUSES_MAX);
+        let refusals = mail.refusals_unless_deferred_by(provider).min(COUNTED_REFUSALS_MAX);
         let may_probe_at = Millis::new(pause.until).plus(settings.pause.saturating_mul(refusals));
         let lets_others_probe = may_have_bad_address && !pause.is_lifted() && may_probe_at > self.now;
         lets_others_probe.then_some(Waiting::for_pause(Wait::ProviderRefuses, pause, may_probe_at))
@@ -234,6 +238,7 @@ fn has_failed(mail: &Mail, provider: &str) -> bool {
     has_refused(mail, provider) || mail.first_copy_provider.as_deref() == Some(provider)
 }
 
+/// Whether the provider has refused the mail. Being rate limited repeatedly counts as a refusal too.
 fn has_refused(mail: &Mail, provider: &str) -> bool {
     mail.refusals_by(provider)
         .is_some_and(|entry| entry.count > 0 || entry.rate_limits >= RATE_LIMITS_PER_REFUSAL)

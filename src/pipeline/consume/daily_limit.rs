@@ -36,10 +36,11 @@ impl DailyQuota {
         }
     }
 
-    /// Assigns positions to a request's mails, and fails if any is over the limit.
+    /// Assigns positions to the mails of a request to the provider. If any is over the limit, none goes out, and the
+    /// error has each mail's reason.
     ///
-    /// A request that the provider may have accepted is exempt. It was counted before, and is safe to retry only for a
-    /// limited time, after which its mails' outcome would stay unknown.
+    /// A request that is *in doubt* (possibly accepted, as after a timeout) is exempt. It has been counted, and cannot
+    /// wait for more quota: its retry is safe only while the provider remembers its idempotency key.
     pub(super) fn assign_positions(&self, request: &mut ProviderRequest, now: Millis) -> Result<(), Withheld> {
         if request.is_in_doubt() {
             return Ok(());
@@ -79,7 +80,7 @@ impl DailyQuota {
         Err(Withheld::Each(reasons.collect()))
     }
 
-    /// Charges the quota for a request that is ready to go out.
+    /// Counts the recipients of a request that is ready to go out, except those that an earlier attempt has counted.
     pub(super) fn charge(&mut self, request: &ProviderRequest) {
         for claimed in &request.mails {
             let is_uncharged = self
@@ -112,5 +113,7 @@ fn wait_for_quota(allowance: &Allowance, is_urgent: bool, now: Millis) -> NotCal
 /// Adds to an app's count, and returns the previous count.
 fn fetch_and_add(added_by_app: &mut BTreeMap<usize, i64>, app: usize, recipients: i64) -> i64 {
     let sum = added_by_app.entry(app).or_default();
-    core::mem::replace(sum, sum.saturating_add(recipients))
+    let previous = *sum;
+    *sum = previous.saturating_add(recipients);
+    previous
 }

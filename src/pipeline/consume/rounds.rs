@@ -42,9 +42,10 @@ pub(super) fn plan_with_probes_last<W>(
         return plan(ordinary.into_iter().chain(probes).collect(), budget, now, run);
     }
     let mut all = plan(ordinary, budget.saturating_sub(PROBE_BUDGET), now, run);
-    // `plan` treats its first transaction as free, but the probes' first is not. Counting a transaction for every
-    // ordinary round, even the free one, pays for it.
-    let used: usize = all.rounds.iter().map(|round| round.len().saturating_add(1)).sum();
+    let ordinary_calls: usize = all.rounds.iter().map(Vec::len).sum();
+    // Each ordinary round is followed by a transaction: the next round's, or the probes' first. The latter is counted
+    // here, because `plan` does not count its first.
+    let used = ordinary_calls.saturating_add(all.rounds.len());
     let probe_plan = plan(probes, budget.saturating_sub(used), now, run);
     all.rounds.extend(probe_plan.rounds);
     all.left_over.extend(probe_plan.left_over);

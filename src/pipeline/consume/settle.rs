@@ -21,7 +21,7 @@ use crate::provider;
 /// How often a list of changes that the database refuses is halved: enough to isolate one bad row among a hundred.
 const HALVINGS_MAX: u32 = 7;
 /// After this many transactions for one claim, no list is halved again. Unsettled mails wait for the claim to expire.
-const SETTLES_MAX: u32 = 16;
+const TRANSACTIONS_MAX: u32 = 16;
 /// A mail that becomes a dead letter (needs an operator) without a provider call is logged as corrupt
 /// (`RowUnreadable`), unless it has one of these causes.
 const READABLE_DEAD_LETTER_CAUSES: [&str; 3] = [
@@ -43,24 +43,29 @@ impl<W: World> Run<'_, W> {
         changes: Vec<Change>,
         mut pause_changes: PauseChanges,
     ) {
-        let (mut settles, mut raised) = (0u32, Vec::new());
-        // Each entry is a list of changes, and how often it has been halved.
-        let mut stack = Vec::from_iter((!changes.is_empty()).then_some((changes, 0u32)));
+        let mut transactions = 0u32;
+        let mut raised_alarms = Vec::new();
+        // Each entry is a list of changes that is still to be stored, and how often it has been halved.
+        let mut stack = Vec::new();
+        if !changes.is_empty() {
+            stack.push((changes, 0u32));
+        }
         while let Some((mut changes, halvings)) = stack.pop() {
-            settles = settles.saturating_add(1);
+            transactions = transactions.saturating_add(1);
             let now = self.world.now();
             self.subrequests.take(REQUEST_COST);
             // A provider's responses can also pause or resume sending. Those `pause_changes` affect other mails and
             // must not be dropped with a bad row, so every transaction includes them until one succeeds.
             match settle(self.world.database(), &lease.token, now, &changes, &pause_changes).await {
                 Ok(settled) => {
-                    self.log_and_decide_messages(&settled, &changes, &core::mem::take(&mut pause_changes), now);
-                    raised.extend(settled.alarms);
+                    self.log_and_decide_messages(&settled, &changes, &pause_changes, now);
+                    pause_changes = PauseChanges::default();
+                    raised_alarms.extend(settled.alarms);
                 }
                 Err(error) => {
                     self.world.log().warn(LogCode::SettleFailed, error.code());
                     let may_split =
-                        may_be_one_row(&error) && settles < SETTLES_MAX && self.subrequests.has(REQUEST_COST);
+                        may_be_one_row(&error) && transactions < TRANSACTIONS_MAX && self.subrequests.has(REQUEST_COST);
                     if may_split && changes.len() > 1 && halvings < HALVINGS_MAX {
                         let rest = changes.split_off(changes.len().div_ceil(2));
                         stack.extend([rest, changes].map(|half| (half, halvings.saturating_add(1))));
@@ -69,7 +74,7 @@ impl<W: World> Run<'_, W> {
             }
         }
         // Alarms are posted only after the mails are stored.
-        alarms::post(self.world, self.config, &mut self.subrequests, &raised).await;
+        alarms::post(self.world, self.config, &mut self.subrequests, &raised_alarms).await;
     }
 
     /// Follows up a transaction that has succeeded: decides from each mail's stored state whether its queue message is

@@ -15,8 +15,7 @@ use crate::ports::Zones;
 pub(super) struct SendTimes {
     /// The time for which the app asked, regardless of quiet hours and of any delay in recording the mail.
     pub due: Millis,
-    /// The earliest sending time: the start of the period that the app allows (the window) or the end of its delay,
-    /// moved past any quiet hours.
+    /// The start of its window or the end of its delay, whichever is later, moved past any quiet hours.
     pub not_before: Option<Millis>,
     /// Whether the mail expires before it may be sent.
     pub expires_first: bool,
@@ -41,12 +40,12 @@ pub(super) fn send_times(
     let zone = intent.content.time_zone.as_deref();
     let after_quiet_hours = |at| family.map_or(at, |family| outside_quiet_hours(zones, family, zone, at));
 
-    // The later of the window's start and the delay's end. `None` is less than any time, so it results only if the app
-    // gave neither.
-    let asked_start = intent.window.opens.max(intent.delay.map(|delay| now.plus(delay)));
-    let start_from_now = asked_start.unwrap_or(now).max(now);
-    let actual_start = after_quiet_hours(start_from_now);
-    let waits_for_quiet_hours = actual_start > start_from_now;
+    let delay_end = intent.delay.map(|delay| now.plus(delay));
+    // This is `None` only if the app gave neither time.
+    let asked_start = intent.window.opens.max(delay_end);
+    let start_ignoring_quiet_hours = asked_start.unwrap_or(now).max(now);
+    let actual_start = after_quiet_hours(start_ignoring_quiet_hours);
+    let waits_for_quiet_hours = actual_start > start_ignoring_quiet_hours;
 
     // Recording a mail late must not extend its deadline, so this counts from `requested_at` instead of `now`.
     let due = asked_start.unwrap_or(requested_at).max(requested_at);
@@ -56,7 +55,8 @@ pub(super) fn send_times(
         .or_else(|| family?.default_deadline(after_quiet_hours(due)));
     let expires_first = not_after.is_some_and(|end| actual_start >= end);
     let not_before = if expires_first {
-        // The mail is never sent, but it is still recorded, and the database requires `not_before < not_after`.
+        // The mail is never sent, but it is still recorded, and the database requires `not_before < not_after`. So the
+        // delay and the quiet hours, which may end after the deadline, are left out.
         intent.window.opens
     } else if waits_for_quiet_hours {
         Some(actual_start)

@@ -24,7 +24,7 @@ const BLOG_PERMILLE: u32 = 300;
 const FACTS_FROM: u32 = 700;
 /// The window of a renewal notice opens this long before the charge, in ms.
 const NOTICE_MS: i64 = 72 * 3_600_000;
-/// A word in each address, by revision.
+/// The word whose capitals tell the addresses apart, for revisions 0 and 1.
 const SHOP_SPELLINGS: [&str; 2] = ["person", "pErson"];
 const BLOG_SPELLINGS: [&str; 2] = ["Person", "peRson"];
 /// The id of the application form in the `Decision` flow.
@@ -122,8 +122,8 @@ pub fn draw(choices: &Choices, start: i64) -> Vec<Request> {
         };
         requests.extend(builder.requests());
         // Forms and letterbox rows belong to no app, so the blog has no separate version of them.
-        let is_common = [Way::Pledge, Way::Demo, Way::Decision, Way::Letterbox].contains(&way);
-        if !is_common && choices.chance(STREAM, BLOG_PERMILLE) {
+        let belongs_to_no_app = [Way::Pledge, Way::Demo, Way::Decision, Way::Letterbox].contains(&way);
+        if !belongs_to_no_app && choices.chance(STREAM, BLOG_PERMILLE) {
             let is_from_blog = true;
             requests.extend(
                 RequestBuilder {
@@ -142,9 +142,9 @@ impl RequestBuilder {
         match self.way {
             Way::Intents => self.overlapping_intents(),
             Way::Letterbox => vec![self.letterbox_row()],
-            Way::Email => vec![self.request(self.resend_fact(0).intent, vec![self.resend_fact(0)])],
+            Way::Email => vec![self.request(self.emails_fact(0).intent, vec![self.emails_fact(0)])],
             Way::StrictBatch | Way::PermissiveBatch => {
-                let mails = [0, 1, 2].map(|at| self.resend_fact(at));
+                let mails = [0, 1, 2].map(|at| self.emails_fact(at));
                 vec![self.request(intents(&mails), mails.to_vec())]
             }
             Way::Pledge => vec![self.pledge_form()],
@@ -291,8 +291,8 @@ impl RequestBuilder {
         fact
     }
 
-    /// Builds a fact whose request has Resend's format.
-    fn resend_fact(self, at: usize) -> Fact {
+    /// Builds a fact for `/emails`, which takes the format of the provider Resend.
+    fn emails_fact(self, at: usize) -> Fact {
         // "notice" is only a stand-in, to get a fact with a name and a recipient. Its family and intent are replaced.
         let mut fact = self.base_fact(at, "notice");
         let MailOptions { from, has_extra, .. } = self.mails[at];

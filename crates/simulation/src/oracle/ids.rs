@@ -99,9 +99,9 @@ impl State {
                 group.state.clone_from(&state);
                 state_changes.push((change, state));
             }
-            group.last_event_state = store
-                .one_text(&EVENT_STATE_SQL, &change.seq.to_string())
-                .or(group.last_event_state.take());
+            if let Some(event_state) = store.one_text(&EVENT_STATE_SQL, &change.seq.to_string()) {
+                group.last_event_state = Some(event_state);
+            }
         }
         for change in changes {
             self.check_polled_state(&change.outbox_id, store);
@@ -109,6 +109,7 @@ impl State {
         state_changes
     }
 
+    /// Returns the id under which the app knows this row. It is chosen at the row's first change, and then stays.
     fn assign_app_visible_id(&mut self, row_id: &str) -> String {
         let known = self
             .ids

@@ -19,9 +19,10 @@ FROM pauses
 WHERE scope = :scope
   AND reason <> :reason
   AND until > :now
-  -- While a test call checks whether a pause can end (`probe_token`), set_pause.sql replaces it whatever its length.
+  -- `probe_token` is set while a test call checks whether sending works again. The new pause then takes over the row
+  -- even if it is shorter, so that a successful test cannot lift it, and nothing needs saving.
   AND probe_token IS NULL
-  -- The shorter pause is an operator's: either the new one, or an existing one that an operator set.
+  -- Only an operator's pause is saved, and the new one always is an operator's.
   AND (until >= :until OR set_by = 'operator')
 ON CONFLICT (scope, reason) DO UPDATE
 SET until = max(until, excluded.until)

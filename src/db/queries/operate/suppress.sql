@@ -23,16 +23,19 @@ FROM json_each(:hashes) recipient
 CROSS JOIN json_each(:families) family
 -- `WHERE true` lets SQLite parse ON CONFLICT after a SELECT.
 WHERE true
+-- Below, `excluded` is the new suppression, and all other columns are the existing one's.
 ON CONFLICT (recipient_hash, family) DO UPDATE
 SET
   reason = excluded.reason, until = excluded.until, lifted_at = NULL, created_at = :now, fact_at = :now,
   outbox_id = NULL,
-  -- The exemption must not weaken an existing suppression, so it begins only when that would have ended.
-  -- {suppression_in_force} is true if the suppression has neither expired nor been lifted.
+  -- The exemption must not weaken a suppression in force. If that blocks everything until Friday, password resets go
+  -- out only from Friday on.
   spares_from = iif(:exempts_requested AND {suppression_in_force}, suppressions.until, excluded.spares_from),
   complained_about = excluded.complained_about
+-- Whether the new suppression replaces the existing one.
 WHERE CASE
-  -- :undoes_lift is false for an import, because its list may be older than the decision to lift the suppression.
+  -- The existing one was lifted. An operator may block the recipient again (:undoes_lift). An import may not, because
+  -- its list may be older than the decision to lift.
   WHEN lifted_at IS NOT NULL THEN :undoes_lift
   -- Any other is replaced only if it would end sooner.
   WHEN :until IS NULL THEN until IS NOT NULL
