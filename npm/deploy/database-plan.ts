@@ -2,8 +2,12 @@
 // never given up silently, and two databases are never open at once, because both would send the waiting mails. A
 // closed database accepts and sends no mail.
 //
-// Usually the database stays the same, and there is nothing to do. Otherwise it is moved (move.ts), found to be lost,
-// or abandoned by the user: `--leave-mails` starts without its mails, and `--await-backup` waits for any backup.
+// Usually the database stays the same, and there is nothing to do. The other cases are:
+//
+// - A move: wrangler.toml names another database, and the mails follow in a backup (move.ts).
+// - A loss: the database was deleted, so the new version refuses mail until some backup is restored.
+// - The user abandons the database (`abandonFlag`): `--leave-mails` starts without its mails, and `--await-backup`
+//   declares it lost.
 import { ANY_BACKUP, phaseOf } from '../backup/state.ts';
 import { Failure } from '../lib/say.mjs';
 import { findSignOfDeletion } from './deleted-worker.ts';
@@ -22,11 +26,11 @@ import { NO_BACKUP } from './start-condition.ts';
 export interface DatabasePlan {
   /** The new version's `DATABASE_EPOCH`. It grows with each change of database, so that a rollback is recognised. */
   epoch: number;
-  /** Which backup, if any, the new version needs before it accepts mail. See start-condition.ts. */
+  /** What must be restored before the new version accepts mail: a backup's id, `any_…` backup, or `none_…`. */
   startCondition?: string;
   /** Set if the old database is to be retired before the upload, so that no earlier version can open it again. */
   retireCondition?: RetireCondition;
-  /** Set if only the database's address seems to change. The deployment then begins by ruling out a copy. */
+  /** Set if a new URL seems to lead to the same database. `deploy` must first verify that it is no copy. */
   verifiesAddress?: true;
   /** The evidence that mails were lost, if `deploy` has discovered a loss by itself. */
   lossEvidence?: string;
@@ -53,12 +57,16 @@ export function planDatabase(facts: Facts): DatabasePlan {
   if (!running) return planWithoutWorker(facts);
   if (running.database !== environment.database) return planMove({ ...facts, running });
   if (turso && !turso.createdAt) return recoverFromLoss(facts, `${environment.database} has lost its tables`);
-  // This is an ordinary update. The new version inherits the wait for a backup, unless the database is seen to be open.
+  // This is an ordinary update. It may come between a move and its restore, so the new version awaits the same backup
+  // as the running one, unless the database is known to be open.
   const isOpen = phase === 'empty' || phase === 'in_use';
   return { epoch: runningEpoch(facts), startCondition: isOpen ? undefined : running.vars.AWAITED_BACKUP || undefined };
 }
 
-/** After a move, wrangler.toml must name the new database: it may be open, and only a version using it can close it. */
+/**
+ * Refuses a wrangler.toml that does not name the database to which the mails were moved. That database may be open, and
+ * only a version that uses it can close it. Deploying with another could therefore leave two databases open.
+ */
 function checkFollowsMove({ environment, running }: Facts): void {
   // After a rollback, `running` is the version with the new database. After an interrupted deployment, it still has the
   // old database, which reports where the mails went.
@@ -68,6 +76,7 @@ function checkFollowsMove({ environment, running }: Facts): void {
 Name ${movedTo} in wrangler.toml, and run \`${environment.deployCommand}\`. To return to the earlier one, put wrangler.toml back after that, and deploy once more.`);
 }
 
+/** Whether the target or the running version's database may be open and have mails. */
 function mayBeInUse(facts: Facts): boolean {
   const { environment, running, turso } = facts;
   if (isTargetInUse(facts)) return true;
@@ -81,8 +90,9 @@ function abandonDatabase(facts: Facts): DatabasePlan {
   return { ...plan, retireCondition: canRetire(facts) ? UNCONDITIONALLY : undefined };
 }
 
+/** Cloudflare has no such Worker: either this is the first deployment, or somebody has deleted the Worker. */
 function planWithoutWorker(facts: Facts): DatabasePlan {
-  // Mails at Turso outlive their Worker.
+  // A Durable Object is deleted with its Worker. But if the mails are still at Turso, nothing was lost.
   const sign = isTargetInUse(facts) ? undefined : findSignOfDeletion(facts);
   if (!sign) return { epoch: 0 };
   return recoverFromLoss(facts, `Cloudflare has no Worker ${facts.environment.workerName}, although ${sign}`);

@@ -41,7 +41,8 @@ function isUnrelatedWorker({ bindings, shell, secretNames }: Facts): boolean {
   // Workers Builds (Cloudflare's CI) and `wrangler secret put` create a Worker that has only secrets before the first
   // upload. It may be replaced.
   const isMadeForUs = shell.WRANGLER_CI_OVERRIDE_NAME || secretNames.includes('KEY_SECRETS');
-  return !isMadeForUs || bindings.some(({ type }) => type !== 'secret_text');
+  const hasOnlySecrets = bindings.every(({ type }) => type === 'secret_text');
+  return !(isMadeForUs && hasOnlySecrets);
 }
 
 /** Whether the Worker seems to belong to another Sealpost project, which has chosen the same name or queue. */

@@ -41,10 +41,10 @@ const webhooksApiUrl = (environment: Environment): string =>
  * API key with full access, so the key for sending is tried first, and then the optional RESEND_ACCOUNT_KEY.
  */
 export async function connectResend({ environment, secrets, running, url: workerUrl }: Deploying): Promise<void> {
-  // With a signing secret, a webhook exists already. If its URL was not saved, as when the user added it by hand,
-  // assume the running Worker's URL. `moveResend` compares the saved URL with the new one.
-  const previousWorkerUrl = trimUrl(running?.vars.PUBLIC_URL);
   if (secrets.has('WEBHOOK_SECRETS')) {
+    // A webhook exists already. `moveResend` needs its URL, to notice a change of the Worker's address. If none was
+    // saved, as when the user added the webhook by hand, assume that it leads to the Worker that is running now.
+    const previousWorkerUrl = trimUrl(running?.vars.PUBLIC_URL);
     if (previousWorkerUrl) secrets.nextFile.webhookEndpoint ??= resendEndpoint(previousWorkerUrl);
     return;
   }
@@ -82,7 +82,8 @@ async function setUpWebhook(
     const { status } = await requestJson(`${apiUrl}/${existingWebhook?.id}`, key, { events }, 'PATCH');
     if (status !== 200) return;
   }
-  // An existing webhook may be another deployment's, if PUBLIC_URL is wrong. Omitting its id keeps us from moving it.
+  // Saving the id allows `moveResend` to change the webhook's URL later. That is safe only for a webhook created here:
+  // if PUBLIC_URL is wrong, an existing one may belong to another deployment.
   Object.assign(secrets.nextFile, {
     WEBHOOK_SECRETS: body.signing_secret,
     webhookId: existingWebhook ? undefined : body.id,
@@ -108,9 +109,10 @@ export async function moveResend({ environment, secrets, url: workerUrl }: Deplo
   if (!previousEndpoint || previousEndpoint === endpoint) return undefined;
   let isMoved = false;
   for (const key of [RESEND_API_KEY, RESEND_ACCOUNT_KEY]) {
-    if (id && key)
-      isMoved ||=
-        (await requestJson(`${webhooksApiUrl(environment)}/${id}`, key, { endpoint }, 'PATCH')).status === 200;
+    if (!id || !key) continue;
+    const { status } = await requestJson(`${webhooksApiUrl(environment)}/${id}`, key, { endpoint }, 'PATCH');
+    isMoved = status === 200;
+    if (isMoved) break;
   }
   secrets.nextFile.webhookEndpoint = endpoint;
   writeDeployedFile(environment, secrets.nextFile);

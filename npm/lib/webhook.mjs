@@ -64,8 +64,8 @@ export function localEndpoints(config, appPort, overrideUrl, apps = []) {
     );
   }
   const endpoints = endpointsOf(config).filter(({ name }) => ['', 'app', ...apps].includes(name));
-  if (overrideUrl)
-    return (endpoints.length > 0 ? endpoints : [{ name: '' }]).map(({ name }) => ({ name, url: overrideUrl }));
+  if (overrideUrl && endpoints.length === 0) return [{ name: '', url: overrideUrl }];
+  if (overrideUrl) return endpoints.map(({ name }) => ({ name, url: overrideUrl }));
   return endpoints.map(({ name, url = BOUND_URL }) => {
     if (isOnThisMachine(url)) return { name, url };
     if (!URL.canParse(url))
@@ -100,8 +100,8 @@ function eventsSettingFor(endpoints, APP_WEBHOOK_EVENTS) {
   // The Worker's parser returns event types only for the names in APP_WEBHOOK_URL, so each endpoint needs some URL.
   const APP_WEBHOOK_URL = formatSetting(endpoints.map(({ name, url = BOUND_URL }) => [name, url]));
   const subscribers = parseSettings({ APP_WEBHOOK_URL, APP_WEBHOOK_EVENTS }).endpoints;
-  // In this setting a name applies until the next one, so the shared endpoint's types, which have none, must come
-  // first. Sorting puts its name '' there.
+  // In `shop:email.bounced,email.sent`, both types belong to `shop`. The shared endpoint's types have no name in front,
+  // so they must come first, which is where '' sorts.
   subscribers.sort((a, b) => a.name.localeCompare(b.name));
   return formatSetting(subscribers.flatMap(({ name, types }) => types.map((type) => [name, type])));
 }

@@ -145,18 +145,18 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>, page: &Operatio
     let (content, next) = rendered;
     // An operator whose role cannot search gets a switch between waiting and sent mails instead. Its links drop the
     // filters by cause and time.
+    let switch_params = visit
+        .params
+        .with("cause", "")
+        .with("settledFrom", "")
+        .with("settledUntil", "");
     let kinds = [("waiting", "Waiting"), ("sent", "Sent")];
     let has_switch = page.tab == "/mails" && !visit.may_open("/dashboard/search");
     let body = html! {
         p.lead { (page.about) }
-        @if has_switch {
-            (switch(
-                "mails",
-                &visit.params.with("cause", "").with("settledFrom", "").with("settledUntil", ""),
-                "which",
-                &kinds
-            ))
-        } (content) (paging(page.name, &visit.params, next.as_deref()))
+        @if has_switch { (switch("mails", &switch_params, "which", &kinds)) }
+        (content)
+        (paging(page.name, &visit.params, next.as_deref()))
     };
     visit.page(200, page.tab, &page.title, &body)
 }

@@ -10,14 +10,14 @@
 //! | `deploy` | `Moved` | `AwaitsMove` |
 //! | `restore` | `Moved` | `Restoring`, then `InUse` |
 //!
-//! `deploy` tells each version of the Worker how it got its database, in the variable `AWAITED_BACKUP`:
+//! When the database changes, `deploy` gives the new version of the Worker an id that says how to start:
 //!
-//! - A backup's id, after a move: exactly that backup must be restored first.
-//! - `any_…`, after the old database was lost: some backup must be restored first.
-//! - `none_…`, after `deploy --leave-mails`: nothing is restored.
+//! - After a move, `Config::awaited_backup` is a backup's id. Exactly that backup must be restored first.
+//! - After the old database was lost, `Config::awaited_backup` is `any_…`. Some backup must be restored first.
+//! - After `deploy --leave-mails`, which gives up the old mails, `Config::leave_mails_marker` is `none_…`.
 //!
-//! The variable stays set afterwards, so the database lists the values that it has handled in `State::open_since_ids`.
-//! `Config` has the first two forms as `awaited_backup`, and the third as `leave_mails_marker`.
+//! The version keeps its id after the restore. So that it does not wait for ever, opening the database stores the id in
+//! `State::open_since_ids`, and an id in that list has no further effect.
 //!
 //! Each version also has an *epoch*, a number that grows with every change of database. The old database records the
 //! epoch of each move away from it.
@@ -28,7 +28,7 @@ use crate::config::Config;
 use crate::db::backup::State;
 use crate::db::backup::moves::{CLOSED_BY_MOVE, Move};
 
-/// The prefix of `AWAITED_BACKUP` when the database was lost, so that any backup may be restored.
+/// The prefix of the awaited id when the database was lost, so that any backup may be restored.
 const ANY_BACKUP: &str = "any_";
 
 /// The Worker accepts mail only in the first two phases. `npm/backup/state.ts` has the same list.
@@ -82,13 +82,13 @@ impl DatabaseView<'_> {
         }
     }
 
-    /// Whether this closed database may be reopened without a restore, because no other has newer data. That can be so
-    /// even if it was closed without a backup.
+    /// Whether no other database has newer data than this closed one, so that it may be reopened without a restore.
+    /// `closed_by` is the id of the backup that closed it, or `CLOSED_BY_MOVE` if a move did so without a backup.
     fn was_closed_with_newest_data(&self) -> bool {
         match self.awaited_backup() {
             // If the awaited backup closed this very database, its data is already here.
             Some(awaited) => self.state.closed_by.as_ref() == Some(awaited),
-            None => self.state.closed_by.is_some() && !self.other_database_was_used(),
+            None => self.state.closed_by.is_some() && !self.other_database_may_have_sent(),
         }
     }
 
@@ -133,15 +133,14 @@ impl DatabaseView<'_> {
     pub(super) fn lossless_backup(&self) -> Option<&String> {
         match self.awaited_backup() {
             Some(awaited) => Some(awaited),
-            None if self.other_database_was_used() => None,
-            // `CLOSED_BY_MOVE` is a placeholder, stored if a move closed the database without a backup.
+            None if self.other_database_may_have_sent() => None,
             None => self.state.closed_by.as_ref().filter(|id| *id != CLOSED_BY_MOVE),
         }
     }
 
     /// Whether another database may have been in use since this one was closed. It may then have sent the mails that
     /// still wait here.
-    fn other_database_was_used(&self) -> bool {
+    fn other_database_may_have_sent(&self) -> bool {
         // Suppose the move away from here had epoch 5. A version with epoch 4 dates from before that move, whereas one
         // with epoch 6 has returned from the other database.
         let has_moved_back = self
@@ -149,8 +148,8 @@ impl DatabaseView<'_> {
             .moves
             .iter()
             .any(|away| away.epoch <= self.config.database_epoch);
-        // A version from `deploy --leave-mails` records its id whenever it closes the database. If the id is missing,
-        // the database was closed before that deployment, and another may have sent its mails meanwhile.
+        // `deploy --leave-mails` may also have returned to a database that was closed long ago. Had this version closed
+        // the database itself, it would have stored its `none_…` id.
         let was_closed_before_deployment = self.unrecorded_leave_mails_id().is_some();
         has_moved_back || was_closed_before_deployment
     }

@@ -4,8 +4,8 @@
 //! The danger is an outdated backup: a mail that was waiting in Monday's backup may have been sent on Tuesday, and must
 //! not go out again after Wednesday's restore. `finish` prevents that.
 //!
-//! To recognise an outdated backup, the database keeps `open_since_ids`: the backups since which it has been open.
-//! Opening it after a restore puts that backup's id last.
+//! A backup is outdated once the database has been open after it was taken. The database lists the ids of such backups
+//! in `open_since_ids`. The last is the one with which it was most recently opened.
 //!
 //! Each step is one request. `unmoved_view` reads the database's state, and fails if the installation has moved to
 //! another database.

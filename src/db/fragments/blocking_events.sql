@@ -6,7 +6,7 @@ SELECT
   CASE
     WHEN r.recipient_hash IS NOT NULL THEN r.recipient_hash
     -- An event that names nobody (`of_the_row`) is about the mail's only recipient. If recipients were excluded from
-    -- the mail (`left_out`), the person stays unknown.
+    -- the mail (`left_out`), the hash is NULL, and nobody is blocked.
     WHEN r.of_the_row AND o.left_out IS NULL THEN o.recipient_hash
   END AS recipient_hash,
   r.news = 'complained' AS is_complaint, r.at, r.outbox_id, o.family
@@ -14,19 +14,18 @@ FROM receipts r
 JOIN outbox o ON o.id = r.outbox_id
 WHERE r.outbox_id IS NOT NULL
   AND r.processed_at IS NULL
-  -- {recipient_is_certain} is true if it is certain which of the mail's recipients the event `r` concerns.
+  -- Some providers name the mail's `to` even if its `cc` bounced. Skip an event that might block the wrong person.
   AND {recipient_is_certain}
   AND (r.news = 'complained' OR (r.news = 'bounced' AND r.detail = 'permanent'))
 
 UNION ALL
 -- Part 2: events that have just arrived and match no stored mail. Ann may complain about a mail that has been deleted
--- since, and must still be blocked. But if this database has never lost a mail, the event is not about one of its own.
+-- since, and must still be blocked. Such an event counts if both of these hold:
 --
--- So an event counts if it is reliable, and mails are missing here. There are two signs of reliability: the event
--- carries a Sealpost mail id (`tagged_id`), and the provider says exactly which recipient it concerns (`is_exact`).
---
--- - A complaint needs either sign.
--- - A bounce needs both, and must be permanent. It might be about somebody in `cc`, and blocks even sign-in codes.
+-- 1. It is reliable. The two signs of that are a Sealpost mail id in the event (`tagged_id`), and a provider that
+--    always names the affected recipient (`is_exact`). A complaint needs either sign. A bounce blocks even sign-in
+--    codes, so it needs both, and must be permanent.
+-- 2. Mails are missing from this database. If none is, the event must be about a mail that something else has sent.
 --
 -- The mail's family (kind of mail) is unknown, and is left empty.
 SELECT recipient_hash, news = 'complained', at, tagged_id AS outbox_id, '' AS family

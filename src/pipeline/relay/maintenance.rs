@@ -1,6 +1,11 @@
-//! The housekeeping at the end of each run of the scheduled job (a *tick*), with whatever time and subrequests are left
-//! after queueing mails. It asks the provider about `unknown` mails, whose calls had no clear result, *prunes* (erases)
-//! the content of mails past their retention, and *deletes* old mails entirely.
+//! The housekeeping at the end of each run of the scheduled job (a *tick*). It has three tasks:
+//!
+//! - *Look up* an `unknown` mail, whose call had no clear result, in the provider's list of sent mails.
+//! - *Prune* the mails that are past their retention, which erases their content and history.
+//! - *Delete* old mails entirely.
+//!
+//! Cloudflare allows a tick only so many *subrequests*, such as transactions and provider calls. The tasks get the time
+//! and subrequests that are left after queueing mails.
 
 use core::time::Duration;
 
@@ -23,8 +28,7 @@ use crate::ports::{Clock as _, Field, Level, Log as _, World};
 const LOOK_UP_CALLS_MAX: usize = 6;
 /// A look-up needs at least one call to list mails and one to fetch a match.
 const LOOK_UP_CALLS_MIN: usize = 2;
-/// How many mails a tick should be able to prune. Each transaction costs a subrequest, of which Cloudflare allows an
-/// invocation only so many. With a budget of 50, for example, a transaction may therefore cover 500 mails.
+/// How many mails a tick should be able to prune. With 50 subrequests, for example, each transaction may cover 500.
 const MAILS_PER_TICK: i64 = 25_000;
 /// After each transaction the clean-up sleeps this many times as long as the transaction took. Otherwise every write
 /// for an urgent mail would wait behind a clean-up transaction.
@@ -45,6 +49,7 @@ pub(super) async fn look_up_unknown_mail(
     ends_at: Millis,
 ) {
     let now = world.now();
+    // `LOOK_UP_COST` pays for the look-up's transactions, and the rest is available for provider calls.
     let calls_max = subrequests.left_after(LOOK_UP_COST).min(LOOK_UP_CALLS_MAX);
     // The providers for which we have an API key with read access.
     let readable = config.credentials.readable();
@@ -57,13 +62,15 @@ pub(super) async fn look_up_unknown_mail(
         calls_max: az::saturating_cast(calls_max),
         ends_at,
     };
-    // Select at most one mail whose look-up is due.
-    let looked_up = match due(world.database(), now, 1, look_up::LOOK_UPS_MAX, &readable)
-        .await
-        .as_deref()
-    {
-        // There is none, so only this query is deducted.
-        Ok([]) => return subrequests.take(REQUEST_COST),
+    let mails_max = 1;
+    // A mail that `LOOK_UPS_MAX` look-ups have not found is no longer due.
+    let due_ids = due(world.database(), now, mails_max, look_up::LOOK_UPS_MAX, &readable).await;
+    let looked_up = match due_ids.as_deref() {
+        Ok([]) => {
+            // Only the query above has used a subrequest.
+            subrequests.take(REQUEST_COST);
+            return;
+        }
         Ok([id, ..]) => look_up::look_up(world, config, &[id], &look_up_request).await.map(drop),
         Err(error) => Err(error.clone()),
     };
@@ -104,7 +111,9 @@ pub(super) async fn clean_up(
 
     let warn = |error: &DatabaseError| world.log().warn(LogCode::PruneFailed, error.code());
     // Deleting is optional. If no age is set for it, nothing in the loop would clear `deletes`, and it would never end.
-    pending_work.deletes &= config.timing.delete_after.is_some();
+    if config.timing.delete_after.is_none() {
+        pending_work.deletes = false;
+    }
     while pending_work.deletes || pending_work.mails_to_prune.is_some() {
         if pending_work.deletes
             && let Some(age) = config.timing.delete_after
@@ -140,13 +149,11 @@ pub(super) async fn clean_up(
         let Some(now) = wait_for_turn().await else {
             return;
         };
-        // Stop on an error, or when no mail was pruned.
-        let Ok(mails @ 1..) = prune_early(world.database(), now, now.minus(age))
-            .await
-            .inspect_err(warn)
-        else {
+        let pruned = prune_early(world.database(), now, now.minus(age)).await;
+        let mails = pruned.inspect_err(warn).unwrap_or(0);
+        if mails == 0 {
             return;
-        };
+        }
         let fields = [("mails", Field::Number(az::saturating_cast(mails)))];
         world.log().write(Level::Warn, LogCode::PrunedEarly, &fields);
     }

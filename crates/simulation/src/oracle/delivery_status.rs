@@ -8,8 +8,8 @@
 //! A *row* is a mail's database record. A mail that went out through two providers has two *copies*, each with its
 //! provider's message id. A copy is *dropped* if its provider accepted it, and then reported `failed` or `suppressed`.
 //!
-//! Two kinds of bounce are not *real*: a possible out-of-office reply to a mail that was delivered, and a soft
-//! (temporary) bounce of a mail that was opened.
+//! A bounce is *false* if it may be an out-of-office reply to a mail that was delivered, or if it is a soft (temporary)
+//! bounce of a mail that was opened. Any other is *real*.
 //!
 //! `occurred_events` has all that happened at the providers, and `acknowledged_events` those whose receipt the Worker
 //! confirmed. The texts of violations call provider events "news".
@@ -44,8 +44,9 @@ impl State {
     /// Checks at the end of a run that suppressions and delivery statuses follow from the acknowledged events, in
     /// whatever order they arrived.
     ///
-    /// An event of higher weight is also allowed, because the Worker may have stored it although the acknowledgement
-    /// was lost.
+    /// For example, the Worker has acknowledged `sent` and `delivered`, so `delivered` is the deciding event. If a
+    /// complaint has occurred too, the row may be `delivered` or `complained`: the Worker may have stored the
+    /// complaint, and only its acknowledgement was lost. The row may not be `sent`.
     pub(super) fn check_final_deliveries(&mut self) {
         let mut problems = Vec::new();
         for (message_id, acknowledged) in &self.acknowledged_events {
@@ -69,15 +70,15 @@ impl State {
             }
 
             // Second check: the row has the status of the deciding event, or of an event that may override it.
-            let has_arrived = retained.iter().copied().any(is_delivery);
+            let is_delivered = retained.iter().copied().any(is_delivery);
             let relevant_events = retained
                 .into_iter()
-                .filter(|event| !is_ignored_reply(event, has_arrived));
+                .filter(|event| !is_ignored_reply(event, is_delivered));
             let Some(deciding_event) = relevant_events.max_by_key(|event| weight(event)) else {
                 continue;
             };
             self.report.checked(Invariant::NothingLost);
-            let mut allowed = self.statuses_from_same_copy(deciding_event, has_arrived);
+            let mut allowed = self.statuses_from_same_copy(deciding_event, is_delivered);
             allowed.extend(self.statuses_from_other_copy(deciding_event, &row.id));
             if !row.delivery.as_deref().is_some_and(|status| allowed.contains(&status)) {
                 let what = format!(
@@ -93,7 +94,7 @@ impl State {
     }
 
     /// Returns the statuses of the deciding event and of the events about its copy that may override it.
-    fn statuses_from_same_copy(&self, deciding_event: &ReportedEvent, has_arrived: bool) -> Vec<&'static str> {
+    fn statuses_from_same_copy(&self, deciding_event: &ReportedEvent, is_delivered: bool) -> Vec<&'static str> {
         let events = Vec::from_iter(
             self.occurred_events
                 .iter()
@@ -109,7 +110,7 @@ impl State {
         }
         events
             .iter()
-            .filter(|event| !is_ignored_reply(event, has_arrived) && weight(event) >= lowest_allowed_weight)
+            .filter(|event| !is_ignored_reply(event, is_delivered) && weight(event) >= lowest_allowed_weight)
             .map(|event| delivery_status(event.event_type))
             .collect()
     }
@@ -137,15 +138,15 @@ impl State {
         let severity = weight(deciding_event).severity;
         if is_delivery(other) {
             // A delivery wins, unless this copy had a real bounce or a complaint.
-            severity == Severity::Harmless || is_dropped(deciding_event) || self.allows_delivered(deciding_event, id)
+            severity == Severity::Harmless || is_dropped(deciding_event) || self.is_false_bounce(deciding_event, id)
         } else {
             // A worse failure wins, but a copy that the provider dropped never outweighs a delivered one.
             weight(other).severity > severity && !(is_dropped(other) && is_delivery(deciding_event))
         }
     }
 
-    /// Whether this bounce may not be real, so that the mail `id` can still count as delivered.
-    fn allows_delivered(&self, bounce: &ReportedEvent, id: &String) -> bool {
+    /// Given that the mail `id` has a delivery, whether this event is a false bounce, which the delivery may override.
+    fn is_false_bounce(&self, bounce: &ReportedEvent, id: &String) -> bool {
         let opens_it = |event: &ReportedEvent| {
             ["opened", "clicked"].contains(&event.event_type)
                 && self.row_by_message_id.get(&event.message_id) == Some(id)
@@ -161,15 +162,20 @@ impl State {
             let what = format!("news of {} was written beside another state", event.outbox_id);
             self.add_violation(Invariant::EventLogReplays, what);
         }
-        let id = event.outbox_id.clone();
-        let before = self.delivery_of.insert(id, delivery.to_owned());
-        // `delivered` may never replace a complaint, and may replace only a bounce that `allows_delivered`.
-        let undone = |worse: &str| before.as_deref() == Some(worse) && delivery == "delivered";
-        let message_id = self.rows.get(&event.outbox_id).and_then(|row| row.message_id.as_ref());
-        let allows_delivered = |bounce: &ReportedEvent| {
-            self.allows_delivered(bounce, &event.outbox_id) && Some(&bounce.message_id) == message_id
+        let id = &event.outbox_id;
+        let before = self.delivery_of.insert(id.clone(), delivery.to_owned());
+        if delivery != "delivered" {
+            return;
+        }
+        let message_id = self.rows.get(id).and_then(|row| row.message_id.as_ref());
+        let is_false_bounce_of_row =
+            |bounce: &ReportedEvent| Some(&bounce.message_id) == message_id && self.is_false_bounce(bounce, id);
+        let may_become_delivered = match before.as_deref() {
+            Some("complained") => false,
+            Some("bounced") => self.occurred_events.iter().any(is_false_bounce_of_row),
+            _ => true,
         };
-        if (undone("bounced") && !self.occurred_events.iter().any(allows_delivered)) || undone("complained") {
+        if !may_become_delivered {
             let what = format!("{} was {before:?} and is {delivery} now", event.outbox_id);
             self.add_violation(Invariant::EventLogReplays, what);
         }
@@ -177,8 +183,8 @@ impl State {
 }
 
 /// Whether this bounce counts as an out-of-office reply to a delivered mail.
-const fn is_ignored_reply(event: &ReportedEvent, has_arrived: bool) -> bool {
-    event.may_be_out_of_office && has_arrived
+const fn is_ignored_reply(event: &ReportedEvent, is_delivered: bool) -> bool {
+    event.may_be_out_of_office && is_delivered
 }
 
 fn is_delivery(event: &ReportedEvent) -> bool {

@@ -191,7 +191,9 @@ impl State {
         // Counts whether the mail's current provider has refused it before. Temporary deferrals do not count.
         const REFUSALS: &str = "SELECT count(*) FROM outbox o, json_each(o.refusals) r WHERE o.id = ?1
           AND r.value ->> 'provider' = o.provider AND r.value ->> 'count' > 0 AND r.value ->> 'deferrals' IS NULL";
-        if !row.bulk && (self.rate_limits().is_urgent(row) || store.one_number(REFUSALS, &row.id) == 0) {
+        let was_refused = || store.one_number(REFUSALS, &row.id) != 0;
+        let pause_holds_mail = row.bulk || (!self.rate_limits().is_urgent(row) && was_refused());
+        if !pause_holds_mail {
             self.probes.exempt(token, scope, row);
             return self.report.count_situation("pause: a mail passed a partial one");
         }
@@ -201,10 +203,10 @@ impl State {
             // The pause was absent at some time since the claim, so the consumer need not know of it.
             return;
         }
-        let is_in_force = snapshots.iter().flatten().all(|pause| pause.until > worker_now);
-        // The claim has seen the pause and still sends a mail that it holds, so this attempt counts as a probe.
+        let was_always_in_force = snapshots.iter().flatten().all(|pause| pause.until > worker_now);
+        // The consumer knew of the pause, so this attempt counts as a probe. That is allowed only once the time is up.
         self.probes.start(token, scope);
-        if is_in_force {
+        if was_always_in_force {
             self.add_violation(
                 Invariant::PausesRespected,
                 format!("{} is opened while {scope} is paused for it", row.id),

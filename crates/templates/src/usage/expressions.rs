@@ -12,7 +12,8 @@
 //! | `{{ price * 2 }}`     | `Data(price)`       | `Required` | `Number`    | `_number`      |
 //!
 //! If a value has several uses, the most specific type wins: `Tested < Any < Printable < Number`, for example. So a
-//! value that is both printed and multiplied must be a number.
+//! value that is both printed and multiplied must be a number. `Tested` demands nothing, and is therefore also passed
+//! down for a parent, such as `offer` in `offer.title`.
 
 use minijinja::machinery::Span;
 use minijinja::machinery::ast::{CallArg, Expr, GetItem, IfExpr, Spanned, Test, UnaryOpKind};
@@ -42,7 +43,7 @@ impl Use {
         !matches!(self, Self::Optional | Self::Forwarded)
     }
 
-    /// Returns how the operands of a computed value are used.
+    /// Returns how the operands of a computed value are used: they are required, unless the value is `Optional`.
     pub(super) fn for_operands(self) -> Self {
         if self == Self::Optional { self } else { Self::Required }
     }
@@ -166,6 +167,7 @@ impl<'a> Analyser<'a, '_> {
             // Without `else`, the result is meant to be empty, so it needs no check.
             None => (Needs::default(), Referent::Computed),
         };
+        // A value is required if both branches require it. If a branch always refuses the mail, one is enough.
         self.add_needs(then.either(otherwise));
         result
     }
