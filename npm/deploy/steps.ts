@@ -71,8 +71,8 @@ async function saveSecrets(deploying: Deploying): Promise<void> {
 }
 
 /**
- * Uploads an empty, marked Worker under the project's name. After a crash, the mark shows any machine that the queues
- * of the next step belong to an unfinished first deployment.
+ * Uploads an empty Worker, the reservation, before a first deployment creates its queues. Otherwise a crash would
+ * leave queues without a Worker, and the next run would conclude that a Worker was deleted with its mails.
  */
 async function reserveName(deploying: Deploying): Promise<void> {
   await requireUnchanged(deploying);
@@ -86,9 +86,10 @@ async function uploadWorker(deploying: Deploying): Promise<void> {
   await requireUnchanged(deploying);
   const upload = { secrets: secrets.upload, vars: variablesOf(databasePlan, id), deferred: deploying.deferred };
   const hosts = await uploadWithBucket(deploying, upload).catch(async (error) => {
-    // If the step `retire` has closed the old database, the previous version needs it back to go on sending. But an
-    // upload that reports an error may still have arrived, so reopen it only if the Worker is certainly unchanged.
-    if (databasePlan.retireCondition && (await isUnchangedSincePlan(deploying).catch(() => false)))
+    // The previous version needs its database back to go on sending. But an upload that reports an error may still
+    // have arrived, so the retirement is undone only if the Worker is certainly unchanged.
+    const hasRetiredDatabase = Boolean(databasePlan.retireCondition);
+    if (hasRetiredDatabase && (await isUnchangedSincePlan(deploying).catch(() => false)))
       await undoRetirement(deploying);
     throw error;
   });
@@ -97,6 +98,7 @@ async function uploadWorker(deploying: Deploying): Promise<void> {
   sayPart('worker', `uploaded${hosts.length > 0 ? ` to ${hosts.join(', ')}` : ''}`);
   // Wait for the new version to respond, whatever problems it reports.
   await pollHealth(deploying);
+  // After a switch to another database without a backup, no restore follows that would open that database.
   await reopenIfStartsEmpty(deploying);
 }
 

@@ -99,7 +99,7 @@ impl SearchArguments {
 ///
 /// - More mails were found than fit. The queries read one extra row to show that.
 /// - Without a search text, a request scans only a bounded range of mails, and older ones remain. So even an empty page
-///   may have a next one.
+///   may have a next one. `unscanned_below` is the sequence number at which the scan stopped.
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundMails, Failure> {
     let Context { world, config, .. } = context;
     let arguments: SearchArguments = context.request.json_body()?;
@@ -171,8 +171,9 @@ pub(super) async fn exact_matches<W: World>(
             .collect(),
     };
     let rows = find(world.database(), &terms, filter).await?;
-    // A `Message-ID` looks like an address, but its hash must not be returned as a recipient's. The text is taken
-    // for one if none of the found mails has that recipient. For such a mail, `of` returns an empty `hash`.
+    // A pasted `Message-ID` such as `abc@mail.example` looks like an address, so it was hashed above. If mails were
+    // found and none went to that address, the text was an id, and the response must not name a recipient.
+    // `outcomes.of` looks up a recipient of the mail; the result's `hash` is empty if there is no such recipient.
     let lacks_recipient = |row: &FoundRow| row.outcomes.of(hash.as_deref()).hash.is_empty();
     let is_message_id = !rows.is_empty() && rows.iter().all(lacks_recipient);
     Ok(Matches {

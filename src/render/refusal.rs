@@ -16,26 +16,30 @@ use crate::render::error::RenderError;
 pub(super) struct Refusal {
     pub(super) error: RenderError,
     pub(super) value: Value,
-    /// The value's name and position in the template, from a check that the template compiler has inserted. `sum` and
-    /// `join` give an item's name, and other filters leave this empty.
+    /// The value's name and position in the template, as far as they are known. Most filters leave it empty.
     pub(super) site: String,
 }
 
 /// Builds the error that rejects a value. If the value is missing, `DataIncomplete` replaces `error`, so that no filter
 /// has to test for that itself. `TemplateFailed` is never replaced, because its value is only a placeholder.
 pub(super) fn refuse(error: RenderError, value: &Value, site: &str) -> Error {
-    let is_missing = (value.is_undefined() || value.is_none()) && error != RenderError::TemplateFailed;
+    let is_missing = value.is_undefined() || value.is_none();
+    let error = if is_missing && error != RenderError::TemplateFailed {
+        RenderError::DataIncomplete
+    } else {
+        error
+    };
     // Reading any attribute of an undefined value fails. That is done on purpose here, to get the engine's own error,
     // which names the undefined expression.
-    let cause = if value.is_undefined()
-        && let Err(cause) = value.get_attr("")
+    let engine_error = if value.is_undefined()
+        && let Err(undefined_error) = value.get_attr("")
     {
-        cause
+        undefined_error
     } else {
         ErrorKind::InvalidOperation.into()
     };
-    cause.with_source(Refusal {
-        error: if is_missing { RenderError::DataIncomplete } else { error },
+    engine_error.with_source(Refusal {
+        error,
         value: value.clone(),
         site: site.to_owned(),
     })

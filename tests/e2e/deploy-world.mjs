@@ -66,8 +66,12 @@ export class World {
   }
 
   /**
-   * Returns a database, creating it if needed. A version keeps its `AWAITED_BACKUP` after the restore, so the database
-   * lists in `metConditions` the values that no longer make a version wait.
+   * Returns a database, creating it if needed. Besides its `mails`, it has:
+   *
+   * - `isClosed` and `closingBackupId`, once a backup has closed it.
+   * - `move`, once `deploy` has replaced it with another database.
+   * - `metConditions`: the start conditions and backup ids with which it has been open. A version keeps its
+   *   `AWAITED_BACKUP` after the restore, so only this list tells it that the wait is over.
    */
   database(name) {
     // The planner identifies a database by `createdAt`, so any unique value will do.
@@ -138,9 +142,9 @@ export class World {
     const database = this.databaseOf(version);
     const { awaits: awaitedBackup, expects: losslessBackup, move: movedAway, holdsData } = this.state(version);
     if (movedAway || !database.isClosed) return undefined;
+    // If the user has moved from A to B and back, A's mails are outdated, because B may have sent them. A may then
+    // reopen only if it is empty and awaits no backup.
     const isUpToDate = losslessBackup === database.closingBackupId;
-    // The two differ if the user moved away and has come back. The mails here may have been sent from the other
-    // database meanwhile, so this one may reopen only if it is empty and awaits no backup.
     if (!isUpToDate && (holdsData || awaitedBackup)) return undefined;
     this.#open(version);
     return 'open';

@@ -15,8 +15,8 @@ import { findPendingApp, howToDeploy } from './pending.ts';
 import { deployApp } from './script.ts';
 
 /**
- * Deploys the user's app, if one needs it (`pendingApp`). The app can then send mail, but gets its delivery events
- * only after `bindApp`.
+ * Waits until the Worker is healthy, and then deploys the user's app, if one needs it (`pendingApp`). The app can then
+ * send mail, but gets its delivery events only after `bindApp`.
  */
 export async function deployPendingApp(deploying: Deploying): Promise<void> {
   await untilItWorks(deploying);

@@ -8,8 +8,8 @@
 -- - `app`: the app's name.
 (
   WITH RECURSIVE held (name) AS (
-    -- `held` lists the distinct owners. It jumps from each to the next, so as not to read all their mails, and ends
-    -- with a NULL, which the join drops. `> ''` only makes SQLite use the index.
+    -- `held` is a fast SELECT DISTINCT owner: it takes the first owner, and then always the next greater one, without
+    -- reading all their mails. Its last row is NULL, which the join drops. `> ''` only makes SQLite use the index.
     SELECT *
     FROM (SELECT owner FROM outbox_over_limit WHERE owner > '' ORDER BY owner LIMIT 1)
     UNION ALL

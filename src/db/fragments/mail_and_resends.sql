@@ -1,10 +1,13 @@
--- Defines the table `mail`: the mails that a cancellation of :id applies to. :cause says who is canceling now, whereas
--- `o.cause` is the stored reason for a mail's present status.
+-- Defines the table `mail`: the mails that a cancellation of :id applies to.
 --
--- Example: an operator has sent mail B (`related`) in place of mail A (`o`). Canceling A normally cancels B too.
+-- Suppose :id is mail A (`o`), and an operator has sent mail B (`related`) in its place. A is always in the table.
+-- Whether B is depends on who cancels, which :cause says:
 --
--- The exception is an operator who cancels a dead letter (an unsent mail that waits for an operator). Release 0.3.0
--- left A a dead letter after B was made, so operators cancel A merely to tidy up, and B must still go out.
+-- - The app: B is canceled too.
+-- - An operator: B is canceled too, unless A was a dead letter (an unsent mail that waits for an operator). Release
+--   0.3.0 left A on the list of dead letters after B was made. Canceling A only tidies that list, so B must go out.
+--
+-- A canceled mail stores the reason in `cause`, and the time in `settled_at`.
 mail (id) AS (
   SELECT :id
   UNION
@@ -22,8 +25,8 @@ mail (id) AS (
         o.cause = 'replaced_by_copy'
         -- A still is a dead letter.
         OR o.status = 'dead_letter'
-        -- An operator has already canceled A (at `settled_at`) since B was made. A is thus no longer a dead letter, but
-        -- repeating that request must still spare B.
+        -- An operator has already canceled A since B was made, so A's status no longer shows whether it was a dead
+        -- letter. Repeating the request must not cancel a B that the first request spared.
         OR (o.cause = :cause AND o.settled_at > related.created_at)
       )
     )

@@ -25,8 +25,8 @@ EXISTS (
       OR (
         +later.family = o.family
         AND later.revision > o.revision
-        -- If `o` has failed, any correction counts. If it was purged, only those since the purge count: `o` was still
-        -- waiting after an earlier correction, so that one did not replace it.
+        -- A correction cancels the mail that it corrects if that is still waiting. A purged mail waited until the
+        -- purge, so corrections from before then were for other mails. For a failed mail, any correction counts.
         AND (o.status = 'failed' OR +later.created_at >= o.settled_at)
       )
     )

@@ -19,7 +19,7 @@ use crate::ports::database::Statement;
 /// A key by which to look for the mails about a fact.
 #[derive(Clone, Debug, Serialize)]
 pub struct RevisionKey {
-    /// A request can have mails about several facts. The keys of one fact have the same number.
+    /// A number that the keys of one fact have in common, since a request can have mails about several facts.
     pub key_group: usize,
     /// The business key of one revision, or a fact key.
     pub key: String,

@@ -4,8 +4,9 @@
 //! check, which sends no mail, or else one real mail. That is a risk for the mail: if its call times out, it may have
 //! been accepted, and can no longer switch providers without risking a duplicate.
 //!
-//! Each case is a list of `Fact`s. The expected value is a provider, or the reason and length of a wait. The lengths
-//! come from:
+//! Each case is a list of `Fact`s. The expected value is a provider, or a wait such as `provider_down 9s`. The reason
+//! is `provider_down` for a paused provider, `provider_refuses` for one that is paused only for some mails, and
+//! `paused` for a pause of the mail's family (its kind). The lengths come from:
 //!
 //! - 9 s and 7 s: the rest of Resend's and of SMTP's pause.
 //! - 2 s and 15 s: the intervals of polling for the result of a probe and of a health check.

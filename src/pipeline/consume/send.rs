@@ -1,7 +1,7 @@
-//! Sends the mails that the queue consumer has leased. The Worker can crash at any moment, so every attempt is recorded
-//! before the provider is called. The consumer's steps are:
+//! Sends the mails that the queue consumer has claimed. A *request* holds one mail or a batch, and a *call* sends it to
+//! the provider. The Worker can crash at any moment, so every attempt is recorded before its call. The steps are:
 //!
-//! 1. *Claim*: lease the mails (already done, in `run.rs`).
+//! 1. *Claim*: lock the mails for a limited time. The caller has done that, and passes the lock as a `Lease`.
 //! 2. *Open*: record the attempts, and reserve for each call a start time within the rate limits (a slot).
 //! 3. Call the provider.
 //! 4. *Settle*: store the results.
@@ -124,7 +124,14 @@ impl<W: World> RoundRunner<'_, '_, W> {
         self.release_uncalled(rounds.flatten().chain(plan.left_over));
     }
 
-    /// Steps 2 and 3 for one round.
+    /// Steps 2 and 3 for one round. A request is released instead of called if:
+    ///
+    /// - an earlier round has caused a pause that blocks it;
+    /// - its slot is too far ahead;
+    /// - the database is too full to record its attempts;
+    /// - the database opens no attempt for it, for example because another Worker has taken its slot.
+    ///
+    /// After any other database error, the attempts may have been opened, so the requests stay claimed, without a call.
     async fn run_round(&mut self, round: Vec<ProviderRequest>) -> Result<(), DatabaseError> {
         let (paused, round): (Vec<_>, Vec<_>) = round
             .into_iter()
@@ -157,8 +164,8 @@ impl<W: World> RoundRunner<'_, '_, W> {
         self.run
             .log_and_decide_messages(&opened.settled, &self.changes, &self.breaker.pause_changes, now);
         self.run.report_lost_claims(&opened.states);
-        // All pending changes are stored now, so start afresh. The next transaction needs `probed`: if our probe
-        // neither ends nor renews a pause, it must allow another probe.
+        // The transaction has stored all pending changes. It has also reserved the `probed` pauses, so that no other
+        // Worker probes them. The next transaction must free any that our probe has neither ended nor renewed.
         self.changes.clear();
         self.breaker.pause_changes = PauseChanges {
             probed,
@@ -168,10 +175,8 @@ impl<W: World> RoundRunner<'_, '_, W> {
         Ok(())
     }
 
-    /// The latest time at which a call may start and still end within the claim.
-    ///
-    /// An attempt that is open when the claim expires counts as possibly sent, even if it was only waiting for its
-    /// slot.
+    /// The latest time at which a call may start: at most `rate_limit_wait` from now, and early enough to end within
+    /// the claim even if clocks differ by `skew`. An attempt that outlasts the claim would count as possibly sent.
     fn latest_slot(&self, now: Millis) -> Millis {
         let timing = &self.run.config.timing;
         let last_call = self
@@ -189,13 +194,13 @@ impl<W: World> RoundRunner<'_, '_, W> {
         // So the slots begin that much later. Otherwise every call would miss its slot, and the last one would come too
         // close to the first call of the next queue batch.
         let is_rate_limited = |request: &ProviderRequest| config.timing_of(request.provider).call_interval_ms() > 0;
-        let lead = if round.iter().any(is_rate_limited) {
+        let time_to_open = if round.iter().any(is_rate_limited) {
             self.lease.round_trip.min(config.timing.rate_limit_wait)
         } else {
             Duration::ZERO
         };
         let latest = self.latest_slot(now);
-        let mut planned = self.rate_limit.plan(round, config, now.plus(lead), latest);
+        let mut planned = self.rate_limit.plan(round, config, now.plus(time_to_open), latest);
         for late in planned.extract_if(.., |call| call.at > latest) {
             self.release(late.request, NotCalled::RateLimited(late.at));
         }
@@ -223,7 +228,7 @@ impl<W: World> RoundRunner<'_, '_, W> {
                 false => timeout_at,
             }
         });
-        let request = OpenArgs {
+        let args = OpenArgs {
             token: &self.lease.token,
             now,
             probe_ends: probe_timeouts.max().unwrap_or(now).plus(config.timing.skew),
@@ -235,7 +240,7 @@ impl<W: World> RoundRunner<'_, '_, W> {
             probed_pauses,
             latest: self.latest_slot(now),
         };
-        open(self.run.world.database(), &request).await
+        open(self.run.world.database(), &args).await
     }
 
     /// Step 3: makes the calls whose attempts were opened, and releases the other requests.
@@ -257,7 +262,8 @@ impl<W: World> RoundRunner<'_, '_, W> {
         self.changes.extend(changes);
     }
 
-    /// Releases requests that get no round. The reason is a new pause if one blocks them, or else `InvocationFull`.
+    /// Releases requests that get no round, either because a new pause blocks them, or because this invocation of the
+    /// Worker can make no more calls (`InvocationFull`).
     fn release_uncalled(&mut self, requests: impl IntoIterator<Item = ProviderRequest>) {
         for request in requests {
             self.release(

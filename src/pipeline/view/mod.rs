@@ -3,6 +3,8 @@
 //! It shows the sender, the actual recipients and the content, with the mail's *secrets* (one-time codes and links)
 //! masked. If the mail's family (its kind) is marked `sensitive`, the content is *withheld* entirely, and only sender
 //! and recipients remain. A body is either `Ready` (the app's HTML and text) or `Data` for a template.
+//!
+//! `mask_exact` hides only the stored secrets in a text. `mask` may also hide what merely looks like one.
 
 mod masking;
 mod report;
@@ -161,7 +163,7 @@ impl<'a> MailView<'a> {
     ///   address is listed once, however many it replaces.
     /// - Dropped otherwise.
     ///
-    /// `left_out` has positions but no reasons, so the current settings decide between the last two cases.
+    /// The mail stores who was left out, but not why, so the current settings decide between the last two cases.
     pub(crate) fn recipients(&self) -> Vec<(Role, Address)> {
         let allowed = self.config.allowed_recipients.as_ref();
         let redirect_to = allowed.and_then(|allowed| allowed.redirect_to.as_ref());
@@ -203,15 +205,14 @@ impl<'a> MailView<'a> {
         addresses.map(|(_, address)| mailbox(address)).collect()
     }
 
-    /// The app's tags. In their names only the exact secrets are masked, since masking similar values too, as `mask`
-    /// may, could make two names collide.
+    /// The app's tags. Their names get `mask_exact`, because `mask` could make two of them equal.
     pub(crate) fn tags(&self) -> BTreeMap<String, String> {
         let tags = self.content.tags.iter();
         tags.map(|(name, value)| (self.mask_exact(name), self.mask(value)))
             .gather()
     }
 
-    /// The names of the secrets that are hidden.
+    /// The names of the secrets, which an app can pass in `secret` or in `data.secret`.
     pub(crate) fn secret_names(&self) -> Vec<String> {
         let in_data = self
             .content

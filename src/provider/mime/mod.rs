@@ -8,7 +8,7 @@
 //! ```
 //!
 //! Each attached file is a part of its own. A small one is *inline*, as base64. A large one is *stored* in R2,
-//! Cloudflare's object storage, and its part is only a reference.
+//! Cloudflare's object storage, and its part is only a reference, which begins with a NUL character.
 //!
 //! Second, for each attempt, `Mime::of` joins the parts and inserts the files. Only now are the bytes of all files at
 //! hand, so it also rewrites the headers that depend on them, such as a text file's charset.
@@ -62,8 +62,8 @@ pub(super) struct Frozen {
     #[serde(default)]
     headers: Map<String, Json>,
     parts: Vec<Part>,
-    /// One entry for each file; `Some` if its headers are to be rewritten. The headers in `parts` are valid too, so
-    /// bodies without this member and older Worker versions still work.
+    /// One entry for each file; `Some` if its headers are to be rewritten for sending. Older Worker versions ignore
+    /// this member, and send the headers in `parts`, which are valid too.
     #[serde(rename = "labels", default, skip_serializing_if = "Vec::is_empty")]
     file_metadata: Vec<Option<FileMetadata>>,
 }
@@ -132,6 +132,7 @@ fn encoded_text_bytes(text: &str) -> usize {
         .bytes()
         .filter(|byte| !byte.is_ascii() || b"=\n\"\\".contains(byte))
         .count();
+    // An escape such as `=3D` adds two bytes.
     let quoted_printable = text.len().saturating_add(escaped.saturating_mul(2));
     let bytes = quoted_printable.min(base64_len(text.len()));
     // Line breaks add about a fourteenth.
@@ -201,8 +202,8 @@ impl<'a> Mime<'a> {
                 }
                 Part::File(content) => content,
             };
-            // A leading NUL marks a reference to a stored file.
-            let stored_bytes = if content.starts_with('\0') {
+            let is_stored = content.starts_with('\0');
+            let stored_bytes = if is_stored {
                 Some(Cow::Borrowed(stored_files.next()?))
             } else {
                 None

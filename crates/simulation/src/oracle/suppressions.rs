@@ -2,7 +2,9 @@
 //! recipient for one family (kind of mail) or for all (`*`). A recipient is identified by the hash of their address.
 //!
 //! Invariant `SuppressionsRespected` requires that a hard bounce or a complaint suppresses the recipient, and that no
-//! mail is withheld without a reason. An *event* is the provider's report of such a bounce or complaint.
+//! mail is withheld without a reason. An *event* is the provider's report of such a bounce or complaint. It
+//! *occurs* at the provider, is *acknowledged* when Sealpost receives it, and is then *applied* to its mail. To *lift*
+//! a suppression is to end it.
 //!
 //! The "requested family" is mail that its recipient asked for, such as a password reset. A spam complaint about
 //! another family does not stop it, but a bounce does.
@@ -31,13 +33,16 @@ impl Oracle {
 }
 
 impl State {
-    /// Records the transaction in which each suppression began, so that calls can be checked against it. Also checks
-    /// that each new suppression by an event is justified.
+    /// Records the transaction in which each new suppression began, so that calls to the provider can be checked
+    /// against it. Also checks its justification:
+    ///
+    /// - One for a bounce or a complaint needs an event that no lift has overruled.
+    /// - The exception is an address that the provider refused as nonexistent (`unknown_users`), which needs no event.
+    /// - One for any other reason, such as an unsubscription, is not checked here.
     pub(super) fn check_new_suppressions(&mut self, store: &Store) {
         let transaction = self.transactions;
         let active = store.suppressed();
         self.suppressed.retain(|suppression, _| active.contains(suppression));
-        // Each suppression is a recipient's hash and a family (kind of mail).
         for suppression in active.iter() {
             if self.suppressed.contains_key(suppression) {
                 continue;
@@ -49,7 +54,6 @@ impl State {
                    AND reason IN ('bounced', 'complained') AND lifted_at IS NULL",
                 hash,
             );
-            // An address that the provider refused as nonexistent is suppressed without any event.
             let needs_event = bounces_and_complaints > 0 && !self.responses.unknown_users.contains(hash);
             if needs_event && !self.has_new_suppressing_event(hash, store) {
                 let what = "a recipient is suppressed of whom nobody said anything, or nothing new".to_owned();
@@ -75,8 +79,8 @@ impl State {
             return false;
         };
         let lifted_at = store.one_number(LIFTED_AT, hash);
-        let received_events = self.acknowledged_events.values().flatten().filter(suppresses_recipient);
-        let mut overruled = received_events.filter(|reported| {
+        let acknowledged = self.acknowledged_events.values().flatten().filter(suppresses_recipient);
+        let mut overruled = acknowledged.filter(|reported| {
             let id_and_type = format!("{} {}", reported.message_id, reported.event_type);
             reported.acknowledged_at + self.settings.skew_ms < lifted_at
                 && store.one_number(APPLIED_AT, &id_and_type) < lifted_at
@@ -138,7 +142,8 @@ impl State {
         }
     }
 
-    /// Returns the earliest transaction since which one of this row's recipients in `body` has been suppressed.
+    /// If the request `body` names suppressed recipients of this mail, returns the transaction in which the earliest of
+    /// those suppressions began.
     pub(super) fn suppressed_since(&self, row: &OutboxRow, body: &str) -> Option<u64> {
         let named = self.expected_mail_of(row)?.recipients.iter();
         let named = named.filter(|recipient| body.contains(&recipient.address));

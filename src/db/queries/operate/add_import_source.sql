@@ -1,11 +1,14 @@
--- Lets an operator undo the import of a list of addresses to block, where an address already has a block `s`. It runs
--- just before suppress.sql applies the import to the recipients :hashes and the kinds of mail :families.
+-- Saves what is needed to undo an import of addresses to block. It runs just before the import is applied, on each
+-- block `s` that already exists for the recipients :hashes and the kinds of mail :families.
 --
--- Example: an address is blocked until Friday, and an import blocks it for good. The JSON object `grounds` then gets
--- two entries: 'before' with the old block, and :import_entry. Undoing the import brings back "until Friday".
+-- `grounds` is a JSON object with one entry for each source of the block, or NULL if there is nothing to undo. Suppose
+-- an address is blocked until Friday, and an import blocks it for good. `grounds` then *starts afresh* with:
 --
--- `grounds` is NULL if there is nothing to undo. It holds at most :grounds_max entries, or a nightly import would grow
--- it for ever. To "start afresh" is to store just the two entries of the example, which makes earlier imports final.
+--   'before'        the old block, until Friday, which an undo brings back
+--   :import_entry   the import's block, for good
+--
+-- Each later import adds its entry with json_patch, up to :grounds_max entries, or a nightly import would grow the
+-- object for ever. A full object is discarded, and its imports can then no longer be undone.
 --
 -- {import_stops_more} is true if the import is stricter than `s`: it lasts longer, or it ends an exemption
 -- (`spares_from`) for mail such as password resets. WHERE skips the unchanged cases, and SET handles the numbered ones:

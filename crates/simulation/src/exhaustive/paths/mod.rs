@@ -1,10 +1,14 @@
 //! The scenarios (paths) of the simulation's `exhaustive` search, which injects every fault at each of their steps. The
 //! consumer's paths are in `consumer.rs`.
 //!
-//! A fact is a business event that should cause one mail. In each path, `prepare` brings the mails into a state, and
-//! `start` starts the handler under test, which `role` names. Arguments such as `&[0, 2]` are indexes into the path's
-//! `facts`. `invocations` is how many runs of the handler belong to the path. `io_steps_min` is the least I/O that they
-//! must do, so that a path cannot pass by doing nothing.
+//! A path has these members:
+//!
+//! - `facts` lists business events, each of which should cause one mail. Arguments such as `&[0, 2]` index this list.
+//! - `profile` is a preset of provider and settings. `Profile::Short` has short leases, timeouts and waits.
+//! - `prepare` brings the mails into a state.
+//! - `start` starts the handler under test, which `role` names, and which runs `invocations` times.
+//! - `io_steps_min` is the least I/O that the handler must do, so that a path cannot pass by doing nothing.
+//! - `try_fault_pairs` also injects combinations of two faults.
 
 mod consumer;
 
@@ -109,8 +113,6 @@ const INTAKE: &[Path] = &[
 /// - The consumer of the dead-letter queue.
 /// - The receiver of the provider's events. A mail is "in doubt" if the provider may have accepted it.
 /// - The requests of operators and recipients.
-///
-/// A `profile` is a preset of provider and settings. `Profile::Short` has short leases, timeouts and waits.
 const OTHERS: &[Path] = &[
     Path {
         name: "relay, a row that is still pending",

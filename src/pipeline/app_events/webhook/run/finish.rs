@@ -65,6 +65,7 @@ impl<W: World> Run<'_, W> {
                 self.await_next_response().await;
             }
         };
+        // Both run at once, so that the successor need not wait for a slow endpoint's response.
         join(hand_over, last_responses).await;
         // Store the results that arrived during the handover.
         settle(world, &token, self.results).await;
@@ -73,24 +74,30 @@ impl<W: World> Run<'_, W> {
     /// Aborts enough open posts to leave the successor half of the connections, and returns its state. The delivery of
     /// an aborted post counts as unposted again.
     ///
-    /// The successor skips the endpoints that have open posts or are known to hang.
+    /// - If this run has no open posts, it passes on the restrictions that it got from earlier runs.
+    /// - Otherwise it adds its own: the posts that it keeps count as busy connections, and the successor skips every
+    ///   endpoint that had an open post or is known to hang.
     fn make_room_for_successor(&mut self) -> RunState {
         let now = self.world.now();
         let mut next = self.earlier_runs.clone();
         next.runs_before = next.runs_before.saturating_add(1);
-        if let Some(newest_post) = self.posts.last() {
-            // Forget the posts of earlier runs if they have ended by now.
-            next = next.at(now);
-            next.busy_until = next.busy_until.max(newest_post.began.plus(POST_TIME_MAX).get());
-            let slow = self.endpoints_where(|state| state.open_posts > 0 || state.speed(now) == Speed::Hanging);
-            next.skipped_endpoints.extend(slow);
-            let posts_to_keep = KEPT_CONNECTIONS_MAX.saturating_sub(next.busy_connections);
-            while self.posts.len() > posts_to_keep {
-                let first_surplus_index = posts_to_keep;
-                self.abort_post(first_surplus_index, now);
-            }
-            next.busy_connections = next.busy_connections.saturating_add(self.posts.len());
+        let Some(newest_post) = self.posts.last() else {
+            return next;
+        };
+        let own_posts_end_by = newest_post.began.plus(POST_TIME_MAX);
+
+        // `at` drops the restrictions of earlier runs if their posts have ended by now.
+        next = next.at(now);
+        next.busy_until = next.busy_until.max(own_posts_end_by.get());
+        let slow = self.endpoints_where(|state| state.open_posts > 0 || state.speed(now) == Speed::Hanging);
+        next.skipped_endpoints.extend(slow);
+
+        // The oldest posts are kept. Aborting a post removes it from the list, so the next one moves to its index.
+        let posts_to_keep = KEPT_CONNECTIONS_MAX.saturating_sub(next.busy_connections);
+        while self.posts.len() > posts_to_keep {
+            self.abort_post(posts_to_keep, now);
         }
+        next.busy_connections = next.busy_connections.saturating_add(self.posts.len());
         next
     }
 }

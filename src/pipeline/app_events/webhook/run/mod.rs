@@ -1,8 +1,10 @@
 //! The event loop of one webhook run, which posts pending events (*deliveries*) to the app's endpoints.
 //!
 //! The run *leases* (reserves) deliveries in the database, posts them concurrently, and *settles* them by storing the
-//! results. Cloudflare limits an invocation's time and subrequests. When either runs out, the run *hands over* to a
-//! successor in a new invocation. The whole chain of runs shares one limit on connections.
+//! results. A *database step* settles, leases, or does both. Only one runs at a time, and it occupies a connection.
+//!
+//! Cloudflare limits an invocation's time and subrequests (outgoing calls). When either runs out, the run *hands over*
+//! to a successor in a new invocation. The whole chain of runs shares one limit on connections.
 //!
 //! The rule throughout is that a slow endpoint must not delay a fast one. Suppose A is *quick* (it responds within a
 //! second), and B is *hanging* (its response is overdue):
@@ -144,7 +146,7 @@ impl<'a, W: World> Run<'a, W> {
             && connections::must_hand_over(&self.endpoint_states, self.world.now())
     }
 
-    /// Gives out the free connections, to the database first.
+    /// Gives out the free connections, to the database first. If none is free, it may abort a hanging post.
     fn use_connections(&mut self) {
         let now = self.world.now();
         let connections = CONNECTIONS_MAX
@@ -267,8 +269,8 @@ impl<'a, W: World> Run<'a, W> {
                 rows_max,
                 token: &token,
                 until,
-                // All leases are equally long. So if another run's lease ends before this time, that run has been
-                // posting for longer than a quick endpoint needs, which shows that the endpoint is behind.
+                // This lets the database recognise a slow endpoint. All leases are equally long, so one that ends
+                // before this time is older than `QUICK_TIME_MAX`, and a quick endpoint would have responded by now.
                 recent_lease_ends_from: until.minus(connections::QUICK_TIME_MAX),
             };
             lease(world.database(), config, &request, world.now())
@@ -340,6 +342,7 @@ impl<'a, W: World> Run<'a, W> {
             }
             return;
         };
+        // A share is one endpoint's part of the lease.
         for share in leased.shares {
             let endpoint = self.config.app_endpoints.get(share.endpoint);
             if let Some((state, endpoint)) = self.endpoint_states.get_mut(share.endpoint).zip(endpoint) {
