@@ -39,12 +39,13 @@ export function chooseSteps(
   // A wiped database must refuse mail until its backup is restored, and only the new version knows that. Creating the
   // tables before the upload would let the running version accept mail.
   const migratesLast = running?.database === database && awaitsBackup(databasePlan.startCondition);
-  // An upload that defers a binding sets a variable of the same name in its place. If the running version has such a
-  // variable, it has been unable to pass events to the app.
+  // A deferred binding is uploaded as a plain variable of the same name. If the running version has such a variable for
+  // one of the app's event `handlers`, the events for that handler have piled up.
   const haveEventsWaited = environment.handlers.some(({ binding }) => running?.vars[binding]);
 
   const steps: Plan['steps'] = [];
   const add = (step: Step, description: string) => steps.push([step, description]);
+  // If only the database's address seems to have changed, the new address might still lead to a copy.
   if (databasePlan.verifiesAddress)
     add('verify', `verify that ${database} is ${running?.database} itself, and stop if it is a copy`);
   if (isAddressNew) add('address', `write ${environment.variable('PUBLIC_URL')} into wrangler.toml as PUBLIC_URL`);

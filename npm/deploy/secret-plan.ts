@@ -88,9 +88,9 @@ Whoever deployed it first has keySecrets and recipientSecret in ${deployedFilePa
         throw new Failure(`${name} of this shell is not ${fileKey} of ${deployedFilePath(environment)}, and earlier mails and backups need the right one. Nothing was uploaded.
 Unset the variable, or keep a copy of that file and remove the entry.`);
       // KEY_SECRETS is a list of `id:secret`, and `k1` is the first id.
-      this.#set(name, shell[name] ?? saved[fileKey] ?? `${name === 'KEY_SECRETS' ? 'k1:' : ''}${random('base64')}`, {
-        fileKey,
-      });
+      const idPrefix = name === 'KEY_SECRETS' ? 'k1:' : '';
+      const value = shell[name] ?? saved[fileKey] ?? `${idPrefix}${random('base64')}`;
+      this.#set(name, value, { fileKey });
     }
   }
 
@@ -182,7 +182,9 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
     const stem = `${kind.toUpperCase()}_TOKEN`;
     const listName = `${stem}S`;
     const fileKey = `${kind}Token`;
-    if (secretNames.some((name) => name.startsWith(stem)) || environment.variable(listName)) return;
+    // A token is in a list, such as PRODUCER_TOKENS, or in a secret of its own, such as PRODUCER_TOKEN_SHOP_….
+    const hasTokenSecret = secretNames.some((name) => name.startsWith(stem));
+    if (hasTokenSecret || environment.variable(listName)) return;
     // Only CI may supply the token, because a developer's shell may hold that of another deployment.
     const shellValue = isCi(shell) ? shell[`SEALPOST_${stem}`] : undefined;
     const areTokensEqual = shell.SEALPOST_PRODUCER_TOKEN === shell.SEALPOST_OPERATOR_TOKEN;

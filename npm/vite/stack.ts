@@ -1,6 +1,8 @@
 // Keeps a local Sealpost (the "stack") running while Vite's server listens, also across Vite's restarts. It starts
-// `sealpost dev` as a child process, unless one is running already. It also synchronises the dev registries, through
-// which the app's service binding finds the stack (see link/registry.ts).
+// `sealpost dev` as a child process, unless one is running already.
+//
+// The app's service binding finds a local Worker through a *registry*, a folder with one file for each Worker. The
+// stack has a registry of its own, so its entries are continually copied to where the app looks.
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
@@ -55,16 +57,18 @@ export class Stack {
 
   constructor(config: Config) {
     this.#logger = config.logger;
-    // Make the app use a temporary registry in place of the machine's shared one. Without Cloudflare's Vite plugin that
-    // returns undefined, and all registries in which the app may look are synchronised instead.
-    const registry = mkdtempSync(join(tmpdir(), 'sealpost-registry-'));
-    const machineRegistry = redirectRegistry(config, registry);
-    this.#registries = machineRegistry ? [new RegistryLink(machineRegistry, registry)] : registriesOf(config.root);
+    // With Cloudflare's Vite plugin, the app gets a private registry in place of the machine's shared one. Without it,
+    // `machineRegistry` is undefined, and all registries in which the app may look are synchronised.
+    const privateRegistry = mkdtempSync(join(tmpdir(), 'sealpost-registry-'));
+    const machineRegistry = redirectRegistry(config, privateRegistry);
+    this.#registries = machineRegistry
+      ? [new RegistryLink(machineRegistry, privateRegistry)]
+      : registriesOf(config.root);
     this.#root = config.root;
     setInterval(() => this.#syncRegistries(), POLL_MS).unref();
     process.once('exit', () => {
       for (const each of this.#registries) each.removeCopies();
-      rmSync(registry, { recursive: true, force: true });
+      rmSync(privateRegistry, { recursive: true, force: true });
       this.#endNow();
     });
   }

@@ -1,9 +1,9 @@
 //! Tests that requests which share a database transaction (a *group*) do not suffer from each other's crashes and
 //! conflicts. One of them, the *leader*, runs the transaction for all. Groups are provoked by *rushes*.
 //!
-//! A rush is about a dozen simultaneous requests to one instance, followed by their mails' provider events. Each
+//! A rush is about a dozen simultaneous requests to one Worker instance, followed by their mails' provider events. Each
 //! request submits a *fact*, a business event that must lead to at most one mail. Violations go to the oracle, the
-//! invariant checker.
+//! invariant checker. All random choices are drawn from `STREAM`, one of the run's sequences of random numbers.
 
 use std::rc::Rc;
 
@@ -21,10 +21,9 @@ use super::{recovery, scenes};
 
 /// The number of facts in a rush.
 const FACTS: u32 = 7;
-/// The number of the first fact.
-const FACTS_FROM: u32 = 3_000;
+const FIRST_FACT_NUMBER: u32 = 3_000;
 /// The requests of a rush come within this time, in ms.
-const WITHIN_MS: u32 = 40;
+const ARRIVAL_SPREAD_MS: u32 = 40;
 /// An injected crash happens within this many awaits: the arrival, two waits, and a round trip.
 const AWAITS: u32 = 5;
 /// The time allowed for a response without faults, in ms. It covers two crashed leaders, and then a transaction of the
@@ -110,8 +109,8 @@ async fn rush(sim: Rc<Sim>, phase: Phase) {
     let crash_permille = choices.one(STREAM, &[0, 200, 500]);
     // The first two facts use the Resend-compatible API, with these idempotency keys.
     let (first_number, keys) = match phase {
-        Phase::WithFaults => (FACTS_FROM, ["rush 1", "rush 2"]),
-        Phase::FaultFree => (FACTS_FROM + FACTS, ["rush 3", "rush 4"]),
+        Phase::WithFaults => (FIRST_FACT_NUMBER, ["rush 1", "rush 2"]),
+        Phase::FaultFree => (FIRST_FACT_NUMBER + FACTS, ["rush 3", "rush 4"]),
     };
     for number in 0..FACTS {
         let resend_key = keys.get(number as usize).copied();
@@ -154,7 +153,8 @@ async fn rush(sim: Rc<Sim>, phase: Phase) {
 
 impl Caller {
     async fn call(self, sim: Rc<Sim>, instance: Instance) {
-        sim.kernel.sleep(sim.choices.below(STREAM, WITHIN_MS).into()).await;
+        let delay_ms = sim.choices.below(STREAM, ARRIVAL_SPREAD_MS);
+        sim.kernel.sleep(delay_ms.into()).await;
         let intent = match self.data {
             Data::Original => &self.fact.intent,
             Data::Conflicting => &self.fact.conflicting_intent,

@@ -201,9 +201,11 @@ struct Recorded {
 
 /// Records the valid mails, or returns the ids that an earlier request with this key got. The cases are:
 ///
-/// - Recording returns ids, which are the result. It recognises an ordinary repetition by itself.
-/// - A single mail or a strict batch is refused. That stands unless the earlier request recorded all its mails.
-/// - A permissive batch is refused, or has no valid mail. That stands unless the earlier request recorded any mail.
+/// - `record_all` returns ids: new ones, or the earlier ones if the request is a repetition that is still valid.
+/// - A single mail or a strict batch is refused. If an earlier request recorded all its mails, their ids are returned
+///   instead of the refusal.
+/// - A permissive batch is refused, or has no valid mail. If an earlier request recorded any of its mails, their ids
+///   are returned instead.
 async fn record_or_find_earlier<W: World>(
     world: &W,
     config: &Config,

@@ -25,12 +25,12 @@ use crate::mail::time::Millis;
 use crate::mail::time::rate_limit::Lane;
 use crate::ports::database::{Database, DatabaseError, TransactionKind};
 
-/// The most mails in one claim, because their outcomes are written in one transaction. The first provider request is
-/// claimed whole even if it has more.
+/// The most mails in one claim, because their outcomes are written in one transaction. Mails that share a provider
+/// request must go out together, so the first such request is claimed whole even if it has more.
 const MAILS_MAX: i64 = 500;
 
-/// A claim for mails that must go out promptly takes none if other consumers hold this many mails, because those are
-/// about to use the next calls that the rate limit allows.
+/// A claim with a `slot_by` takes nothing if other consumers hold this many mails, because those are about to use the
+/// next calls that the rate limit allows.
 const HELD_BY_OTHERS_MAX: i64 = 4;
 
 /// The mails to claim, and the limits of the claim.
@@ -58,8 +58,8 @@ pub struct ClaimRequest<'a> {
     pub alone: bool,
     /// JSON array of the families whose mails go out in batch calls.
     pub batch_families: &'a str,
-    /// If set, mails are claimed only if they can go out promptly: the rate limit for ordinary mail allows a call by
-    /// this time, and other consumers hold fewer than `HELD_BY_OTHERS_MAX` mails.
+    /// Set when an API request tries to send its new mails at once, without the queue. They are then claimed only if
+    /// the rate limit for ordinary mail allows a call by this time, and other consumers hold few mails.
     pub slot_by: Option<Millis>,
     /// The apps that have a daily quota (`per_day`).
     pub daily_limits: &'a [DailyLimit],
@@ -132,7 +132,8 @@ pub struct Claimed<'a> {
 
 /// Claims those of the mails that are due, and reads everything that the consumer needs for them.
 ///
-/// `settings.isolated_crashes_max` is how often a poison mail may crash a consumer before it is set aside.
+/// The content of a poison mail that has crashed `settings.isolated_crashes_max` consumers is not read, because reading
+/// it may be what crashes them.
 ///
 /// Repeatable: a second run finds what the first one took by its token, and takes no more.
 pub async fn claim<'a>(

@@ -1,5 +1,7 @@
--- Expression: how much of an app's daily quota of recipients is reserved. A mail that waited for quota is released some
--- time before it is charged. Without a reservation, the same quota would be given to further mails meanwhile.
+-- Expression: how much of an app's daily quota of recipients is reserved for mails that are about to be sent.
+--
+-- A mail over the quota waits. Every minute, as many waiting mails as fit the free quota are released (made due). But a
+-- mail is charged only when it is sent, so without a reservation the next minute would give out the same quota again.
 --
 -- The enclosing query supplies `quota`, the app's item in the JSON list of all quotas. `quota.key` is its index.
 (

@@ -14,9 +14,11 @@ SELECT
   -- during such claims. A Worker cannot record its own crash, so an unfinished claim of another Worker adds one.
   o.lone_deaths + (o.status = 'processing' AND o.lone_claim = 1 AND o.claim_token IS NOT :token) AS lone_deaths,
   o.attempt_count,
-  -- Some failures use up none of the mail's limited attempts, but must still lengthen the retry delay. Their number
-  -- is that of all claims, less those that must not lengthen it (`claims_before`, as when the mail merely had to
-  -- wait), the counted attempts, and the current claim.
+  -- Some failures, such as a rate limit, are not counted in `attempt_count`, but must still lengthen the retry delay.
+  -- No column counts them, so they are what is left of all the mail's claims after subtracting:
+  -- - `claims_before`: the claims that must not lengthen the delay, as when the mail merely had to wait.
+  -- - `attempt_count`: the claims that used up one of the mail's limited attempts.
+  -- - 1: the current claim.
   max(0, o.claim_count - o.claims_before - o.attempt_count - 1) AS uncounted_attempts,
   o.claim_count, o.last_error,
   -- {ambiguous_attempts} counts the attempts with the mail's current request that may have been accepted.

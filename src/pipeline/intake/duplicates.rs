@@ -4,8 +4,11 @@
 //! fingerprint (a hash of recipient and content) and its secret (one-time codes and links):
 //!
 //! - If both equal those of an earlier intent, it is an *exact copy*, and is only counted in that one's `copies`.
-//! - Otherwise it stays a *distinct* intent, which the database looks up but does not insert (`skips_insert`). If its
-//!   fingerprint differs from the first intent's, it also `contradicts` that one.
+//! - If its fingerprint differs from the first intent's, as when order 7 is addressed to Ann and then to Bob, it
+//!   `contradicts` that one. The database must be told, because no stored mail would reveal the conflict yet.
+//! - If only its secret differs, it contradicts nothing.
+//!
+//! In the last two cases it stays a *distinct* intent, which the database looks up but does not insert.
 
 use crate::db::intake::record::NewIntent;
 
@@ -40,8 +43,9 @@ pub(crate) fn deduplicate(intents: &[NewIntent]) -> Deduplicated {
             continue;
         }
         let first_with_key = first_with_same_key(intents, intent);
+        let repeats_key = first_with_key.id != intent.id;
         merged.distinct.push(NewIntent {
-            skips_insert: intent.skips_insert || first_with_key.id != intent.id,
+            skips_insert: intent.skips_insert || repeats_key,
             contradicts: first_with_key.fingerprint != intent.fingerprint,
             // The database also looks for an existing mail by `send_id`, a name that the app may give it. Intents with
             // one key must all find the same mail, so they all use the first one's.

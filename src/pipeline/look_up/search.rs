@@ -5,7 +5,8 @@
 //! list, and fetches each *candidate*: a record with a matching time, recipient and subject. A fetched record is our
 //! mail if its tags or its Message-ID header name our id.
 //!
-//! These calls share the provider's rate limit with sending, so each waits for a *slot*: a time reserved for it.
+//! These calls share the provider's rate limit with sending, so each waits for a *slot*: a time reserved for it. The
+//! `LookUpPlan` lists several mails to search for, and holds the slots that were reserved for all their calls.
 
 use core::time::Duration;
 
@@ -59,6 +60,7 @@ pub(super) struct SearchResult<'a> {
     pub(super) mail: &'a UnknownMail,
     pub(super) end: SearchEnd,
     pub(super) pages: usize,
+    /// Records that were fetched in full, including those of stored message ids.
     pub(super) candidates: usize,
     /// Calls that were made for this mail.
     pub(super) calls: u32,
@@ -215,7 +217,7 @@ impl<'a, W: World> Search<'a, W> {
         let Some(criteria) = SearchCriteria::of(progress.mail, provider, self.config) else {
             return Ok(SearchEnd::Incomplete);
         };
-        let mut candidates: Vec<String> = Vec::new();
+        let mut fetched_ids: Vec<String> = Vec::new();
         // The cursor is the id of a mail that we sent soon after this one, and lets the search skip all newer mails.
         let mut after = progress.mail.cursor.clone().filter(|id| is_provider_message_id(id));
         while progress.pages < PAGES_MAX && self.calls_left() >= PAGE_CALLS_MIN {
@@ -234,14 +236,14 @@ impl<'a, W: World> Search<'a, W> {
             progress.has_unchecked_records |= page.unreadable > 0;
 
             for id in criteria.candidates_in(&page) {
-                if stored_ids.iter().chain(&candidates).any(|seen| seen == id) {
+                if stored_ids.iter().chain(&fetched_ids).any(|seen| seen == id) {
                     continue;
                 }
-                if candidates.len() >= CANDIDATES_MAX || self.calls_left() == 0 {
+                if fetched_ids.len() >= CANDIDATES_MAX || self.calls_left() == 0 {
                     progress.has_unchecked_records = true;
                     break;
                 }
-                candidates.push(id.to_owned());
+                fetched_ids.push(id.to_owned());
                 if self.is_our_mail(provider, id, progress).await? {
                     return Ok(SearchEnd::Found(id.to_owned()));
                 }

@@ -156,8 +156,8 @@ describe('a compressed content in the object', () => {
       {
         recipient_hash: 'ann',
         team_hash: 'team',
-        // This search takes every compressed content as a match. On libSQL, these two words match the first two
-        // contents, which fill the page, so both engines return the same.
+        // These stand for a piece from each side of an address's @. The object cannot test them in compressed content,
+        // and returns it anyway. So that libSQL returns the same page, both words occur in the first two contents.
         local_word: 'subject',
         domain_label: 'example',
         after_kind: '',

@@ -3,10 +3,10 @@ SELECT
   -- The backup that made the database refuse new mail.
   closed_by,
   loading AS restoring_from,
-  -- Two kinds of ids: backups that are outdated because the database has accepted writes since, and deployments whose
-  -- switch to this database is complete.
+  -- The ids of the backups and deployments after which the database has been open for writes. Restoring such a backup
+  -- could lose those writes, and such a deployment has completed its switch to this database.
   restored AS open_since_ids,
-  -- The triggers that were dropped for a restore, and the moves away from this database.
+  -- The triggers that were dropped for a restore, and the moves away from this database since it was last open.
   triggers, moves,
   (SELECT max(version) FROM schema_migrations) AS version,
   (SELECT applied_at FROM schema_migrations WHERE version = 1) AS created_at,
@@ -16,11 +16,11 @@ SELECT
   {holds_data} AS holds_data,
   -- Whether any attachment is kept in the file store (R2).
   EXISTS (SELECT 1 FROM attachments WHERE object IS NOT NULL) AS holds_files,
-  -- Restoring an outdated backup pauses sending, because its waiting mails may have been canceled since. The restore
-  -- is reported as paused in two cases:
-  -- - One of its pauses has not been lifted. Lifting sets `strikes` to 0.
-  -- - The operator log's last line says so. A restore that found nothing to pause thus gives the same answer when its
-  --   last step is repeated. `IS 1` turns the NULL of an empty log into false.
+  -- Restoring an outdated backup pauses sending, because its waiting mails may have been canceled since. `is_paused`
+  -- makes `sealpost restore` print what to do after such a loss of data. It is true in two cases:
+  -- - A pause that the restore began is not lifted yet. `strikes` is above 0 until it is.
+  -- - The operator log ends with such a restore. One that found nothing to pause leaves only this line, and must give
+  --   the same answer when its last step is repeated. `IS 1` turns the NULL of an empty log into false.
   EXISTS (SELECT 1 FROM pauses WHERE reason = 'restored' AND strikes > 0)
     OR (SELECT action = 'restored' AND result = 'paused' FROM operator_log ORDER BY seq DESC LIMIT 1) IS 1 AS is_paused
 FROM outbox_backup

@@ -1,7 +1,7 @@
--- Logs an operator's `lift-pause` that ended no pause, but still woke mails (made them due now). One lift wakes only a
--- limited number of mails, so an operator may repeat it to wake more, and that must show in the log too.
+-- Logs an operator's repeated `lift-pause`. The first lift ends the pause of :scope, but wakes (makes due) only a
+-- limited number of the mails that waited. A repetition finds no pause to end, and is logged here if it woke more.
 --
--- The entry looks like that of any lift: `was` is the reason for the pause, and 'runs_out' is the fixed result.
+-- The entry looks like that of any lift: `was` is the reason for the pause, and `result` is always 'runs_out'.
 INSERT INTO operator_log (at, operator, action, subject, was, result, note)
 SELECT :now, :operator, 'pause_lifted', :scope, (SELECT reason FROM pauses WHERE scope = :scope), 'runs_out', :note
 -- `changes()` is the number of mails woken by wake.sql, which runs just before. A pause with `until = :now` was ended

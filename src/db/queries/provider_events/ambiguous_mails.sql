@@ -39,7 +39,7 @@ WHERE o.id IN {mails_to_recipient}
     -- cleared the count by declaring the mail "not sent", which this event may prove wrong.
     WHEN o.first_copy_provider IS NULL
       THEN o.provider = :provider AND (o.doubts > 0 OR o.cause = 'verdict_not_sent') AND o.provider_message_id IS NULL
-    -- Sent twice: one of its attempts could have produced this id.
+    -- Sent twice: an attempt returned :message_id, or one without a clear result has no known message id yet.
     ELSE {has_unexplained_attempt}
   END
   -- There are no candidates if a mail to this recipient already has the id.

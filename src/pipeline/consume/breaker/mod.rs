@@ -8,9 +8,9 @@
 //! reveal every fault.
 //!
 //! Other refusals leave open who is at fault, so they are counted in a *streak*. Refused mails to Ada and Bob pause
-//! nothing, since both addresses may be mistyped. A third, to Eve, starts a *partial* pause, which holds back only bulk
-//! mails and retries that are not urgent. Several consumers may probe it at once. If the next mail of that family is
-//! accepted, the account evidently works, and both the streak and the pause end.
+//! nothing, since both addresses may be mistyped. A third, to Eve, starts a *partial* pause. It holds back bulk mails,
+//! and mails that the provider has refused before unless they are urgent. All other mails are *exempt*, and go out. If
+//! one in its scope is accepted, the account evidently works, and both the streak and the pause end.
 
 use core::time::Duration;
 use std::collections::BTreeMap;
@@ -125,15 +125,14 @@ pub(super) struct Breaker<'a> {
 
 impl<'a> Breaker<'a> {
     pub(super) fn new(config: &'a Config, conditions: &'a Conditions<'a>, streaks: Vec<Streak>) -> Self {
-        let (probes, newly_paused, cooldowns, pause_changes) = Default::default();
         Self {
             config,
             conditions,
             streaks,
-            probes,
-            newly_paused,
-            cooldowns,
-            pause_changes,
+            probes: Vec::new(),
+            newly_paused: BTreeMap::new(),
+            cooldowns: BTreeMap::new(),
+            pause_changes: PauseChanges::default(),
         }
     }
 
@@ -147,7 +146,8 @@ impl<'a> Breaker<'a> {
         }
     }
 
-    /// The pauses that a call of this mail probes: all in its scopes, except a partial pause that lets it pass anyway.
+    /// The stored pauses for which sending this mail is a probe. A mail that a pause holds back goes out only as its
+    /// probe, so these are all the pauses in its scopes, except partial ones from which it is exempt.
     pub(super) fn probed_by(&self, mail: &Mail, provider: &str) -> impl Iterator<Item = &'a Pause> + use<'a> {
         let scopes = scopes_of(mail, provider);
         let is_exempt = self.conditions.settings.passes_partial_pause(mail, provider);
@@ -166,8 +166,8 @@ impl<'a> Breaker<'a> {
     /// wait.
     pub(super) fn new_pause_for(&self, mail: &Mail, provider: &str) -> Option<(Wait, Millis)> {
         let is_exempt = self.conditions.settings.passes_partial_pause(mail, provider);
-        let stops = scopes_of(mail, provider).map(|scope| self.newly_paused.get(&scope).copied());
-        stops
+        let waits = scopes_of(mail, provider).map(|scope| self.newly_paused.get(&scope).copied());
+        waits
             .into_iter()
             .flatten()
             .find(|(wait, _)| !(is_exempt && *wait == PARTIAL_PAUSE))
@@ -208,8 +208,8 @@ impl<'a> Breaker<'a> {
 
     /// Counts the refusal in the provider's streak, and acts on the first case that applies:
     ///
-    /// 1. It is no first refusal, and a partial pause would let the mail pass: nothing is counted or paused. Otherwise
-    ///    the retries of an urgent mail to an invalid address would keep renewing the pause before others could probe.
+    /// 1. The mail is exempt, and this is no first refusal: nothing is counted or paused. Otherwise the retries of an
+    ///    urgent mail to an invalid address would keep renewing the partial pause before others could probe it.
     /// 2. The streak has 3 recipients and 20 mails, and the refusal has a `full_pause`: that pause starts.
     /// 3. The streak has 3 recipients: a partial pause starts.
     /// 4. The streak has 20 mails: a partial pause starts, but raises no alarm.

@@ -11,8 +11,11 @@
 //! The flags are:
 //!
 //! - `counted`: the attempt counts towards the retry limit.
-//! - `discard=`: why the stored request is discarded and rendered again. It is `Outdated`, or a `Refused` batch is
-//!   split up, or the `Copies` (`cc` and `bcc`) are dropped, or a second copy follows the `FirstCopy`.
+//! - `discard=`: why the retry gets a new request, instead of repeating the stored one.
+//!   - `Outdated`: the provider, account, sender or recipients may be different next time.
+//!   - `Refused`: some mail of the batch was refused, so each goes out by itself.
+//!   - `Copies`: the provider blocks a recipient without saying which, so `cc` and `bcc` are left out.
+//!   - `FirstCopy`: the mail may have gone out, but is sent anew because a duplicate is preferred to a loss.
 //! - `refusal=`: the kind of refusal that is stored with the mail.
 //! - `proven_unsent`: the response proves that no earlier call was accepted.
 //!
