@@ -14,9 +14,12 @@ import type { Deploying } from './steps.ts';
 import { reasonOf, requestWithTokens } from './worker.ts';
 
 /**
- * Proves that a changed DATABASE_URL leads to the same database, and not to a copy. It writes a made-up backup id
- * through the new URL, and requests a page of that backup, of an arbitrary table, from the running Worker. The
- * request succeeds only if the Worker finds the id in its own database. After a crash, the id expires by itself.
+ * Proves that a changed DATABASE_URL leads to the same database, and not to a copy: the running Worker, which has the
+ * old URL, must see a write made through the new one. The backup API serves as the test:
+ *
+ * 1. Through the new URL, store a made-up id as that of the backup in progress (the column `reading`).
+ * 2. Ask the Worker for any page of that backup. It agrees only if it finds the id in its own database.
+ * 3. Remove the id. After a crash, it expires by itself.
  */
 export async function verifySameDatabase({
   environment,

@@ -47,12 +47,15 @@ function describeMismatches(
   return mismatches;
 }
 
+/** Lists the secrets that may be wrong although no mismatch was found. */
 function untestedSecrets({ running }: Facts, upload: Record<string, string>, { recipient }: Turso): string[] {
   return ['KEY_SECRETS', 'RECIPIENT_SECRET'].filter((name) => {
     // A secret that is not uploaded cannot be read from Cloudflare. It is trusted only if a running Worker uses it.
     if (!upload[name]) return !running;
-    // Of KEY_SECRETS, only the ids can be compared. RECIPIENT_SECRET can be tested if an address is stored.
-    return name === 'KEY_SECRETS' || !recipient;
+    // Of KEY_SECRETS, only the ids were compared, and the right id may come with a wrong value.
+    if (name === 'KEY_SECRETS') return true;
+    // RECIPIENT_SECRET is tested by hashing the mail's address again, which requires that the address is stored.
+    return !recipient;
   });
 }
 

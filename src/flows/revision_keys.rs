@@ -24,7 +24,7 @@ use crate::mail::proof::keys::{business_keys, revisionless_keys as notice_keys};
 const REVISIONS_BELOW_MAX: u32 = 16;
 
 /// Returns the keys of all these notices. The revisions of one notice share a `key_group`, which is the position of
-/// the first of them in the request.
+/// the first of them in the request. For notice A, notice B and a correction of A, the groups are 0, 1 and 0.
 pub(super) fn revision_keys(config: &Config, notices: &[Intent]) -> Vec<RevisionKey> {
     let owners = Owners::of_caller(config);
     let mut keys = Vec::new();
@@ -45,7 +45,13 @@ pub(super) fn revision_keys(config: &Config, notices: &[Intent]) -> Vec<Revision
     keys
 }
 
-/// Returns the notice keys in one of the `spaces`, and the business keys of revision 0 and of the recent revisions.
+/// Returns a notice's keys in `space`, which is one of the app's `spaces`. For revision 20, each secret gives:
+///
+/// - the notice key;
+/// - the business key of revision 0, the original;
+/// - the business keys of the recent revisions, 4 to 20.
+///
+/// The database looks up all of them. A key that has a `secret_id` is also stored, for later corrections to find.
 fn keys_in_space(
     config: &Config,
     notice: &Intent,
@@ -53,8 +59,7 @@ fn keys_in_space(
     spaces: &KeySpaces,
     space: &str,
 ) -> Vec<RevisionKey> {
-    // All keys are looked up. Notice keys are also stored for later corrections to find: in the current space, and in
-    // `spaces.stored`, whose keys survive a renaming of the app.
+    // `spaces.stored` are named after the app's tokens, so a key stored there is found even if the app is renamed.
     let stores_notice_keys = space == spaces.current || spaces.stored.iter().any(|other| other == space);
     let to_look_up = |key| RevisionKey {
         key_group,
@@ -73,7 +78,6 @@ fn keys_in_space(
         for (notice_key, revision_0_key) in notice_keys_of_secret.iter().zip(keys_of_revision(0)) {
             keys.push(to_look_up(revision_0_key));
             keys.push(RevisionKey {
-                // `Some` tells the database to store the key. With `None`, it only looks the key up.
                 secret_id: stores_notice_keys.then(|| secret.id().to_owned()),
                 ..to_look_up(notice_key.clone())
             });

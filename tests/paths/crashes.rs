@@ -17,9 +17,14 @@ const CLAIM_EXPIRY: Duration = Duration::from_secs(302);
 
 /// Delivers these mails, and crashes the consumer after `requests` database requests.
 ///
-/// The first request claims the mails. The second opens their attempts: it records that a provider call may follow.
-/// After a crash both come one request later, because the batch's claim skips the suspect mail, which then gets its
-/// own.
+/// A consumer's requests are:
+///
+/// | Mail | Request 1 | Request 2 | Request 3 |
+/// |---|---|---|---|
+/// | before any crash | claims the batch | opens the attempt | |
+/// | after a crash | claims the batch without this mail | claims this mail | opens the attempt |
+///
+/// Opening an attempt records that a provider call may follow. From then on, the mail counts as possibly sent.
 async fn crash_after(world: &TestWorld, ids: &[&str], requests: usize) {
     let before = world.transport.executed();
     let should_crash = || world.transport.executed() >= before + requests;

@@ -1,8 +1,8 @@
--- Query: how many recipients of the mail `o` are already served by a copy that an operator made. For example, 1 if the
--- mail is for Ann and Bob, and a copy went to Ann. This is read before `o` is sent, so that Ann does not get both.
+-- Query: how many recipients of the mail `o` would get it twice if it were sent now, because an operator has sent them
+-- a copy. For example, 1 if the mail is for Ann and Bob, and a copy went to Ann.
 --
--- Copying a stuck mail cancels it, with the cause 'replaced_by_copy'. Older releases left it stuck, so their databases
--- can have two cases:
+-- Operators copy a mail that is stuck. That cancels it, but older releases left it open, so that it could still be
+-- retried or copied again. Their databases can therefore have two cases:
 --
 -- 1. `o` is the stuck mail, and is retried although it has a copy.
 -- 2. The stuck mail (`original`) was copied twice. `o` is one copy, and `sibling` is the other.
@@ -24,8 +24,8 @@ WITH served AS (
     -- Both copies replace the same unsent mail, whose id is their `first_id`. A copy of a mail that did go out is meant
     -- as a second mail, and does not get that id.
     AND sibling.first_id = o.first_id
-    -- The original was still open when it was copied: the copying canceled it, or it has not ended (`settled_at`), or
-    -- it ended only after the sibling was made.
+    -- The original was still open when it was copied: the copying canceled it ('replaced_by_copy'), or it has no end
+    -- time (`settled_at`), or it ended only after the sibling was made.
     AND (original.cause = 'replaced_by_copy' OR original.settled_at IS NULL OR original.settled_at > sibling.created_at)
     -- The sibling counts only once it has been sent with no recipient left out, because until then it may fail.
     AND sibling.status = 'sent'

@@ -1,9 +1,8 @@
--- Condition: the stored mail `existing` came from the web form that is now being submitted, and not from an unrelated
--- form with the same id.
+-- Condition: the web form that is being submitted repeats the one that caused the stored mail `existing`.
 --
--- A form has two routes: straight from a web page, or through an app. If Ann's form arrives by both, they may give the
--- same mail different deduplication keys, and she would get it twice. Normally the stored form reveals the repetition.
--- This condition is for when that has been erased, and only the rows of its mails are left.
+-- Example: Ann's form arrives straight from a web page, and later again through an app. She must not get its mails
+-- twice. The enclosing query has found `existing` by the form's id, but an unrelated form could have that id too. If
+-- the stored form has been erased, the two cannot be compared, so two tests on the stored mails decide.
 --
 -- First, `existing` must not belong to an app other than the one that is calling.
 (
@@ -13,9 +12,12 @@
   OR {belongs_to_caller}
   OR {has_unknown_app}
 )
--- Second, the same person must have filled in both forms. :mails lists the mails of the form being submitted, and the
--- first (`$[0]`) always goes to the address in the form. `other_route_keys` are the keys that other routes would give
--- that mail. One of them must lead to a stored mail to the same address, from the same app as `existing`.
+-- Second, the same person must have filled in both forms. A form's first mail always goes to that person, so compare
+-- the recipients of the two first mails:
+--
+-- - The new form's is `$[0]` in the JSON list :mails.
+-- - The earlier form's is `first_mail`, from the same app as `existing`. It is found by `other_route_keys`: the
+--   deduplication keys that the new mail would have had if the form had arrived another way.
 AND EXISTS (
   SELECT 1
   FROM json_each(:mails, '$[0].other_route_keys') possible_key

@@ -5,9 +5,9 @@
 -- `left_out`: a JSON list of the recipients (by position) whom Sealpost omitted or the mail server refused. It is NULL
 -- if there are none.
 o.left_out,
--- `left_out_has_all_bounces`: whether a bounce cannot concern anybody else. With SMTP, a bounce is the server's refusal
--- of an address while sending, which `left_out` records. But if the mail was sent twice (`first_copy_provider` is set),
--- the bounce may belong to the other copy.
+-- `left_out_has_all_bounces`: true if everybody for whom the mail bounced is in `left_out`. That holds for SMTP, where
+-- a bounce is the server's refusal of an address while sending. It does not hold if the mail was sent a second time
+-- after an unclear result (`first_copy_provider` is set), because the first copy may have bounced for somebody else.
 o.provider IS 'smtp' AND o.left_out IS NOT NULL AND o.first_copy_provider IS NULL AS left_out_has_all_bounces,
 -- `limited`: {limited_people} lists the address hashes of those in `left_out` who have had too many mails.
 {limited_people} AS limited,

@@ -4,7 +4,7 @@
 -- An address is blocked by a suppression, which is stored after a bounce or a spam complaint, for example. There is one
 -- exemption: if Ann has only reported the newsletter as spam, she still gets a password reset that she asks for.
 --
--- `Suppression::stops` has the same rule in Rust.
+-- Keep this in step with `Suppression::stops`, which has the same rule in Rust.
 NOT EXISTS (
   -- Look for a recipient whom no suppression blocks.
   SELECT 1
@@ -19,9 +19,10 @@ NOT EXISTS (
       AND {suppression_in_force}
       -- The mail is not exempt. To be exempt it must pass all three tests, and a NULL counts as failing.
       AND (
-        -- 1. Its family has the flag 'requested': recipients ask for such mail themselves.
+        -- 1. Recipients ask for such mail themselves. The JSON flag 'requested' says so, and is unrelated to the alias.
         requested.value ->> 'requested'
-        -- 2. Complaints are by now the suppression's only reason. `spares_from` is when that begins, or NULL for never.
+        -- 2. The exemption has begun. After a complaint it begins at once, or when an earlier, temporary block of all
+        --    mail ends. After a bounce `spares_from` is NULL, because no mail would arrive.
         AND s.spares_from <= :now
         -- 3. Its family is not in the comma-separated list of those that the person complained about.
         AND instr(',' || s.complained_about || ',', ',' || (requested.value ->> 'family') || ',') = 0

@@ -20,8 +20,8 @@ use super::{HEALTH_CHECK_POLL, Millis, Pause, Route, Verdict, Wait, Waiting, has
 const CLAIMS_BEFORE_RISKY_PROBE: u32 = 3;
 /// The largest factor by which the interval between risky probes grows during a long outage.
 const PROBE_INTERVAL_GROWTH_MAX: u32 = 8;
-/// How long failing health checks are believed, in multiples of `PAUSE_MS`. After that a mail probes the provider,
-/// because only the health check may be broken.
+/// How long failing health checks are believed, in multiples of a first pause's length. After that a mail probes the
+/// provider, because only the health check may be broken.
 const TRUSTED_CHECK_PAUSES: u32 = 45;
 
 /// The risk of an attempt at a provider, from lowest to highest.
@@ -38,11 +38,11 @@ enum Risk {
 }
 
 impl<'a> Route<'_, 'a> {
-    /// Judges a provider whose pause would let this mail through. `candidates` are all providers that the mail may use.
-    /// The first case that applies decides:
+    /// Decides whether the mail uses a provider whose pause does not block it, usually because the pause has expired.
+    /// `candidates` are all providers that the mail may use. The first case that applies decides:
     ///
-    /// 1. Another provider is safer, and has not failed this mail. The mail passes over this one, unless it volunteers
-    ///    for a probe that is due.
+    /// 1. Another provider has a lower `Risk`, and has neither refused this mail nor left it in doubt. The mail passes
+    ///    over this one, unless it volunteers for a probe that is due.
     /// 2. A probe is due, or the mail has no other provider. The mail uses this one.
     /// 3. The pause is for a failure such as a timeout, so a call could leave the mail in doubt. The mail waits for a
     ///    health check. If those cannot detect the fault, it waits only during its first few claims.
@@ -75,7 +75,10 @@ impl<'a> Route<'_, 'a> {
         Verdict::Use
     }
 
-    /// Whether it is time to test a paused provider with a real mail instead of health checks.
+    /// Whether it is time to test a paused provider with a real mail instead of health checks. There are two cases:
+    ///
+    /// - Health checks cannot detect the fault, as with a used-up quota. The pause then names the time.
+    /// - They can, as with a server that is down. A mail then probes only long after the last real mail failed.
     fn needs_mail_as_probe(&self, pause: &Pause) -> bool {
         if let Some(at) = pause.mail_probes_at {
             return at <= self.now.get();

@@ -32,10 +32,12 @@ pub(super) fn merge_into_batches(
 
 /// What the requests of one batch must have in common.
 ///
-/// A batch can only be retried as a whole, so one mail's restrictions block all the others. Mails with quiet hours
-/// (local times at which nothing is sent) are therefore batched only if their recipients' UTC offsets agree for as long
-/// as a retry may be needed. There are only about forty offsets, so batches still form. Likewise, a mail that expires
-/// within that time is batched only with mails of the same expiry, unless it is bulk.
+/// A batch can only be retried as a whole, so one mail that may not be sent blocks all the others. The mails must
+/// therefore have the same restrictions throughout the *retry period*, in which the provider recognises a repeat:
+///
+/// - Quiet hours are local times at which nothing is sent. A mail to Tokyo would block one to Berlin during Tokyo's
+///   night, so the recipients' UTC offsets must agree.
+/// - A mail that expires within the period is batched only with mails of the same expiry, unless it is bulk.
 #[derive(PartialEq)]
 struct BatchKey {
     family: &'static str,
@@ -58,7 +60,6 @@ fn batch_key(request: &ProviderRequest, world: &impl World, config: &Config, now
     if request.is_frozen() || goes_alone || !config.providers.takes_batches_of(family.name) {
         return None;
     }
-    // Retries may go on for as long as the provider honours the idempotency key.
     let key_lifetime = config.providers.key_lifetime(request.provider);
     let retry_period = (now, now.plus(key_lifetime.usable()));
     let key_expires_at = now.plus(key_lifetime.length).get();

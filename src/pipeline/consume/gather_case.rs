@@ -30,13 +30,14 @@ pub(super) fn gather_case(
     // `gather` works like `collect`.
     let addresses: BTreeSet<String> = addresses.map(|address| address.to_ascii_lowercase()).gather();
     let refused_at = mail.refusals_by(name).and_then(|refusals| refusals.last_at);
+    // The candidates for a family (kind of mail) are its primary provider, and then the fallback.
+    let rank = providers
+        .candidates_for(&mail.family)
+        .position(|candidate| candidate == name);
     Case {
         history,
-        // `Former` means that the provider is no longer configured for this kind of mail.
-        role: match providers
-            .candidates_for(&mail.family)
-            .position(|candidate| candidate == name)
-        {
+        role: match rank {
+            // The settings have changed since the request for this provider was stored.
             None => Role::Former,
             Some(_) if providers.fallback.is_none() => Role::Only,
             Some(0) => Role::Primary,
@@ -46,7 +47,7 @@ pub(super) fn gather_case(
         recipients: if addresses.len() < 2 {
             Recipients::One
         } else if claimed.cc_and_bcc_positions().all(|at| claimed.left_out.contains(&at)) {
-            // There are several `to` recipients, and no `cc` or `bcc` remain in the request.
+            // The mail has no `cc` or `bcc`, or they were all left out of the request. So all addresses are in `to`.
             Recipients::Several
         } else {
             Recipients::WithCcOrBcc
@@ -65,7 +66,8 @@ pub(super) fn gather_case(
     }
 }
 
-/// Compares the sender of the request that was `sent` with the configured ones.
+/// Compares the sender of the request that was `sent` with the configured ones. If the provider refuses a sender as
+/// unverified, this shows whether that affects all mail (`Usual`), or only mail with an outdated or custom sender.
 fn classify_sender(claimed: &ClaimedMail, provider: &dyn Provider, sent: &[MailSummary], config: &Config) -> Sender {
     // The part of a sender that this provider verifies: the whole address, or only its domain.
     let identity = |mailbox: &str| {

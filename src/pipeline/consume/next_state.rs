@@ -66,10 +66,11 @@ pub(super) enum NotCalled {
 pub(super) fn due_after(waiting: &Waiting<'_>, request: &ProviderRequest, now: Millis) -> Millis {
     let until = waiting.until.unwrap_or(now.plus(BLOCKED_WAIT_MAX));
     let is_backlog = waiting.wait == Wait::Paused && !request.is_urgent();
+    // While a test is under way, `until` is not the pause's own end, and the mail waits only for the test's result.
     match waiting.pause {
-        // The two times differ while a test is under way. The mail then waits only for its result.
         Some(pause) if is_backlog && pause.is_for_a_quota() && pause.until == until.get() => {
-            until.plus(now.since(Millis::new(pause.created_at)))
+            let pause_age = now.since(Millis::new(pause.created_at));
+            until.plus(pause_age)
         }
         _ => until,
     }
@@ -179,8 +180,12 @@ pub(super) fn after_response(
 
 /// Turns a decision into the change to store.
 ///
-/// A pause may last for weeks, so a wait is cut short when the mail or its idempotency key expires. If the queue will
-/// redeliver the message, the relay is only a backstop and is scheduled one grace period later.
+/// A mail that waits gets two times:
+///
+/// - `due_at` is the end of its wait. A pause may last for weeks, so the wait is cut short when the mail expires or,
+///   for a request in doubt, when the provider forgets the idempotency key that makes a retry safe.
+/// - `relay_at` is when the relay queues the mail anew. After a wait of under a minute the queue redelivers the mail by
+///   itself, so the relay steps in only if that has not happened within a grace period.
 fn to_change(claimed: &ClaimedMail, decision: &Decision, history: &History, timing: &Timing) -> Change {
     let stays_in_doubt = history.is_in_doubt && decision.discards_request.is_none();
     let key_expires_at = stays_in_doubt.then(|| history.key_first_seen_at.plus(timing.key_lifetime.usable()));

@@ -11,8 +11,7 @@
 //! 3. *Finish* (one transaction): a mail that was found becomes `sent`, the others get the time of their next look-up,
 //!    and unused slots are returned. If the database's response is lost, the mail's row still shows the result.
 //!
-//! For each mail, step 2 yields a `SearchResult`, whose `SearchEnd` says how the search ended. Step 3 writes that as a
-//! `Finding`, and reads the mail's row back as `LookedUp`. The caller's `LookUpReport` combines the search and the row.
+//! Step 2 yields a `SearchResult` for each mail, from which its row's update and the caller's report are built.
 
 mod search;
 
@@ -29,8 +28,7 @@ use crate::mail::time::backoff::doubled;
 use crate::ports::database::DatabaseError;
 use crate::ports::{Field, Level, Log as _, World};
 
-/// The most look-ups of one mail by the relay: a mail that ten look-ups over days did not find will hardly appear. A
-/// look-up counts only if it asked the provider about this mail, and an operator's never does.
+/// The most look-ups of one mail by the relay: a mail that ten look-ups over days did not find will hardly appear.
 pub const LOOK_UPS_MAX: u32 = 10;
 /// The most calls of one look-up. An operator's look-up may need them all.
 ///
@@ -187,7 +185,7 @@ fn log_report(world: &impl World, report: &LookUpReport) {
 }
 
 impl SearchResult<'_> {
-    /// The code of the result, before anything is written.
+    /// The result for the operator log. It is chosen before step 3 shows whether a found mail can become `sent`.
     const fn operator_log_code(&self) -> &'static str {
         match &self.end {
             SearchEnd::Found(_) => "found",

@@ -88,10 +88,12 @@ impl Tokens<'_> {
     /// Traces `function(json, path, path, …)`, or with two arguments per path, `function(json, path, value, …)`.
     fn paths_of_call(&self, at: usize, arguments_per_path: usize) -> Option<Vec<Path>> {
         let arguments = self.arguments(at)?;
-        let paths = arguments[1..].iter().step_by(arguments_per_path);
-        paths
-            .map(|path| Some(self.path_of_expression(self.argument_end(at, 0)?)? + &self.steps(path.clone())?))
-            .collect()
+        let mut paths = Vec::new();
+        for path_argument in arguments[1..].iter().step_by(arguments_per_path) {
+            let json_source = self.path_of_expression(self.argument_end(at, 0)?)?;
+            paths.push(json_source + &self.steps(path_argument.clone())?);
+        }
+        Some(paths)
     }
 
     /// The steps that a JSON path or the right side of an arrow names.
@@ -148,7 +150,7 @@ impl Tokens<'_> {
                 let explicit_path = self.reads_at(table_at)?.pop();
                 let list = match explicit_path {
                     Some(path) => path,
-                    None => self.path_of_expression(self.column_definition_end(table_at, column)?)?,
+                    None => self.path_of_expression(self.argument_end(table_at, 0)?)?,
                 };
                 Some(list + "/*")
             }

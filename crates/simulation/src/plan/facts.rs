@@ -68,6 +68,7 @@ impl Fact {
             recipients: recipients.collect(),
             family: self.family,
             times: self.times.clone(),
+            // An app may name a send with an `id` of its own, which is unrelated to the fact's name.
             name: self.intent["id"].as_str().map(|id| format!("{} {id}", self.family)),
             files: list("attachments").map(|file| text(&file["content"])).collect(),
         }
@@ -126,15 +127,8 @@ fn build(
     let name = format!("fact {number}");
     let to = format!("{MARKER}.{number}@example.org");
     let mut intent = json!({ "family": family, "to": { "email": to, "name": format!("{MARKER} Ada") } });
-    // Add the family's key and content. `times::content` has them for the two families that test time constraints, and
-    // returns `None` for the others.
-    let timed_content = times::content(family, &name);
+    // Add the family's key and content.
     match family {
-        _ if timed_content.is_some() => {
-            let content = timed_content.expect("it is there");
-            let members = intent.as_object_mut().expect("an object");
-            members.extend(content.as_object().expect("an object").clone());
-        }
         "notice" => {
             intent["idempotencyKey"] = json!(name);
             intent["content"] = json!({ "subject": format!("{MARKER} of {name}"), "text": "Good news." });
@@ -168,10 +162,16 @@ fn build(
             }
         }
         _ => {
-            // The remaining families are those of web forms.
-            intent["key"] = json!({ "submissionId": name });
-            intent["data"] = json!({ "name": format!("{MARKER} Eve"), "email": "eve@example.org", "company": "Example",
-                "submittedAt": "today", "replyWithin": "a day" });
+            if let Some(content) = times::content(family, &name) {
+                // This is one of the two families that test time constraints.
+                let members = intent.as_object_mut().expect("an object");
+                members.extend(content.as_object().expect("an object").clone());
+            } else {
+                // The remaining families are those of web forms.
+                intent["key"] = json!({ "submissionId": name });
+                intent["data"] = json!({ "name": format!("{MARKER} Eve"), "email": "eve@example.org",
+                    "company": "Example", "submittedAt": "today", "replyWithin": "a day" });
+            }
         }
     }
     if let Some(at) = not_before {

@@ -1,14 +1,15 @@
--- Lets a corrected mail repeat the original's "secret", its one-time code or link, even if the app's name or settings
--- changed in between. It runs before a request's mails are stored.
+-- Keeps a mail's one-time code or link (its "secret") findable after the app's name or settings have changed. An app
+-- corrects a mail by submitting a new revision under the same idempotency key, and that must repeat the same code.
 --
--- Example: the app `shop` sends a code under the idempotency key `signup-7`. `letter_secrets` maps a hash of that key
--- (the column `fact`) to the mail (`existing`). After the app is renamed to `store`, the key has another hash, under
--- which a correction would not find the code. So this statement maps the new hash to the same mail.
+-- 1. The app `shop` sends a code. Its idempotency key has the hash X, and `letter_secrets` points X at that mail
+--    (`existing`). The column for the hash is called `fact`.
+-- 2. The app is renamed to `store`, which changes the key's hash to Y.
+-- 3. The app submits a correction (`requested`, an item of the JSON list :intents), which would find no code under Y.
+--    So this statement runs first, and points Y at `existing` too.
 --
--- Each item of the JSON list :intents is one `requested` mail. `secret_lookup_keys[0]` is a current hash of its key,
--- and `h` is each hash that the key may have had before.
+-- Y is `secret_lookup_keys[0]`. X is among `former_secret_lookup_keys`, the hashes that the key may have had before.
 --
--- {belongs_to_caller} is true if the mail `existing` belongs to the calling app.
+-- {belongs_to_caller} requires that `existing` is the calling app's mail, so that no app gets another's code.
 INSERT INTO letter_secrets (fact, outbox_id)
 SELECT requested.value ->> '$.secret_lookup_keys[0]', existing.id
 FROM json_each(:intents) requested, json_each(requested.value, '$.former_secret_lookup_keys') h

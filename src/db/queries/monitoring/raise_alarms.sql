@@ -3,17 +3,19 @@
 -- Each alarm has a `figure`, which is a count or a delay in ms. Whether this run reports it to the operators depends on
 -- the case:
 --
--- - A new alarm is reported at once, unless it `starts_silent`.
--- - An alarm for a queue error `starts_silent`, and `is_still_silent` until it has lasted from :late_since to :now.
--- - After a report, the `last_report_stands` for a day, or until the count has doubled. Then it is reported again. For
---   example, a count of 3 is reported, a rise to 5 is not, and a rise to 6 is.
+-- - A new alarm is reported at once.
+-- - The exception is 'queue_refuses', since a queue may recover by itself. That alarm stays silent until it is ten
+--   minutes old. :late_since is ten minutes ago.
+-- - A report stands for a day, or until the count has doubled from its lowest value since. Then the alarm is reported
+--   again. After a report of 3, a rise to 5 is not reported, but a rise to 6 is. So is a fall to 1 and a rise to 2.
 --
 -- These columns of `alarms` keep track:
 --
 -- - `since` is when the alarm was raised, and `seen_at` is when its condition last held.
 -- - `told_at` is when the alarm was last reported. Setting it to :now has this run report it.
 -- - `told_figure` is the lowest figure since that report.
--- - `unheard` tracks the post to ALARM_URL: 2 is not posted yet, 1 is failed, and 0 is nothing left to post.
+-- - `unheard` says whether the report must still be posted to the operators' webhook: 0 is no, 1 is yes because the
+--   post failed, and 2 is yes because it has not been tried.
 WITH measured (code, figure) AS MATERIALIZED (
   -- Each check gives a row such as ('dead_letters', 3). The checks come in groups, because a Durable Object allows only
   -- five terms in a compound SELECT.
@@ -29,7 +31,7 @@ raised AS (
     code = 'queue_refuses' AND (SELECT broker_error FROM relay_health) IS NOT :no_queue AS starts_silent
   FROM measured
   WHERE figure <> 0
-    -- These two figures are delays. A delay raises its alarm only if it began by :late_since.
+    -- These two figures are the delays of the oldest due mail and the oldest mail request. Under ten minutes is fine.
     AND (code NOT IN ('rows_late', 'letters_late') OR figure >= :now - :late_since)
     -- This figure counts the unreadable inputs in quarantine, and :quarantined_alarm_at is its threshold.
     AND (code <> 'input_parked' OR figure >= :quarantined_alarm_at)
@@ -53,7 +55,7 @@ SET
         ELSE :now
       END,
       CASE
-        -- An outstanding post stays outstanding.
+        -- An earlier report has yet to be posted.
         WHEN unheard IN (1, 2) THEN unheard
         WHEN last_report_stands OR is_still_silent THEN 0
         ELSE 2

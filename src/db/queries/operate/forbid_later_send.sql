@@ -1,10 +1,11 @@
--- Part of canceling the mail :id. Some mails cannot change to `canceled`, yet might still be sent later. This marks
--- them with the time of the cancellation (`called_off_at`), which forbids that:
+-- Makes the cancellation of the mail :id hold even if its status cannot change to `canceled`. The mail gets a mark
+-- instead (`called_off_at`), which forbids sending it later. There are two cases:
 --
--- - A mail that has failed, or that operators canceled in bulk. Without the mark, an operator could retry it.
--- - With :also_claimed, a mail that a Worker is sending right now, unless it shares a batch request with others. If
---   that Worker does not send it, the next one sees the mark and cancels it.
+-- - The mail has already ended, but an operator could retry it: it has failed, or was part of a bulk cancellation.
+-- - An app replaces the mail with a new one (:also_claimed is true) just while a Worker is sending it. If that Worker
+--   does not send it, the next one sees the mark and cancels it. A mail in a batch gets no mark, because the batch may
+--   have to be retried unchanged.
 --
--- The statement consists of two shared fragments. {mail_and_resends} lists the mail :id and those that operators sent
--- in its place. {forbid_later_send} is the UPDATE that sets the mark.
+-- Names in braces are replaced by files of src/db/fragments. {mail_and_resends} lists the mail :id and those that
+-- operators sent in its place. {forbid_later_send} is the UPDATE that marks the listed mails in these two cases.
 WITH {mail_and_resends} {forbid_later_send}

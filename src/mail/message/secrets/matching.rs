@@ -1,4 +1,4 @@
-//! Finds a secret in a text however it is written: `482913` matches `482 913` and `482&nbsp;913`.
+//! Finds a secret (a code or link) in a text however it is written: `482913` matches `482 913` and `482&nbsp;913`.
 //!
 //! Both are reduced to their letters and digits, after escapes are decoded. Each remaining byte of the text remembers
 //! where it came from, so that a match can be replaced in the original.
@@ -21,6 +21,14 @@ pub(super) struct Letter {
 }
 
 /// Returns the byte ranges of `text` that match `secret`, literally or after decoding. `letters` are those of `text`.
+///
+/// The looser a match is, the longer the secret must be, or ordinary text would match by chance:
+///
+/// | The match is | Example | Shortest secret |
+/// |---|---|---|
+/// | one or more whole words | `482` in `4 82` | any |
+/// | part of one word | `4829` in `x4829y` | `IN_WORD_BYTES_MIN` |
+/// | across words, and cuts into one | `48291375` in `x4829 1375` | `ACROSS_WORDS_BYTES_MIN` |
 pub(super) fn find_occurrences(secret: &str, text: &str, letters: &[Letter]) -> Vec<Range<usize>> {
     let mut ranges = Vec::new();
     if secret.len() >= IN_WORD_BYTES_MIN {
@@ -74,7 +82,8 @@ pub(super) fn letters(text: &str) -> Vec<Letter> {
     letters
 }
 
-/// Decodes all escapes. Returns the decoded bytes, and for each of them the offset in `text` at which it begins.
+/// Decodes all escapes. Returns the decoded bytes, and for each of them the offset in `text` at which it begins. For
+/// `a%2Fb`, these are `a/b` and `[0, 1, 4]`.
 fn decode(text: &str) -> (Vec<u8>, Vec<usize>) {
     let (mut bytes, mut starts) = (Vec::new(), Vec::new());
     for (at, byte) in text.bytes().enumerate() {

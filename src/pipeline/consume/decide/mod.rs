@@ -1,19 +1,28 @@
 //! Turns a provider's response into a `Decision` (the mail's next state) and a `Signal` for the circuit breaker, which
-//! pauses sending. It does no IO, and its result is final. The manual's reference has the same rules as a table.
+//! pauses sending. It does no IO.
 //!
-//! The main rule concerns a request that is *in doubt*, meaning that the provider may have accepted an earlier call. It
-//! may only be retried unchanged at the same provider, or the mail could arrive twice. Any other request can be
-//! discarded, so that the mail is rendered again, possibly for the fallback provider. A mail in doubt that cannot be
-//! retried safely ends as `unknown` (possibly sent).
+//! A mail is rendered into a provider *request*, which is stored for retries. The request is *in doubt* if the provider
+//! may have accepted an earlier call with it. It may then only be retried unchanged at the same provider, which
+//! recognises the repeat by its idempotency key. If that is impossible, the mail ends as `unknown` (possibly sent). Any
+//! other request can be discarded, so that the mail is rendered again, possibly for the fallback provider.
 //!
 //! For example, the primary provider is unreachable. On a first attempt nothing can have been sent, so the request is
 //! discarded and the mail goes to the fallback a second later. But if an earlier attempt timed out, the mail keeps its
 //! request and waits for the primary provider.
 //!
-//! The mail and the provider are judged separately. An invalid address fails the mail, but its signal, `MailRefused`,
-//! shows that the provider works. A wrong API key keeps the mail waiting, and signals `Fails`, which starts a pause.
-//! When the pause's time is up, one mail is sent as a test (a *probe*). `StillFails`, as after a timeout, only renews a
-//! probed pause and never starts one.
+//! When a pause's time is up, one mail is sent as a test (a *probe*). A *health check* tests the provider without
+//! sending a mail, but misses some faults.
+//!
+//! The signal judges the provider, whatever becomes of the mail:
+//!
+//! | Signal | Example | Meaning |
+//! |---|---|---|
+//! | `Accepted`, `MailRefused` | a sent mail, an invalid address | The provider works. |
+//! | `Fails` | a wrong API key | Start a pause. |
+//! | `StillFails` | a timeout that can be retried | Renew the pause if this was its probe, but start none. |
+//! | `Unexplained` | "550 Rejected" | Pause only after a series of these. |
+//! | `SlowDown` | a short rate limit | Hold back further calls briefly. |
+//! | `NoEvidence` | an earlier call is still in progress | Nothing was learnt. |
 
 mod case;
 mod refusals;
@@ -42,7 +51,7 @@ const OUTAGE_WAIT_MAX: Duration = Duration::from_secs(300);
 const PAUSE_MAX: Duration = Duration::from_secs(900);
 /// The initial extension of a pause whose probe failed with an error that would not start a pause by itself.
 const PROBE_PAUSE: Duration = Duration::from_secs(2);
-/// The longest such extension. It is short enough for the waiting mails to keep their queue messages.
+/// The longest such extension. It is under a minute, because a mail that waits longer has to be queued anew.
 const PROBE_PAUSE_MAX: Duration = Duration::from_secs(45);
 /// The cap on the back-off base of a mail that failed as a probe. It exceeds `PROBE_PAUSE`, so that another waiting
 /// mail probes next: this one may have caused the error.

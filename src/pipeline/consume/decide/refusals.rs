@@ -33,6 +33,7 @@ pub(super) fn after_permanent_refusal(code: Code, case: &Case) -> Decision {
         return Decision::with_new_request(DiscardReason::Refused, Outcome::Refused, code.as_str());
     }
     match (code, case.role, case.recipients) {
+        // The address does not exist, so no other provider could deliver the mail either.
         (Code::RecipientUnknown, ..) => failed,
         // The primary provider may still accept the mail.
         (_, Role::Fallback, _) => {
@@ -41,8 +42,8 @@ pub(super) fn after_permanent_refusal(code: Code, case: &Case) -> Decision {
         // The settings have replaced this provider since the request was stored, and the new one may accept the mail.
         // `FrozenAnew` means that a new request is stored for it.
         (_, Role::Former, _) => render_again(DiscardReason::Outdated, Cause::FrozenAnew),
-        // The provider does not report which recipient it suppresses. Retry without `cc` and `bcc`; if several `to`
-        // recipients remain, an operator has to find out.
+        // One recipient is on the provider's block list, and it does not say which. Retry without the carbon copies
+        // (`cc` and `bcc`). If several `to` recipients remain, an operator has to find out.
         (Code::SuppressedByProvider, _, Recipients::WithCcOrBcc) => {
             render_again(DiscardReason::Copies, Cause::CopiesLeftOut)
         }
@@ -77,6 +78,7 @@ pub(super) fn after_temporary_refusal(code: Code, blame: Blame, case: &Case, tim
     // Only the mail's own faults count towards its retry limit, or an outage would use up the attempts of good mails.
     // A refusal by the fallback does not count, because the primary provider may still accept the mail.
     let counts_against_mail = blame == Blame::Mail && !code.is_account_fault() && case.role != Role::Fallback;
+    // The usual wait doubles with each earlier attempt of the same sort, counted or uncounted.
     let usual_wait = if counts_against_mail {
         history.backoff(timing.backoff_base, history.attempt_count)
     } else if code.is_account_fault() && !case.role.has_fallback() {
@@ -91,20 +93,22 @@ pub(super) fn after_temporary_refusal(code: Code, blame: Blame, case: &Case, tim
     // `was_refused` means that this provider has refused the mail before, after which routing prefers the other one. If
     // the mail came back although that one is available, it cannot be sent there, and an early retry is useless.
     let came_back_anyway = case.was_refused && case.is_other_provider_available();
-    let (next, counts_as_attempt) = match case.other_provider_in {
-        Some(available_in) if !came_back_anyway => {
+    let can_switch_in = if came_back_anyway { None } else { case.other_provider_in };
+    let (next, counts_as_attempt) = match can_switch_in {
+        Some(available_in) => {
             let wait = usual_wait.min(available_in).max(SHORT_WAIT);
             // Retries that are brought forward do not count, or they would exhaust the limit within minutes.
             let is_early_retry = case.was_refused && wait < usual_wait;
             (Next::Waits(wait), counts_against_mail && !is_early_retry)
         }
-        _ if counts_against_mail && case.is_last_attempt => (Next::Ends(Status::DeadLetter), true),
-        _ => (Next::Waits(usual_wait), counts_against_mail),
+        None if counts_against_mail && case.is_last_attempt => (Next::Ends(Status::DeadLetter), true),
+        None => (Next::Waits(usual_wait), counts_against_mail),
     };
 
     // The stored request fixes the provider and the sender. Discard it if either may change: there is a fallback, or
     // the fault is not the mail's, and an operator may cure it by configuring another sender.
     let renders_again = case.role.has_fallback() || !counts_against_mail;
+    // A deferral concerns a recipient, as with greylisting.
     let refusal = if code == Code::DeferredByServer {
         Refusal::Deferral
     } else {
