@@ -67,7 +67,7 @@ const ON_ITS_WAY = ['scheduled', 'sent', 'delayed'];
 /**
  * Whether the check can stop polling its test mail. That is so if:
  *
- * - the provider refuses the recipient or sending is paused, and there is no fallback that could take the mail;
+ * - the provider refuses the recipient or sending stays paused, and there is no fallback that could take the mail;
  * - the mail has ended without being sent;
  * - the provider has reported a final delivery state, good or bad;
  * - the mail was sent, but the provider's events do not reach the Worker.

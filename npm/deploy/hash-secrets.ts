@@ -2,7 +2,7 @@
 // Worker would recognise neither a repeated request nor a suppressed (blocked) address.
 //
 // That can happen when a deleted Worker is deployed again, because its mails are still in the database at Turso. So
-// whenever that database has mails, `deploy` tests the two secrets against the newest one.
+// if the Worker lacks one of the two secrets, `deploy` tests those that it uploads against the newest mail.
 import { createHmac } from 'node:crypto';
 import { Failure } from '../lib/say.mjs';
 import type { Turso } from './database.ts';

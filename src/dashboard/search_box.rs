@@ -29,7 +29,7 @@ pub(super) async fn submit<W: World>(context: &PageContext<'_, W>) -> Response {
 ///
 /// - Nothing: to the word search.
 /// - A recipient: to that recipient's mails. The URL has the address's hash, and never the address.
-/// - An id or a key: to its mail, or to the list if it has several.
+/// - An id or a key: to its mail, or to the list if it has several. A key with an `@` always leads to its newest mail.
 ///
 /// In the last two cases the text may have been meant as words. The `prefers_word_search_…` functions decide that.
 pub(super) async fn redirect_to_result<W: World>(context: &PageContext<'_, W>) -> Response {

@@ -46,7 +46,7 @@ pub async fn record_replay(
             now,
             also_claimed = false
         ));
-        // If it is still waiting, end it as sent by another system.
+        // If it is still waiting, and has certainly not gone out, end it as sent by another system.
         transaction.add(query!("replays/mark_external", intents = recording.identities(), now));
     }
     // Store this request's counts, from which the totals are computed.

@@ -9,7 +9,7 @@
 //
 // - `bkp_…` awaits that backup, as in the move above.
 // - `any_…` awaits any backup, because the database was lost.
-// - `none_…` awaits nothing, because the user has chosen to start without the earlier mails.
+// - `none_…` awaits nothing, because the earlier database was empty, or the user has given up its mails.
 //
 // These rules imitate src/api/backup/; tests/package/team.test.mjs runs the real ones.
 import { RESERVATION } from '../../npm/deploy/api.ts';

@@ -49,6 +49,7 @@ pub const REQUIRED_SITUATIONS: &[&str] = &[
     "at once: a call to Cloudflare",
     "at once: died after the answer",
     "at once: ended by the platform",
+    // Urgent mails overtake the others, but do not starve them.
     "urgent: went past a backlog",
     "urgent: others got through a flood",
     // Several mails share one batched provider call.

@@ -38,7 +38,7 @@ json_lists!(Move);
 /// `needs_empty` is for a move without a backup, which would leave behind a mail that has just arrived. The call then
 /// also fails if the database is open and has data.
 ///
-/// `leave_mails_id` is set if the running Worker itself came to this database without a backup, by an earlier
+/// `leave_mails_id` is set if the running Worker itself came to this database without a backup, as by an earlier
 /// `deploy --leave-mails`. Such a Worker must not reopen a database that was closed before it came, since another may
 /// have sent those mails. Storing its id shows that this one was open until now, so it can reopen it if the move fails.
 pub async fn retire(

@@ -10,7 +10,7 @@ WHERE id IN (
     -- Operators can retry a mail that failed, or that they canceled in bulk ('purged'). The mark prevents that.
     o.status = 'failed'
     OR o.cause = 'purged'
-    -- An app may cancel or correct a mail while a Worker has claimed it (locked it for sending). :also_claimed marks
+    -- An app may replace or correct a mail while a Worker has claimed it (locked it for sending). :also_claimed marks
     -- such a mail too. If that Worker does not send it, the next Worker to pick it up cancels it.
     OR (
       :also_claimed

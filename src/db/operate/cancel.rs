@@ -29,8 +29,8 @@ pub struct Canceled {
     pub cause: String,
     /// True if this request changed its state.
     pub was_changed: bool,
-    /// True if the mail is part of a stored batch request to the provider. That request cannot be changed, so the mail
-    /// cannot be canceled alone.
+    /// True if the mail is part of a stored batch request to the provider. It cannot be canceled once the provider
+    /// may have accepted that request.
     pub is_in_batch: bool,
     /// The one state that the API shows for the mail and its copies together, such as `sent` if any of them was sent.
     pub reported_status: Status,

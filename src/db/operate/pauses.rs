@@ -10,7 +10,7 @@
 //!   then goes first, to test whether sending works.
 //!
 //! Lifting does not delete a pause. It makes the pause expire and resets its count of failures (`strikes`) to 0, and
-//! the row stays until a probe has succeeded.
+//! the row stays until a probe has succeeded. A single provider's lifted pause is also deleted by the cron job.
 
 use core::time::Duration;
 

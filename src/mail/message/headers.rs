@@ -146,7 +146,8 @@ pub(crate) fn is_of_ids_or_links(name: &str) -> bool {
 /// - The start of an escape that could encode one: a backslash, `%` (URLs), `=?` (MIME) or `&#` (HTML).
 /// - The start of JSON, which can refer to a mailing list that the service stores.
 ///
-/// Sealpost's own headers are exempt. They show whom a redirected mail was meant for, and no caller can set them.
+/// Headers of ids or links are exempt. So are Sealpost's own, which show whom a redirected mail was meant for, and
+/// which no caller can set.
 pub(crate) fn may_name_recipients(name: &str, value: &str) -> bool {
     let name = name.to_ascii_lowercase();
     let signs = ["@", "\u{ff20}", "\u{fe6b}", "\\", "%", "=?", "&#", "{", "["];

@@ -1,7 +1,7 @@
 //! Tests whether a paused provider has recovered, while its mails go through the fallback provider.
 //!
 //! There are two kinds of test. A *probe* is a real mail, which a broken provider might lose. A *health check*, which
-//! this module makes, is a request without a recipient. It risks no mail, and a working provider simply refuses it.
+//! this module makes, is a request without a recipient. It risks no mail, because nothing can be sent.
 //!
 //! Once a minute, the scheduled job reserves the pauses so that nobody else tests them, makes the calls, and stores the
 //! results. If it crashes in between, the reservations expire. A pause is identified by its *scope*, such as

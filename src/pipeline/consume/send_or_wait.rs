@@ -103,10 +103,10 @@ fn check_waits(request: &ProviderRequest, steps: &[NextStep<'_>], now: Millis) -
     Ok(())
 }
 
-/// Fails if the request's body must not be sent. The settings may have changed since it was frozen:
+/// Fails if the request's body must not be sent. Settings or suppressions may have changed since it was frozen:
 ///
 /// - A recipient is now forbidden. The request is discarded or, if it is in doubt, its mails end as `unknown`.
-/// - It is outdated, as after a change of the account at the provider. It is discarded too, but one in doubt is sent
+/// - It is outdated, as when one of its recipients is now suppressed. It is discarded too, but one in doubt is sent
 ///   unchanged, because the provider deduplicates only identical requests.
 ///
 /// An unusable body makes the mails dead letters, which wait for an operator.

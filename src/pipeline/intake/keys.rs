@@ -170,7 +170,8 @@ fn spaces_to_store_in(spaces: &KeySpaces) -> impl Iterator<Item = &str> {
     [&spaces.current].into_iter().chain(&spaces.stored).map(String::as_str)
 }
 
-/// Returns every order of the key's fields if the family no longer declares these fields, and otherwise nothing.
+/// Returns every order of the key's fields if the family no longer declares these fields. Returns nothing if it still
+/// does, or if there are too many fields to try every order.
 fn possible_field_orders(identity: &Identity, family: Option<&Family>) -> Vec<Identity> {
     if let Identity::Tuple(fields) = identity
         && family.is_none_or(|family| fields.iter().map(|(name, _)| name).ne(family.key_fields))

@@ -192,7 +192,7 @@ impl Provider for Cloudflare {
         let has_app_message_id = sent_headers.clone().count() < headers.len();
         let mut headers: BTreeMap<&str, String> = sent_headers.map(|(name, value)| (*name, value.to_string())).gather();
         // Our own header takes the place of the `Message-ID` that the mail would have had: the app's, or Sealpost's
-        // (`message_id`), which every mail has unless the setting `MESSAGE_ID_HEADER` is off.
+        // (`message_id`), which every other mail has unless the setting `MESSAGE_ID_HEADER` is off.
         if message_id.is_some() || has_app_message_id {
             headers.insert(ID_HEADER, format!("{outbox_id}.{environment}"));
         }

@@ -15,8 +15,8 @@ const IS_UNREFERENCED: &str = "NOT EXISTS (SELECT 1 FROM attachments a WHERE a.o
 /// else never (NULL).
 const REQUESTED_EXEMPT_FROM: &str = "iif(has_only_complaints, 0, NULL)";
 
-/// A bounce or complaint is *exact* if it says which of a mail's recipients it is about. With this bug, one that does
-/// not say so suppresses a recipient too.
+/// A bounce or complaint is *exact* if its provider always names the affected recipient. With this bug, one that may
+/// just repeat the mail's `to` suppresses that recipient too.
 const EVERY_EVENT_IS_EXACT: Rewrite = ("(r.is_exact OR ", "(true OR ");
 
 /// The opposite bug: it no longer counts that an event names its recipient.

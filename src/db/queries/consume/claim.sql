@@ -113,6 +113,6 @@ WHERE
   )
   -- If this statement is repeated after a lost response, it claims nothing more.
   AND NOT EXISTS (SELECT 1 FROM outbox WHERE claim_token = :token)
-  -- A request that tries to send its new mails at once, without the queue, passes :slot_by. It gets the mails only if
-  -- the provider's rate limit allows a call by that time.
+  -- A request that tries to send its new mails at once, without the queue, passes :slot_by unless one is urgent.
+  -- It then gets the mails only if the provider's rate limit allows a call by that time.
   AND (:slot_by IS NULL OR ({has_slot_in_time}))

@@ -12,8 +12,8 @@ reported_seq AS (SELECT {reported_mail_seq} FROM outbox o WHERE o.id = :id)
 SELECT
   target.id, target.status, target.cause,
   target.updated_at = :now AND target.cause = :cause AS was_changed,
-  -- A mail in a stored batch request to the provider cannot be canceled alone. A request is a batch unless its id is
-  -- the mail's own idempotency key.
+  -- A mail cannot be canceled once the provider may have accepted its batch request. A request is a batch unless its id
+  -- is the mail's own idempotency key.
   coalesce(target.request_id <> target.idempotency_key, 0) AS is_in_batch,
   reported.status AS reported_status, reported.cause AS reported_cause
 FROM mail
