@@ -11,9 +11,18 @@
 //! The notice key finds all revisions at once. A notice that came through `/v1/intents` or an earlier release has
 //! none, so the business keys of the likely revisions are tried too.
 //!
-//! Since an earlier revision, `KEY_SECRETS` may have been rotated, or a change of the app's settings may have given it
-//! another *key space*, the namespace that is part of each hash. Each key is therefore computed for every space and
-//! secret.
+//! Each hash also covers a namespace, the *key space*. Since an earlier revision, the secret may have been rotated, or
+//! new settings may have given the app another space. Each key is therefore looked up with every secret and in all of
+//! the app's `KeySpaces`. For the app `shop`, whose token has the id `9f86`, and a kind of mail `renewal`, they are:
+//!
+//! | Field | By default | If `shop` is confined to its own mails | The notice key is stored there |
+//! |---|---|---|---|
+//! | `current` | `renewal`, as for other apps | `shop/renewal` | yes |
+//! | `stored` | none | `9f86/renewal` | yes, to be found if `shop` is renamed |
+//! | `lookup_only` | `shop/renewal`, `9f86/renewal` | none | no |
+//! | `shared` | none | `renewal` | no |
+//!
+//! `former()` lists the spaces of the last three rows.
 
 use crate::config::{Config, KeySpaces, Owners};
 use crate::db::intake::revisions::RevisionKey;
@@ -59,13 +68,12 @@ fn keys_in_space(
     spaces: &KeySpaces,
     space: &str,
 ) -> Vec<RevisionKey> {
-    // `spaces.stored` are named after the app's tokens, so a key stored there is found even if the app is renamed.
     let stores_notice_keys = space == spaces.current || spaces.stored.iter().any(|other| other == space);
     let to_look_up = |key| RevisionKey {
         key_group,
         key,
         secret_id: None,
-        // In a space that apps share, the database ignores the notices of other apps.
+        // A confined app must not cancel other apps' notices, so the database ignores those in the `shared` space.
         is_shared: spaces.shared.as_deref() == Some(space),
     };
     // Each secret gives one key for each spelling of the fields: the normalised one, and the app's if it differs.

@@ -157,36 +157,42 @@ async fn a_subject_that_has_an_address_finds_its_mail() {
 #[tokio::test]
 async fn a_right_and_a_wrong_guess_at_hidden_text_get_the_same_response() {
     let mut world = TestWorld::new().await;
-    // Four mails contain the code 481516. Two are recorded before notices become `sensitive` (hidden from operators),
-    // one afterwards, and one has the code in a secret link.
+    // An operator must not be able to confirm a guess at the one-time code 481516, which four mails contain. The first
+    // two are recorded before notices become `sensitive` (hidden from operators), so their stored search texts have the
+    // code from the subject. The first also has it in its idempotency key.
     let code_in_key = record(&world, "otp-481516", "ada@example.com", "Code 481516").await;
-    let old = record(&world, "old", "ada@example.com", "Code 481516").await;
+    let code_in_old_text = record(&world, "old", "ada@example.com", "Code 481516").await;
     let original_policy = std::mem::replace(
         &mut world.config.policy,
         policy_with(|family| family.sensitive = family.name == "notice"),
     );
+    // The third is sensitive from the start, so its subject must never get into its search text.
     record(&world, "new", "ada@example.com", "Code 481516").await;
+    // The fourth is not sensitive. It has the code in a secret link, which its idempotency key repeats.
     let mut with_secret = crate::message::mail_with_secret_link();
     with_secret["secret"]["cancelUrl"] = json!("https://example.com/481516");
     with_secret["idempotencyKey"] = json!("a https://example.com/481516");
     let code_in_link = world.record(&[with_secret]).await.remove(0);
     let restore_stale_texts = async || {
-        // Restore search texts that still contain the code, because a search removes it from them. A leading
-        // U+001F marks a text that was built while its mail was not sensitive.
+        // A search rebuilds outdated search texts, so put them back for each query. A leading U+001F marks a text that
+        // was built while its mail was not sensitive. The texts without a mark stand for those of an earlier release.
         store_text(&world, &code_in_key, "\u{1f}ada@example.com code 481516").await;
-        store_text(&world, &old, "ada@example.com code 481516").await;
+        store_text(&world, &code_in_old_text, "ada@example.com code 481516").await;
         store_text(&world, &code_in_link, "ada@example.com code 481516").await;
     };
     for path in ["/v1/mails/find", "/v1/mails/search"] {
         for guess in [
+            // These would match an outdated search text: a part of the code, and all of it with the recipient.
             "48",
             "ada 481516",
+            // These would match the first mail's key: as typed, and once the `#` is stripped.
             "otp-481516",
             "#otp-481516",
+            // This is the fourth mail's key with a zero-width space in it. No key may find a mail that has a secret.
             "a https://example.com/48\u{200b}1516",
         ] {
             let mut responses = Vec::new();
-            // Compare the response and the number of database requests for the right guess and a wrong one.
+            // The number of database requests must be equal too, or the response time would reveal the right guess.
             for query in [guess.to_owned(), guess.replace("48", "49")] {
                 restore_stale_texts().await;
                 world.transport.reset_round_trips();

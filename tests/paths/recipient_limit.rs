@@ -48,7 +48,8 @@ async fn record_and_check_limit(world: &TestWorld, intents: &[Json]) -> Vec<bool
 }
 
 #[tokio::test]
-async fn an_excess_mail_is_suppressed_and_reported_and_an_operator_can_send_it() {
+async fn an_excess_mail_is_suppressed_and_reported_and_an_operator_can_send_a_copy() {
+    // `sensitive` hides the content from operators, as for a password reset. They can send the copy even then.
     let world = TestWorld::with(limited_with(2, |family| family.sensitive = true)).await;
     // The first read starts the app's event feed.
     ok(world.get("/v1/events", APP).await);
@@ -72,7 +73,8 @@ async fn an_excess_mail_is_suppressed_and_reported_and_an_operator_can_send_it()
 
     let id = over_limit["id"].as_str().unwrap();
     let explained = ok(operator_get(&world, &format!("/v1/explain/{id}")).await);
-    // `may` lists the actions that the explanation offers to an operator.
+    // `may` lists remedies for this mail, such as lifting a block on its address. There is none: it stays suppressed,
+    // and the copy that the operator sends below is a new mail.
     assert_eq!(
         [&explained["why"], &explained["may"]],
         [&json!("recipient_limit"), &json!([])]
@@ -201,6 +203,8 @@ async fn each_to_recipient_has_their_own_limit_and_cc_and_bcc_have_none() {
         mail["bcc"] = "archive@example.com".into();
         mail
     };
+    // The first mail uses up the limits of Ada and the team. The second thus leaves out the team, and the third has
+    // nobody left in `to`. The fourth passes, because Eve has only been in `cc`.
     let batch = json!([
         mail("ada", "team"),
         mail("bo", "team"),
@@ -215,6 +219,7 @@ async fn each_to_recipient_has_their_own_limit_and_cc_and_bcc_have_none() {
     assert_eq!(world.statuses(&ids).await, ["sent", "sent", "suppressed", "sent"]);
     let mails_per_person = ["team@", "archive@", "eve@"]
         .map(|address| sent_mails_contain(&world, address).iter().filter(|has| **has).count());
+    // The team gets the first mail, the archive the first two, and Eve those two and her own.
     assert_eq!(mails_per_person, [1, 2, 3]);
     assert_eq!(world.mail_details(&ids[1]).await["recipientsLeftOut"], 1);
     let explained = ok(operator_get(&world, &format!("/v1/explain/{}", ids[1])).await);
@@ -232,7 +237,7 @@ async fn each_to_recipient_has_their_own_limit_and_cc_and_bcc_have_none() {
 }
 
 #[tokio::test]
-async fn resends_api_names_the_limit_beside_the_id_also_in_a_repetition() {
+async fn the_emails_api_names_the_limit_beside_the_id_also_in_a_repetition() {
     let mut world = TestWorld::with(config_with_hourly_limit(1)).await;
     let mut mail = email("ada");
     mail["tags"] = json!([{ "name": "sealpost_family", "value": "notice" }]);

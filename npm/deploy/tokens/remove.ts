@@ -4,8 +4,11 @@
 // mails from other apps. So `token remove shop` leaves a placeholder: the same name and rules, with a hash that no
 // token has. `token remove shop.removed` deletes that too.
 //
-// A secret holds either one token with its own rules, or a list of tokens. Settings in wrangler.toml can also refer to
-// a token by name, and its `namedIn` lists those. Without `--env`, the command acts on the local development Worker.
+// A secret holds either one token with its own rules (`ownRulesOf`), or a list of tokens. Settings in wrangler.toml can
+// also refer to a token by name, and its `namedIn` lists those. One of them, PRODUCER_RULES, can replace an app's own
+// rules. A token's `rules` are those in force, from either source, but only its own rules are deleted with it.
+//
+// Without `--env`, the command acts on the local development Worker.
 import { droppedRules } from '../../lib/parser.mjs';
 import { Failure } from '../../lib/say.mjs';
 import { formatTable, REMOVED } from './list.ts';
@@ -35,15 +38,17 @@ export async function removeToken({ name = '', env, wait = '0' }: Options): Prom
   const remainingTokens = items.filter(({ hash }) => hash !== token.hash);
   // Several secrets may hold the same token, which is then listed once for each.
   let entries = items.filter(({ hash }) => hash === token.hash);
-  // The local Worker ignores settings that name a missing token, so they need not affect the removal. They still apply
-  // to an app with a service binding, which can send without a token.
+  // A deployed Worker takes a setting that names a missing token for a typo, so below, `namedIn` can lead to a
+  // placeholder or a refusal. The local Worker ignores such a setting, so `namedIn` is emptied to avoid both. An app
+  // with a service binding keeps it, because that app can send without a token, and its settings still apply.
   if (!env) entries = entries.map((entry) => (hasServiceBinding(entry) ? entry : { ...entry, namedIn: [] }));
   for (const entry of entries) checkRemovable(store, entry, remainingTokens, secretNames);
 
   const placeholders = [];
   for (const entry of entries) {
     if (!needsPlaceholder(entry, remainingTokens)) continue;
-    // If the user removes a placeholder that is still needed, warn instead of making another.
+    // Removing a placeholder gives up its rules. The user may want that, so it only gets a warning. `checkRemovable`
+    // has already refused a removal that would leave a setting with an unknown name, which can lock out other tokens.
     if (isPlaceholder(entry)) report(placeholderWarning(store, entry, remainingTokens));
     else placeholders.push(placeholderOf(entry));
   }

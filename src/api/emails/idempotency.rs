@@ -5,15 +5,16 @@
 //! *fingerprint*, a hash of the whole request. A different request with the same key thus always conflicts at number 0.
 //!
 //! A *permissive* batch is recorded without its invalid mails, so a mail's *number* can differ from its *position* in
-//! the request. The fingerprints then include the positions, so that the first response can be rebuilt:
+//! the request. So that the first response can be rebuilt, each fingerprint is then made from the text
+//! `HASH {position} of {count of recorded mails}`. Here four mails are requested, and two are recorded:
 //!
 //! | Position | Number and key | Fingerprint made from |
 //! |---|---|---|
 //! | 0 | `0 KEY` | `HASH 0 of 2` |
-//! | 1 (invalid) | | |
-//! | 2 | `1 KEY` | `HASH 2 of 2` |
+//! | 1 and 2 (invalid) | | |
+//! | 3 | `1 KEY` | `HASH 3 of 2`: position 3, and one of 2 recorded mails |
 //!
-//! A repetition does not record the missing mail, even if changed settings would accept it.
+//! A repetition does not record the missing mails, even if changed settings would accept them.
 
 use std::sync::Arc;
 
@@ -144,13 +145,13 @@ impl KeyedRequest {
             .unwrap_or_default())
     }
 
-    /// Finds the position in this request of each mail that is stored under its key. The mail's fingerprint is one of:
+    /// Finds the position in this request of each mail that is stored under its key. There are four cases:
     ///
-    /// - This request's, without a position. Usually the whole request was recorded, and the position is the number.
-    ///   But earlier releases stored no positions for a partial batch either, so the first possible position with the
-    ///   same recipient is preferred.
-    /// - This request's, with a position. That cannot be read from a hash, so each possible position is tried.
-    /// - Another request's, because the caller has reused the key. The result is then `None`.
+    /// 1. The whole request was recorded. The fingerprint has no position, and the only candidate is the mail's number.
+    /// 2. An earlier release recorded a part of it, and put no position in the fingerprint. The mail gets the first
+    ///    candidate position that has its recipient or, failing that, the earliest.
+    /// 3. This release recorded a part of it. The position cannot be read from a hash, so each candidate is tried.
+    /// 4. The caller has reused another request's key. No fingerprint matches, and the result is `None`.
     fn assign_positions(
         &self,
         config: &Config,
@@ -166,11 +167,13 @@ impl KeyedRequest {
         for (number, row) in rows.into_iter().enumerate() {
             let mut candidates = earliest..=number.saturating_add(left_out_count);
             let position = if self.has_fingerprint(config, &row, NO_POSITION) {
+                // Cases 1 and 2.
                 recipient_hashes
                     .iter()
                     .find(|hash| candidates.contains(&hash.position) && hash.value == row.recipient_hash)
                     .map_or(earliest, |hash| hash.position)
             } else {
+                // Case 3, or case 4 if no candidate matches.
                 candidates.find(|&candidate| {
                     let suffix = self.position_suffix(candidate, recorded_count);
                     self.has_fingerprint(config, &row, &suffix)

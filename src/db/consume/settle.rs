@@ -2,12 +2,8 @@
 //!
 //! An outcome can affect other mails too. If the provider is down, for example, sending is paused for a *scope*: all
 //! mail, one kind of mail, or one provider. When the pause expires, one trial call (the *probe*) goes out. If the probe
-//! fails, the pause is renewed for twice as long. If it succeeds, the pause ends.
-//!
-//! Two groups of waiting mails are then *woken* (made due at once), each by its own statement:
-//!
-//! - `wake_for_provider` wakes those whose retry waits for the provider to recover.
-//! - `wake` wakes those that were put aside because their kind of mail, or all mail, was paused (`Cause::Paused`).
+//! fails, the pause is renewed for twice as long. If it succeeds, the pause ends, and the mails that waited for it are
+//! *woken*: made due at once.
 
 use super::change::{self, Change};
 use super::mail_states::MailState;
@@ -62,8 +58,8 @@ pub(super) struct SettleStatements {
     ended_scopes: Option<Handle<String>>,
     is_new_pause: Vec<Handle<bool>>,
     alarm: Option<PauseAlarm>,
-    /// Whether `wake` must run, which it must in two cases. After a probe, the pause may be over. And a mail that is
-    /// put aside now may wait for a pause that somebody has ended since this Worker read it.
+    /// Whether `wake_unpaused_mails` may find any, which it can in two cases. After a probe, the pause may be over. And
+    /// a mail that is put aside now may wait for a pause that somebody has ended since this Worker read it.
     may_have_mails_to_wake: bool,
     /// The ids of the mails that were made due.
     woken: Vec<Handle<String>>,
@@ -100,6 +96,12 @@ impl SettleStatements {
             });
         }
 
+        // A waiting mail is woken in one of two ways, depending on its cause:
+        //
+        // - It waits for a provider that is down or refuses mails. It is woken here, as a pause ends, without checking
+        //   for other pauses. Otherwise it would sleep until its next retry although the provider has recovered.
+        // - It was put aside because its kind of mail, or all mail, was paused (`Cause::Paused`). It is woken only if
+        //   neither is paused any more, which `wake_unpaused_mails` checks after all pauses have been written.
         let wake_provider_mails = |scope: &String| transaction.fetch(wake_for_provider(scope, now));
         let woken = scopes_to_end.iter().map(wake_provider_mails).collect();
         let ended_scopes = (!scopes_to_end.is_empty())
@@ -126,8 +128,8 @@ impl SettleStatements {
         }
     }
 
-    /// Makes mails due again that no pause holds any more. Call it last, so that it sees the pauses and probes that the
-    /// same transaction starts.
+    /// Wakes the mails with `Cause::Paused` that no pause holds any more. Call it last, so that it sees the pauses and
+    /// probes that the same transaction starts.
     pub(super) fn wake_unpaused_mails(&mut self, transaction: &mut TransactionBuilder, now: Millis) {
         if self.may_have_mails_to_wake {
             self.woken.push(transaction.fetch(wake(None, now)));

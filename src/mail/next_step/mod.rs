@@ -110,8 +110,10 @@ fn reason_to_stop(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> Opti
     // since. In the second case that happens only once the mail is due.
     let needs_a_request = mail.request_sha256.is_none() || (is_due && !settings.keeps_request_of(mail));
 
-    // A mail in a batch that may have been accepted must stay in it, so that the batch can be retried unchanged.
-    let can_be_stopped = !mail.must_be_repeated_for_others();
+    // Stopping one mail of a batch that may have been accepted leaves all its mails `unknown`, because the batch can
+    // only be retried unchanged. A cancellation or suppression is not worth that, and comes too late, except for bulk
+    // mail. The other reasons below still apply: a mail must not go out after its deadline, for example.
+    let can_cancel_or_suppress = !mail.must_be_repeated_for_others();
     // An operator's resend is a separate mail, and `copied_recipients` counts the recipients of this mail who got one.
     // The list `recipients` is empty for a mail to one person, so any resend of such a mail is a resend to all.
     let was_resent = mail.copied_recipients > 0 && !mail.may_have_been_accepted();
@@ -127,10 +129,10 @@ fn reason_to_stop(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> Opti
     } else if was_resent_to_all {
         // The mail is the original, and an operator's resend has taken its place.
         Some((Status::Canceled, Cause::ReplacedByCopy))
-    } else if can_be_stopped && mail.called_off_at.is_some() {
+    } else if can_cancel_or_suppress && mail.called_off_at.is_some() {
         // The app canceled the mail while a consumer was processing it.
         Some((Status::Canceled, Cause::CanceledByProducer))
-    } else if can_be_stopped && conditions.suppression_of(mail, now).is_some() {
+    } else if can_cancel_or_suppress && conditions.suppression_of(mail, now).is_some() {
         Some((Status::Suppressed, Cause::RecipientSuppressed))
     } else if mail.not_after.is_some_and(|end| end <= now.get()) {
         Some((Status::Expired, Cause::WindowMissed))
@@ -142,7 +144,8 @@ fn reason_to_stop(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> Opti
         // The Worker crashed too often while processing only this mail, so the mail is probably the cause.
         Some((Status::DeadLetter, Cause::ClaimsExhausted))
     } else if needs_a_request && !settings.can_render(mail) {
-        // The deployed version lacks the mail's family or template.
+        // The deployed version lacks the mail's family or template. "Unclaimed" means that no code is there to render
+        // the mail, and has nothing to do with a consumer's claim.
         Some((Status::DeadLetter, Cause::OutboxIdUnclaimed))
     } else {
         None

@@ -29,8 +29,7 @@ pub(super) enum Obstacle<'a> {
 ///
 /// - The mail has already been handled or has ended, as when an app repeats an old request. Its stored state is the
 ///   answer.
-/// - The queue consumer has yet to handle it, so `next_step` predicts its decision. A prediction is never reported
-///   as `Stopped`, because even a suppression may be lifted before the mail's turn.
+/// - The queue consumer has yet to handle it, so `next_step` predicts its decision.
 pub(super) fn obstacle<'a>(
     intent: &Intent,
     new: &NewIntent,
@@ -56,19 +55,22 @@ pub(super) fn obstacle<'a>(
         bulk: new.bulk,
         ..Mail::default()
     };
-    // Recipients are checked only for a mail that is about to go out. Any other mail is passed to `next_step` without
-    // them, so that no suppression matches.
-    let is_queued_and_due = new.is_queued_by_request() && row.not_before.is_none_or(|at| at <= now.get());
-    if is_queued_and_due {
+    // A suppression counts only when the mail's turn comes, so today's says little about a mail for next week. `mail`
+    // therefore has no recipients so far, and matches no suppression. It gets them only if its turn is now: this
+    // request puts it on the queue, and it is due.
+    let is_its_turn = new.is_queued_by_request() && row.not_before.is_none_or(|at| at <= now.get());
+    if is_its_turn {
         mail.recipient_hash.clone_from(&new.recipient_hash);
         mail.recipients.clone_from(&new.recipients);
     }
     match next_step(&mail, conditions, now) {
+        // `Stopped` would tell the app that the mail has ended. But it still goes out if the suppression is lifted
+        // before the consumer gets to it.
         NextStep::Stop(Status::Suppressed, cause) => Some(Obstacle::Waits(cause.as_str())),
         NextStep::Wait(waiting) => Some(Obstacle::Waits(waiting.wait.entry().cause.as_str())),
         NextStep::NotDue(Why::WaitsForRateLimit, _) => Some(Obstacle::Waits(Cause::RateLimited.as_str())),
         NextStep::NotDue(..) => Some(Obstacle::Waits(SCHEDULED)),
-        NextStep::Send(_) if is_queued_and_due => {
+        NextStep::Send(_) if is_its_turn => {
             // `next_step` does not apply `ALLOWED_RECIPIENTS`, so check here that it leaves a recipient.
             let suppressed = conditions.suppressed_positions(&mail, now);
             let allowed = intent
@@ -79,6 +81,8 @@ pub(super) fn obstacle<'a>(
                 .is_none()
                 .then_some(Obstacle::Waits(Cause::RecipientNotAllowed.as_str()))
         }
+        // Suppression is the only stop that is predicted. Most others depend on fields that `mail` lacks here, such as
+        // its deadline and earlier attempts.
         NextStep::Send(_) | NextStep::Stop(..) | NextStep::Nothing => None,
     }
 }

@@ -13,8 +13,12 @@ WHERE o.first_copy_provider IS NOT NULL
   OR (
     -- Case 2: the mail was sent, or may have been, since an operator's verdict of "not sent" can be wrong.
     (o.status = 'sent' OR o.cause = 'verdict_not_sent')
-    -- It is skipped only if it certainly had no old link. A request to the provider that has none is marked by copying
-    -- the start of its hash to `standalone_request`. Earlier releases never write that column, so after one of them has
-    -- rendered the mail, the mark is NULL or belongs to another request.
+    -- A request to the provider that is free of old links is marked in `standalone_request`. The mark is the start of
+    -- the request's hash, because a plain flag would stay set if, after a rollback, an earlier release replaced the
+    -- request. The comparison has three results:
+    --
+    -- - TRUE: the mail's last request is the marked one. Skip the mail.
+    -- - FALSE: the marked request was replaced by one that may have an old link. Save the row.
+    -- - NULL: the mark or the hash is missing, so the link may be old. Save the row.
     AND (o.standalone_request = substr(o.request_sha256, 1, 8)) IS NOT TRUE
   )

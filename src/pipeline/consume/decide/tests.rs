@@ -25,7 +25,8 @@
 //! - `Fails 5s..300s`: sending pauses for 5 s, growing to 300 s. With `mail_probe=180s`, health checks might miss the
 //!   fault, so a real mail tests the provider after 180 s.
 //! - `StillFails` only renews a pause, and `SlowDown` is a short rate limit.
-//! - `Unexplained` and `UnexplainedAgain`: a mail's first and a later refusal with no clear cause.
+//! - `Unexplained`: a single mail's first refusal with no clear cause. A series of these pauses sending.
+//!   `UnexplainedAgain` is any other such refusal: a later one, or that of a batch.
 //!
 //! The jitter is zero, so back-offs start at 5 s (30 s for a fault of the account) and double with each attempt.
 
@@ -183,7 +184,9 @@ fn each_response_has_one_decision() {
             ("", "refused: Ends(Failed) bad_request counted; MailRefused"),
             // Earlier calls sent the same malformed bytes, which removes the doubt.
             ("batch in_doubt", "refused: Waits(1s) bad_request discard=Refused proven_unsent; MailRefused"),
+            // The provider that has replaced this one may accept the mail, so a new request is stored ("frozen anew").
             ("former_provider in_doubt", "refused: Waits(1s) frozen_anew discard=Outdated proven_unsent; NoEvidence"),
+            // Evidence of an acceptance keeps the doubt, so the batch cannot be split.
             ("batch in_doubt shows_acceptance", "refused: Ends(Failed) bad_request counted; MailRefused"),
         ]),
         // `Declined` may be temporary, and concerns only this mail.
@@ -196,9 +199,11 @@ fn each_response_has_one_decision() {
             ("last_attempt primary other_free",
              "refused: Waits(1s) security_error counted discard=Outdated refusal=ForNow; MailRefused"),
             ("last_attempt fallback", "refused: Waits(5s) security_error discard=Outdated refusal=ForNow; MailRefused"),
-            // It came back although the other provider is free, so that one is no reason to hurry.
+            // After a refusal, a mail goes to its other provider if it can. This one went to the primary again although
+            // the other is free, so it cannot switch. It gets the usual 5 s instead of the 1 s for a switch.
             ("refused_before primary other_free",
              "refused: Waits(5s) security_error counted discard=Outdated refusal=ForNow; MailRefused"),
+            // Here a pause kept the mail from switching, so it is retried as soon as that ends.
             ("refused_before fallback other_paused",
              "refused: Waits(3s) security_error discard=Outdated refusal=ForNow; MailRefused"),
         ]),
@@ -214,6 +219,7 @@ fn each_response_has_one_decision() {
              "refused: Waits(5s) refusal_unexplained discard=Outdated refusal=ForNow; Unexplained 60s..60s mail_probe=180s"),
             ("primary other_free",
              "refused: Waits(1s) refusal_unexplained discard=Outdated refusal=ForNow; Unexplained 60s..60s mail_probe=180s"),
+            // One bad mail can get a whole batch refused, so this does not count as a first refusal of each of them.
             ("batch",
              "refused: Waits(1s) refusal_unexplained discard=Refused; UnexplainedAgain 60s..60s mail_probe=180s"),
             ("refused_before 8_uncounted",
