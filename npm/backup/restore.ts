@@ -50,7 +50,7 @@ export async function restore(options: Record<string, string>): Promise<void> {
  * Both a restore and `--reopen` end by opening the database. For a Worker that reports `isClosed`, this is refused in
  * three cases:
  *
- * - The mails have moved to another database. If this one were opened too, both would send them.
+ * - The mails have moved to another database (see src/api/backup/phase.rs), so both databases would send them.
  * - The mails may have moved, and the Worker's release is too old to say whether they have.
  * - The Worker refuses mail only because it was deployed to await a backup. The database itself was never closed, and
  *   has live data that a restore would overwrite.

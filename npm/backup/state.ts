@@ -1,11 +1,8 @@
 // The Worker's report on its database (`POST /v1/backup/state`), from which `deploy`, `check`, `backup` and `restore`
 // decide what is safe.
 //
-// A *closed* database accepts no mail. A *move* from database A to database B has three steps:
-//
-// 1. A is closed and backed up, so that the backup lacks nothing.
-// 2. A Worker version that uses B is deployed, with that backup's id in `AWAITED_BACKUP`. It accepts no mail yet.
-// 3. The backup is restored into B, and the Worker accepts mail again.
+// A *closed* database accepts no mail. A *move* takes the mails to another database in a backup, whose id the new
+// version of the Worker gets in `AWAITED_BACKUP`. src/api/backup/phase.rs explains moves.
 
 /**
  * If the old database was lost, no final backup of it exists. `AWAITED_BACKUP` then has this prefix, which means that

@@ -4,7 +4,7 @@
 //
 // Usually the database stays the same, and there is nothing to do. The other cases are:
 //
-// - A move: wrangler.toml names another database, and the mails follow in a backup (move.ts).
+// - A move: wrangler.toml names another database, and the mails follow in a backup (see src/api/backup/phase.rs).
 // - A loss: the database was deleted, so the new version refuses mail until some backup is restored.
 // - The user abandons the database (`abandonFlag`): `--leave-mails` starts without its mails, and `--await-backup`
 //   declares it lost.

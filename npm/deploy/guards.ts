@@ -3,6 +3,12 @@
 //
 // To prevent that, `deploy` compares wrangler.toml (`environment`) with the deployed version (`running`). For example,
 // it refuses to switch to another R2 bucket while stored mails have attachments in the present one.
+//
+// wrangler.toml names the database of the new version: a Durable Object, or one at the service Turso. In the first case
+// `turso` is absent. In the second it describes that database, even if `running` still uses another.
+//
+// `awaitsBackup(startCondition)` says that the new version accepts mail only after a restore, as in a move between
+// databases. src/api/backup/phase.rs explains moves.
 import { Failure } from '../lib/say.mjs';
 import { isReservation, isSealpost } from './api.ts';
 import type { DatabasePlan } from './database-plan.ts';
@@ -96,6 +102,7 @@ Remove that entry. It may come back once the mails have been restored into Turso
 
 /** Whether the mails that the new version takes over may have attachments in R2. */
 export function mayHaveFiles({ environment, running, abandonFlag, turso }: Facts): boolean {
+  // The new version's database is at Turso, and already has such mails.
   if (turso?.hasFiles) return true;
   const keepsDatabase = running?.database === environment.database;
   // The mails stay at Turso, where no files were found.

@@ -1,7 +1,6 @@
 // The messages with which `deploy` refuses a change of database that could lose or repeat mails.
 //
-// A safe change is a *move*. `backup --close` *closes* the old database, so that it accepts and sends no more mail, and
-// saves it. `deploy` then switches to the new database, and `restore` loads the backup into that.
+// A safe change is a *move*, which src/api/backup/phase.rs explains. A *closed* database accepts and sends no mail.
 import { Failure } from '../lib/say.mjs';
 import { type DatabaseChange, isSameOrCopy } from './move.ts';
 

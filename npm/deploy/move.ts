@@ -1,15 +1,11 @@
-// Plans a move: wrangler.toml names the database B, and the deployed version of the Worker (`running`) uses A. The two
-// must never be open at once, because both would send the waiting mails. So a move takes three commands:
+// Plans `deploy`'s part of a move: wrangler.toml names a new database, and the deployed version of the Worker
+// (`running`) uses the old one. src/api/backup/phase.rs explains moves and their phases, with an example.
 //
-// 1. `backup --close` closes A, and saves it as the backup `bkp_1`.
-// 2. `deploy` retires A, which means that no earlier version can reopen it. It then uploads a version with B that
-//    refuses mail until it has `bkp_1`. That id is the version's `startCondition`.
-// 3. `restore` loads `bkp_1`, and opens B.
+// If no plan is safe, `refuse` throws. Otherwise the main parts of the plan are:
 //
-// Without step 1, `deploy` refuses (`refuse` throws), unless A is empty.
-//
-// Each version has an `epoch`, a number that grows with each change of database. Retiring A stores the new epoch in it.
-// If the Worker is then rolled back, the earlier version finds an epoch above its own, and leaves A closed.
+// - `retireCondition`: what must hold for the old database to be *retired*, so that no earlier version can reopen it.
+// - `startCondition`: what must be restored into the new database before the new version accepts mail.
+// - `epoch`: a number that grows with each change of database.
 import { phaseOf } from '../backup/state.ts';
 import type { DatabasePlan } from './database-plan.ts';
 import type { Facts } from './facts.ts';
@@ -25,7 +21,7 @@ export type DatabaseChange = Facts & { running: WorkerVersion };
 
 /** When the Worker may retire its database. Without either member, the database must be empty. */
 export interface RetireCondition {
-  /** The id of a backup that must still have all its mails. */
+  /** What the Worker must still report as `expects`: the id of the backup with all the mails, or `any_…` if lost. */
   backup?: string;
   /** The user has chosen to give its mails up. */
   force?: true;
@@ -45,8 +41,8 @@ export function planMove(change: DatabaseChange): DatabasePlan {
       // from here, so `verifiesAddress` has the deployment rule that out first.
       if (!isSameOrCopy(change) || running.name !== environment.workerName) refuse(change);
       return { epoch: runningEpoch(change), verifiesAddress: true };
-    // `closed` follows step 1. In the other four phases the old database is itself waiting for a restore, after an
-    // unfinished move or a loss. The new database then waits for the same backup.
+    // `closed` follows `backup --close`. In the other four phases the old database is itself waiting for a restore,
+    // after an unfinished move or a loss.
     case 'closed':
     case 'restoring':
     case 'awaits_move':
@@ -54,8 +50,8 @@ export function planMove(change: DatabaseChange): DatabasePlan {
     case 'conflict':
       return handOver(change);
     case 'moved': {
-      // Step 2 has retired the old database, but its upload was interrupted or rolled back. The old database has
-      // recorded that upload's epoch and start condition (`awaited`), so the upload is repeated with them.
+      // An earlier `deploy` has retired the old database, but its upload was interrupted or rolled back. The old
+      // database has recorded that upload's epoch and start condition (`awaited`), so the upload is repeated with them.
       const recordedMove = running.databaseReport?.move ?? refuse(change);
       return { epoch: recordedMove.epoch, startCondition: recordedMove.awaited ?? undefined };
     }
@@ -65,20 +61,23 @@ export function planMove(change: DatabaseChange): DatabasePlan {
 }
 
 /**
- * Plans to retire the old database. What happens to the new one depends on whether it is in use (open, with mails):
+ * Plans to retire the old database, and decides whether the new one needs a restore.
  *
- * - It is not, as in an ordinary move: it waits for the backup.
- * - It is, and the mails were thought lost: it is taken for the lost database, found again, and needs no restore.
- * - It is, and nothing was lost: the move is refused, because the restore would overwrite its mails.
+ * The deployed Worker reports which backup it `expects`. Usually that is the id of the backup with all the mails. But
+ * if an earlier database was declared lost, as by `deploy --await-backup`, it is a marker `any_…`: any backup will do.
+ *
+ * 1. The new database is empty or closed, as in an ordinary move. It waits for the expected backup.
+ * 2. The new database is in use, and a database was declared lost. For example, A was unreachable, the user deployed an
+ *    empty B in its place, and A came back before any restore. wrangler.toml now names A again, which needs no restore.
+ * 3. The new database is in use, and nothing was lost. The move is refused: a restore would overwrite those mails.
  */
 function handOver(change: DatabaseChange): DatabasePlan {
-  // This is the id of the backup that holds the mails. If they were lost, it is `any_…`: any backup will do.
-  const backup = change.running.databaseReport?.expects;
-  if (!canRetire(change) || !backup) return refuse(change);
-  const withoutRestore = { epoch: nextEpoch(change), retireCondition: { backup } };
-  if (!isTargetInUse(change)) return { ...withoutRestore, startCondition: backup };
-  const wereMailsLost = awaitsAnyBackup(backup);
-  return wereMailsLost ? withoutRestore : refuse(change);
+  const backupOrAny = change.running.databaseReport?.expects;
+  if (!canRetire(change) || !backupOrAny) return refuse(change);
+  const retirementPlan = { epoch: nextEpoch(change), retireCondition: { backup: backupOrAny } };
+  if (!isTargetInUse(change)) return { ...retirementPlan, startCondition: backupOrAny };
+  const wasDeclaredLost = awaitsAnyBackup(backupOrAny);
+  return wasDeclaredLost ? retirementPlan : refuse(change);
 }
 
 /**

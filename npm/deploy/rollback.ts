@@ -10,8 +10,8 @@ import type { WorkerVersion } from './worker-version.ts';
 /**
  * Chooses between the deployed version (`running`) and the last upload (`newest`).
  *
- * A move begins by closing the old database, which then neither accepts nor sends mail. But a backup can close it too,
- * so being closed does not prove a move. If the two versions name different databases, the cases are:
+ * A closed database, which neither accepts nor sends mail, does not prove a move: `backup --close` alone closes it too
+ * (see src/api/backup/phase.rs). If the two versions name different databases, the cases are:
  *
  *   The database of `running`                   `newest` was once deployed   `newest` may be a branch
  *   has_the_mails: open, or never replaced      running                      running

@@ -4,6 +4,8 @@
 //   bkp_…   The backup with this id must be restored.
 //   any_…   The database was lost, and any backup must be restored.
 //   none_…  Nothing: the version starts without the earlier mails.
+//
+// src/api/backup/phase.rs explains how the Worker uses it.
 import { randomBytes } from 'node:crypto';
 import { ANY_BACKUP } from '../backup/state.ts';
 

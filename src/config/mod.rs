@@ -60,16 +60,14 @@ pub struct Config {
     pub database_limit_mb: u64,
     /// `DATABASE_ALARM_MB`: the size of the Durable Object that raises an alarm.
     pub database_alarm_mb: u64,
-    /// `AWAITED_BACKUP`: during a move to this database, the backup that must be restored before the Worker does any
-    /// other work.
+    /// `AWAITED_BACKUP`: the id of the backup to restore before the Worker accepts mail, or `any_…` if any will do. It
+    /// serves a move between databases, which `src/api/backup/phase.rs` explains.
     pub awaited_backup: Option<String>,
-    /// Set if `sealpost deploy --leave-mails` switched to this database without moving the mails, after which no
-    /// earlier backup counts as complete. It is the marker `none_…` that the command wrote into `AWAITED_BACKUP`.
+    /// `AWAITED_BACKUP` if it is `none_…`, which says that the Worker switched to this database without a backup.
     pub leave_mails_marker: Option<String>,
     /// `DEPLOYMENT_ID`: uniquely identifies this upload of the Worker.
     pub deployment: Option<String>,
-    /// `DATABASE_EPOCH`: 0 at first, and then the time of the latest move to another database (Unix ms). A Worker that
-    /// is rolled back has a lower value, which keeps it from reopening the previous database.
+    /// `DATABASE_EPOCH`: 0 at first, and then the time of the latest change of database (Unix ms).
     pub database_epoch: i64,
     /// The hash of `APP_WEBHOOK_SECRETS`, by which `sealpost deploy` knows whether its copy is current.
     pub app_webhook_sha256: Option<String>,

@@ -5,9 +5,8 @@
 //! - A backup is `begin`, `page` through each table, `changes` until none is left, and `end`.
 //! - A restore is `begin-restore`, `clear` and `insert` for each table, and `finish`. Beforehand, `mails`, `canceled`
 //!   and `erasures` list what it would lose.
-//! - A move takes the mails to another database. Its backup also calls `close`, so the old database accepts no mail.
-//! - `deploy` then calls `retire`, which keeps the old database closed even if the Worker is rolled back.
-//! - `reopen` undoes `close`, and `unretire` undoes `retire`.
+//! - A move to another database adds `close` and `retire`, which `reopen` and `unretire` undo.
+//!   `src/api/backup/phase.rs` explains moves.
 //!
 //! Each command first reads `state`, to decide what is safe.
 

@@ -1,8 +1,6 @@
-//! The steps with which `sealpost deploy` retires the old database before it uploads a version that uses another.
+//! The steps with which `sealpost deploy` *retires* a database: closes it, and records that the mails move to another.
 //!
-//! Such a change of database is a *move*. The old database records it with the new version's `DATABASE_EPOCH`, a number
-//! that grows with each move. A version with a lower epoch cannot open that database again. Otherwise a rollback would
-//! send the mails that still wait there, although the new database has sent them too.
+//! `src/api/backup/phase.rs` explains moves, with their epochs and leave-mails ids.
 
 use serde_json::{Value as Json, json};
 
@@ -48,16 +46,14 @@ impl<D: Database> StepContext<'_, D> {
         }
         // A mail may arrive after the check above, so the transaction has to test for emptiness again.
         let needs_empty = !arguments.force && !has_backup;
-        // `deploy --leave-mails` switches databases without a backup, and gives its version an id. That version may
-        // reopen a closed database only if the database stored the id while still open. The running version may be such
-        // a one, and must be able to reopen this database if the upload fails. So its id is stored now.
-        let id_to_record = view.unrecorded_leave_mails_id();
+        // Storing this id lets the running version reopen the database if the upload of the next version fails.
+        let leave_mails_id = view.unrecorded_leave_mails_id();
         moves::retire(
             self.database,
             &view.state,
             new_move,
             needs_empty,
-            id_to_record,
+            leave_mails_id,
             &self.by,
         )
         .await?;

@@ -1,26 +1,49 @@
-//! Decides which phase of a move or restore the database is in, as this version of the Worker sees it.
+//! Explains how the mails move between databases, and decides which phase of a move or restore a database is in.
 //!
-//! A move takes the mails from an old database to a new one. Only one of the two may ever be *open* (accept and send
-//! mail), because otherwise both would send the waiting mails:
+//! A database is either *open* (it accepts and sends mail) or *closed*. A *move* takes the mails from one database to
+//! another. The two must never be open at once, because both would send the waiting mails.
 //!
-//! | After | Old database | New database |
-//! |---|---|---|
-//! | (the start) | `InUse` | |
-//! | `backup --close` | `Closed` | |
-//! | `deploy` | `Moved` | `AwaitsMove` |
-//! | `restore` | `Moved` | `Restoring`, then `InUse` |
+//! Each upload of the Worker is a *version*, which uses one database. `sealpost deploy` gives a version two settings:
 //!
-//! When the database changes, `deploy` gives the new version of the Worker an id that says how to start:
+//! - Its *epoch* (`DATABASE_EPOCH`) is a number that grows with every change of database.
+//! - Its *start condition* (`AWAITED_BACKUP`), if any, is an id that says what to restore before it accepts mail.
 //!
-//! - After a move, `Config::awaited_backup` is a backup's id. Exactly that backup must be restored first.
-//! - After the old database was lost, `Config::awaited_backup` is `any_…`. Some backup must be restored first.
-//! - After `deploy --leave-mails`, which gives up the old mails, `Config::leave_mails_marker` is `none_…`.
+//! # Example: a move from A to B
 //!
-//! The version keeps its id after the restore. So that it does not wait for ever, opening the database stores the id in
-//! `State::open_since_ids`, and an id in that list has no further effect.
+//! Version 1 has epoch 0 and uses database A, whose phase is `InUse`. The operator runs three commands:
 //!
-//! Each version also has an *epoch*, a number that grows with every change of database. The old database records the
-//! epoch of each move away from it.
+//! 1. `backup --close` closes A and saves it as the backup `bkp_1`. A stores that id in `closed_by`, and is `Closed`.
+//!    The operator could still call the move off with `restore --reopen`.
+//! 2. `deploy`, with B in wrangler.toml, picks a higher epoch, say 5. It first *retires* A, by adding "to B, epoch 5,
+//!    awaits `bkp_1`" to A's `moves`. A is now `Moved`. It then uploads version 2 with B, epoch 5 and the start
+//!    condition `bkp_1`. B is `AwaitsMove`.
+//! 3. `restore` loads `bkp_1` into B (`Restoring`), and opens B (`InUse`). Nothing has happened since `bkp_1` was
+//!    taken, so the restore is *lossless*, and the waiting mails go out.
+//!
+//! If the upload fails, `deploy` removes the entry from A's `moves`. If `deploy` is interrupted, its next run repeats
+//! the upload from that entry. If the Worker is rolled back, version 1 finds an epoch above its own in the entry, and
+//! refuses to open A.
+//!
+//! # The three start conditions
+//!
+//! - `bkp_…` follows a move. The version waits for the backup with this id.
+//! - `any_…` follows the loss of a database, which no backup has closed. The version waits for any backup. That restore
+//!   is not lossless, so it marks the mails that were due as possibly sent, and pauses sending.
+//! - `none_…`, the *leave-mails id*, follows `deploy --leave-mails`, which gives up the old mails, or a move from an
+//!   empty database. The version waits for nothing.
+//!
+//! # What a database remembers in `open_since_ids`
+//!
+//! An id in this list means "this database has been open since that id was made". That answers three questions:
+//!
+//! - Is the wait over? Version 2 keeps its start condition after step 3. Opening B lists that id (`bkp_…` or `any_…`),
+//!   and a listed id is no longer awaited.
+//! - Is a backup outdated? Opening a database lists the backup that was restored, and the one that had closed it. So
+//!   restoring `bkp_1` again a week later does not count as lossless.
+//! - May a version with a leave-mails id reopen a closed database? Suppose `deploy --leave-mails` returns from B to A.
+//!   A must stay closed, because B has sent the mails that still wait in A. But if that command switches to a new
+//!   database C, and `backup --close` later closes C, reopening C is safe. To tell the two apart, an open database
+//!   lists the leave-mails id before a backup or move can close it. So C has the id, and A lacks it.
 
 use serde::Serialize;
 
@@ -110,12 +133,12 @@ impl DatabaseView<'_> {
         !self.state.holds_data && !self.is_restoring() && self.awaited_backup().is_none()
     }
 
-    /// Whether the database has been open since this backup was taken, or this id was deployed.
+    /// Whether the database has been open since this backup was taken, or this start condition was deployed.
     pub(super) fn was_open_since(&self, id: &String) -> bool {
         self.state.open_since_ids.contains(id)
     }
 
-    /// The backup that must still be restored before this version accepts mail.
+    /// This version's start condition (`bkp_…` or `any_…`), as long as no restore or reopening has ended the wait.
     pub(super) fn awaited_backup(&self) -> Option<&String> {
         self.config
             .awaited_backup
@@ -141,15 +164,13 @@ impl DatabaseView<'_> {
     /// Whether another database may have been in use since this one was closed. It may then have sent the mails that
     /// still wait here.
     fn other_database_may_have_sent(&self) -> bool {
-        // Suppose the move away from here had epoch 5. A version with epoch 4 dates from before that move, whereas one
-        // with epoch 6 has returned from the other database.
+        // In the example, A records a move with epoch 5. A version that uses A with epoch 6 has returned from B.
         let has_moved_back = self
             .state
             .moves
             .iter()
             .any(|away| away.epoch <= self.config.database_epoch);
-        // `deploy --leave-mails` may also have returned to a database that was closed long ago. Had this version closed
-        // the database itself, it would have stored its `none_…` id.
+        // Had this version closed the database itself, the database would list its leave-mails id, as C does above.
         let was_closed_before_deployment = self.unrecorded_leave_mails_id().is_some();
         has_moved_back || was_closed_before_deployment
     }
@@ -160,7 +181,7 @@ impl DatabaseView<'_> {
         latest.filter(|away| away.epoch > self.config.database_epoch)
     }
 
-    /// The `none_…` id that `deploy --leave-mails` gave this version, as long as the database lacks it.
+    /// This version's leave-mails id, unless `open_since_ids` already has it.
     pub(super) fn unrecorded_leave_mails_id(&self) -> Option<&String> {
         self.config
             .leave_mails_marker

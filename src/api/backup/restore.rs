@@ -4,8 +4,8 @@
 //! The danger is an outdated backup: a mail that was waiting in Monday's backup may have been sent on Tuesday, and must
 //! not go out again after Wednesday's restore. `finish` prevents that.
 //!
-//! A backup is outdated once the database has been open after it was taken. The database lists the ids of such backups
-//! in `open_since_ids`. The last is the one with which it was most recently opened.
+//! A restore is *lossless* if nothing has happened since its backup, as in a move to another database.
+//! `src/api/backup/phase.rs` explains moves, and the list `open_since_ids`.
 //!
 //! Each step is one request. `unmoved_view` reads the database's state, and fails if the installation has moved to
 //! another database.
@@ -28,7 +28,8 @@ impl<D: Database> StepContext<'_, D> {
         Ok(json!({}))
     }
 
-    /// Whether this is the backup that closed the last database in use, so that nothing has happened since.
+    /// Whether the backup being restored is the one that closed the last database in use (`lossless_backup`), and this
+    /// database has not been open since.
     fn is_up_to_date_backup(&self, view: &DatabaseView<'_>) -> bool {
         let id = &self.arguments.backup;
         view.lossless_backup() == Some(id) && !view.was_open_since(id)
@@ -76,7 +77,7 @@ impl<D: Database> StepContext<'_, D> {
     ///
     /// 1. This restore has already opened the database, but the response was lost. It is given again.
     /// 2. Another command has taken over the database. The step fails.
-    /// 3. The backup is up to date. The database is opened.
+    /// 3. The restore is lossless. The database is opened.
     /// 4. The backup may be outdated, and has waiting mails. One batch of them gets the state `unknown` (possibly sent,
     ///    so not retried), and the database stays closed.
     /// 5. The backup may be outdated, and no such mail is left. Sending is paused, and the database is opened.
@@ -84,6 +85,7 @@ impl<D: Database> StepContext<'_, D> {
         let view = self.unmoved_view().await?;
         let (arguments, database) = (&self.arguments, self.database);
         let id = &arguments.backup;
+        // Opening the database puts the id of the restored backup at the end of this list.
         let was_opened_by_this_restore = view.state.open_since_ids.last() == Some(id);
         if was_opened_by_this_restore && !view.is_restoring() && !view.state.is_closed {
             return Ok(json!({ "isOpen": true, "isPaused": view.state.is_paused }));
@@ -94,9 +96,10 @@ impl<D: Database> StepContext<'_, D> {
         }
         // Verify the row counts, and restore the triggers and `AUTOINCREMENT` counters.
         load::complete(database, &view.state, id, &arguments.counts, &arguments.sequences).await?;
-        // A final backup was read to its end after its database had stopped accepting mail.
-        let loses_nothing = arguments.is_final && self.is_up_to_date_backup(&view);
-        if loses_nothing {
+        // `is_up_to_date_backup` checks only the backup's id. `is_final` comes from the backup's file, and confirms
+        // that the file has every change up to the last one in the closed database.
+        let is_lossless = arguments.is_final && self.is_up_to_date_backup(&view);
+        if is_lossless {
             return self.open(&view, id, "complete").await;
         }
         let marked_count = load::mark_unknown(database, id, self.by.now, self.config.timing.skew).await?;
@@ -137,19 +140,22 @@ impl<D: Database> StepContext<'_, D> {
         }
     }
 
-    /// Opens the database, and writes `result` to the operator log. `id` is the backup that was restored, or that had
-    /// closed it.
+    /// Opens the database, and writes `result` to the operator log. `id` is the backup that was restored or, for
+    /// `reopen`, the one that had closed the database.
+    ///
+    /// It also extends `open_since_ids`, where an id means "the database has been open since this id was made".
     async fn open(&self, view: &DatabaseView<'_>, id: &String, result: &str) -> Result<Json, Failure> {
-        // Once mail is accepted again, every backup known so far is outdated. A deployment may also carry an id: that
-        // of a backup to wait for, or one from `deploy --leave-mails`. Storing it marks that instruction as fulfilled.
-        let mut outdated_ids = view.state.open_since_ids.clone();
-        outdated_ids.extend(view.awaited_backup().cloned());
-        outdated_ids.extend(view.unrecorded_leave_mails_id().cloned());
-        outdated_ids.extend(view.state.closed_by.clone());
-        // `id` goes last, which is how `finish` recognises a repeated request.
-        outdated_ids.retain(|other| other != id);
-        outdated_ids.push(id.clone());
-        load::open(self.database, &view.state, &outdated_ids, id, result, &self.by).await?;
+        let mut open_since_ids = view.state.open_since_ids.clone();
+        // Listing the awaited backup ends the Worker's wait for it.
+        open_since_ids.extend(view.awaited_backup().cloned());
+        // Listing the id from `deploy --leave-mails` lets the Worker reopen the database if it is closed again.
+        open_since_ids.extend(view.unrecorded_leave_mails_id().cloned());
+        // Listing the backup that closed the database marks that backup as outdated.
+        open_since_ids.extend(view.state.closed_by.clone());
+        // The backup `id` is outdated too. It goes last, which is how `finish` recognises a repeated request.
+        open_since_ids.retain(|other| other != id);
+        open_since_ids.push(id.clone());
+        load::open(self.database, &view.state, &open_since_ids, id, result, &self.by).await?;
         // `view` was read at the start of this request, so it lacks a pause that `finish` has just begun.
         Ok(json!({ "isOpen": true, "isPaused": view.state.is_paused || result == PAUSED }))
     }

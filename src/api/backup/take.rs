@@ -37,15 +37,13 @@ impl<D: Database> StepContext<'_, D> {
             let detail = "The database waits for a backup to be restored. Run sealpost restore first.";
             return Err(Failure::refused(RefusalCode::RestoreIncomplete, detail));
         }
-        // `deploy --leave-mails` switches to a database without bringing the mails along, and gives the deployment an
-        // id. That deployment may reopen a closed database only if the database recorded the id while still open. This
-        // backup may close it, so the id is recorded now.
-        let id_to_record = view.unrecorded_leave_mails_id();
+        // Storing this id lets the Worker reopen the database if this backup closes it; see `src/api/backup/phase.rs`.
+        let leave_mails_id = view.unrecorded_leave_mails_id();
         read::begin(
             self.database,
             &view.state,
             &self.arguments.backup,
-            id_to_record,
+            leave_mails_id,
             &self.by,
         )
         .await?;

@@ -269,8 +269,7 @@ pub(in crate::db) fn merge_restore_pauses(now: Millis) -> Vec<Statement> {
 
 /// Opens the database, and writes `backup` and `result` to the operator log.
 ///
-/// `open_since_ids` is stored as the new [`State::open_since_ids`]. Among its ids are the backups after which the
-/// database has been open, so that a later restore knows that they may lack writes.
+/// `open_since_ids` replaces the stored list of that name, which `src/api/backup/phase.rs` explains.
 pub async fn open(
     database: &impl Database,
     state: &State,

@@ -58,11 +58,8 @@ pub struct State {
     pub closed_by: Option<String>,
     /// The backup that is being restored.
     pub restoring_from: Option<String>,
-    /// The ids of past events after which the database has been open for writes. There are two kinds:
-    ///
-    /// - A backup's id. Restoring that backup now could lose those writes.
-    /// - The id that a deployment got when it switched to this database (`AWAITED_BACKUP`). The Worker keeps that
-    ///   variable afterwards, so only this list tells it that the switch is complete.
+    /// The ids of the backups, and the values of the Worker's `AWAITED_BACKUP`, since whose creation the database has
+    /// been open. `src/api/backup/phase.rs` explains what they decide.
     pub open_since_ids: Vec<String>,
     /// The moves away from this database since it was last open.
     pub moves: Vec<moves::Move>,
@@ -151,15 +148,8 @@ fn serve_from(version: i64) -> Statement {
     query!("backup/serve_from", serves_from = version)
 }
 
-/// Records that the database has been open under the current deployment. Call it before closing the database.
-///
-/// This matters after `deploy --leave-mails`, which switches databases without a backup and gives the Worker a
-/// `leave_mails_id`. If that Worker finds its database closed, it must tell two cases apart:
-///
-/// - It closed the database itself, as for `backup --close`. The data is current, so it may reopen it.
-/// - The database was closed before the switch. It must stay closed, as another may have sent its mails since.
-///
-/// Only in the first case has this function added the id to `open_since_ids`.
+/// Adds `leave_mails_id` to the `open_since_ids` of an open database, so that a Worker deployed with `--leave-mails`
+/// may reopen the database once it is closed. `src/api/backup/phase.rs` explains why.
 fn allow_reopening(transaction: &mut TransactionBuilder, state: &State, leave_mails_id: Option<&String>) {
     if let Some(leave_mails_id) = leave_mails_id
         && !state.is_closed

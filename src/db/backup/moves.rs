@@ -1,8 +1,6 @@
-//! A *move* is a `sealpost deploy` that switches the Worker to another database. This module *retires* the old
-//! database: it closes it (locks it against writes), and records the move in it.
+//! Records a *move*, a `sealpost deploy` that switches the Worker to another database, in the old database.
 //!
-//! Without the record, a Worker that is rolled back could reopen the old database, and send its waiting mails a second
-//! time. The record also lets any machine finish an interrupted move.
+//! `src/api/backup/phase.rs` explains moves, with their epochs and leave-mails ids.
 
 use serde::{Deserialize, Serialize};
 
@@ -31,16 +29,14 @@ pub struct Move {
 // Lets a list of moves be read from a JSON column.
 json_lists!(Move);
 
-/// Closes the database, records the move, and aborts any restore into this database.
+/// Closes the database to writes, records the move, and aborts any restore into this database.
 ///
 /// It fails if another backup, restore or move has changed `state` since the caller read it.
 ///
 /// `needs_empty` is for a move without a backup, which would leave behind a mail that has just arrived. The call then
 /// also fails if the database is open and has data.
 ///
-/// `leave_mails_id` is set if the running Worker itself came to this database without a backup, as by an earlier
-/// `deploy --leave-mails`. Such a Worker must not reopen a database that was closed before it came, since another may
-/// have sent those mails. Storing its id shows that this one was open until now, so it can reopen it if the move fails.
+/// `leave_mails_id` is stored so that the Worker may reopen the database if the move fails.
 pub async fn retire(
     database: &impl Database,
     state: &State,

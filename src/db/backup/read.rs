@@ -42,9 +42,8 @@ const EVENTS: [(&str, &[&str]); 3] = [
 
 /// Begins a backup, which supersedes any that is running, and writes a line to the operator log.
 ///
-/// `leave_mails_id` identifies the deployment, if any, that switched the Worker to this database without a backup. Such
-/// a Worker must not reopen a database that it found closed, because another may have sent its mails since. But it may
-/// reopen one that this backup closes, so `allow_reopening` records that it found the database open.
+/// `leave_mails_id` is stored so that the Worker may reopen the database after `close`; `src/api/backup/phase.rs`
+/// explains that id.
 pub async fn begin(
     database: &impl Database,
     state: &State,

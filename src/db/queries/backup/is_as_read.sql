@@ -4,7 +4,7 @@
 -- The state consists of:
 -- - `closed_by`: the backup that made the database refuse new mail.
 -- - `loading`: the backup that is being restored.
--- - `restored`: the backups that are outdated, because the database has been open for mail since.
+-- - `restored`: the list `open_since_ids`, which src/api/backup/phase.rs explains.
 -- - `moves`: the transfers of the data to another database.
 INSERT INTO guards (broken)
 SELECT 'backup'

@@ -1,5 +1,5 @@
--- Clears the restore and move state when the database opens for mail. :open_since_ids lists the backups that are
--- outdated from now on, so that restoring one of them again is not treated as lossless.
+-- Records that the database is open for mail: clears the state of any restore or move, and stores the list
+-- :open_since_ids, which src/api/backup/phase.rs explains.
 --
 -- `loading` is the backup that was being restored, `closed_by` the one that made the database refuse mail, and `moves`
 -- lists the transfers of its data to another database.

@@ -3,8 +3,7 @@ SELECT
   -- The backup that made the database refuse new mail.
   closed_by,
   loading AS restoring_from,
-  -- The ids of the backups and deployments after which the database has been open for writes. Restoring such a backup
-  -- could lose those writes, and such a deployment has completed its switch to this database.
+  -- The ids of the backups and deployments since which the database has been open; see src/api/backup/phase.rs.
   restored AS open_since_ids,
   -- The triggers that were dropped for a restore, and the moves away from this database since it was last open.
   triggers, moves,
