@@ -48,7 +48,7 @@ export async function pollHealth(
 /** Explains a response to `/health` that did not come from the uploaded version. */
 function explainOtherResponse(url: string, health: JsonResponse<Health>): string {
   const otherVersionFault = `another Sealpost responds at ${url}: the version before, which can take minutes to end, or another Worker, if PUBLIC_URL is wrong`;
-  // Every Sealpost responds with a list of `troubles`, even if it is empty.
+  // A Sealpost with valid settings responds with a list of `troubles`, even if it is empty.
   if (health.body.troubles) return otherVersionFault;
   // Status 0 means that nothing responded, or that Cloudflare showed a bot challenge, which proves that DNS works.
   const isUnreachable = health.status === 0 && health.error !== BOT_CHALLENGE;

@@ -94,8 +94,8 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
         _ => return not_found(),
     };
     let (role, cookies) = (session.operator.role, request.cookie.unwrap_or_default());
-    // Pages hide personal data, such as addresses, while `reveal_note` is `None`. An operator switches it on with a
-    // note for the operator log, which a cookie then remembers. The setting `see_personal_data` keeps it on all the
+    // Pages hide personal data, such as addresses, while `reveal_note` is `None`. An operator reveals the data with a
+    // note for the operator log, which a cookie then remembers. The setting `PERSONAL_DATA=shown` shows it all the
     // time, with an empty note.
     let reveal_note = if role >= Role::Support {
         session

@@ -1,6 +1,6 @@
 //! Records every value that a template reads from a mail's data. The engine's errors do not identify the faulty value,
 //! but the app needs its path, such as `items/2/price`. So a template that fails is rendered again with a tracer, and
-//! `blame.rs` searches the trace for that value.
+//! the module `blame` searches the trace for that value.
 //!
 //! A *check* is a filter that the template compiler inserts to validate a value where the template uses it. The check's
 //! argument, its *site*, describes that spot in the template.

@@ -15,7 +15,8 @@ use super::plan::{Profile, WorkerVersion};
 use super::sim::Sim;
 
 /// Each topic has its own stream of random numbers, so that changing its draws does not shift those of the others. This
-/// one decides versions and outages. `RandomStream::Routes` decides which provider is the fallback, and the options.
+/// one decides versions and outages. `RandomStream::Routes` decides which provider is the fallback, the options, and
+/// the special outages of SMTP and SES.
 const STREAM: RandomStream = RandomStream::Fallback;
 /// How many runs in 1,000 have a fallback, by primary provider. Resend is the primary in most runs, so its share is
 /// lower.

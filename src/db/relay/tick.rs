@@ -115,7 +115,8 @@ pub async fn record_tick(
         .delete_after
         .map(|_| transaction.fetch(delete::reserve_pass(now)));
 
-    // Delete the pauses of providers that are no longer in use (not in `scopes`), and those that were lifted.
+    // Delete the pauses of providers that are no longer in use, and those that were lifted. Without a fallback
+    // provider, `scopes` is empty, so every provider's pause is deleted.
     transaction.add(query!(
         "relay/forget_provider_pauses",
         scopes = json(&config.providers.pause_scopes()),

@@ -89,8 +89,8 @@ fn build_rows(
 
 /// The row that an intent becomes if its key, such as an order number, is new. The mail reaches the queue as follows:
 ///
-/// - If it is due before the relay's next run, this request queues it, with a delay if needed. The relay steps in after
-///   `pending_grace`, in case the request has crashed.
+/// - If it is an ordinary mail that is due before the relay's next run, this request queues it, with a delay if
+///   needed. The relay steps in after `pending_grace`, in case the request has crashed.
 /// - If it is due later, the relay queues it then.
 /// - If it is bulk (part of a mass mailing), the relay queues it as the rate limit allows.
 /// - If its family is on hold, it is left to the relay: at its scheduled time, or else after `pending_grace`.
