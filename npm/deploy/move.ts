@@ -66,7 +66,7 @@ export function planMove(change: DatabaseChange): DatabasePlan {
  * The deployed Worker reports which backup it `expects`. Usually that is the id of the backup with all the mails. But
  * if an earlier database was declared lost, as by `deploy --await-backup`, it is a marker `any_…`: any backup will do.
  *
- * 1. The new database is empty or closed, as in an ordinary move. It waits for the expected backup.
+ * 1. The new database is not known to be in use, as in an ordinary move. It waits for the expected backup.
  * 2. The new database is in use, and a database was declared lost. For example, A was unreachable, the user deployed an
  *    empty B in its place, and A came back before any restore. wrangler.toml now names A again, which needs no restore.
  * 3. The new database is in use, and nothing was lost. The move is refused: a restore would overwrite those mails.

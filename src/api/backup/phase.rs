@@ -20,9 +20,9 @@
 //! 3. `restore` loads `bkp_1` into B (`Restoring`), and opens B (`InUse`). Nothing has happened since `bkp_1` was
 //!    taken, so the restore is *lossless*, and the waiting mails go out.
 //!
-//! If the upload fails, `deploy` removes the entry from A's `moves`. If `deploy` is interrupted, its next run repeats
-//! the upload from that entry. If the Worker is rolled back, version 1 finds an epoch above its own in the entry, and
-//! refuses to open A.
+//! If the upload has certainly failed, `deploy` removes the entry from A's `moves`. If `deploy` is interrupted, its
+//! next run repeats the upload from that entry. If the Worker is rolled back, version 1 finds an epoch above its own in
+//! the entry, and refuses to open A.
 //!
 //! # The three start conditions
 //!

@@ -106,8 +106,8 @@ fn check_waits(request: &ProviderRequest, steps: &[NextStep<'_>], now: Millis) -
 /// Fails if the request's body must not be sent. Settings or suppressions may have changed since it was frozen:
 ///
 /// - A recipient is now forbidden. The request is discarded or, if it is in doubt, its mails end as `unknown`.
-/// - It is outdated, as when one of its recipients is now suppressed. It is discarded too, but one in doubt is sent
-///   unchanged, because the provider deduplicates only identical requests.
+/// - It is outdated, as when one of its recipients is now suppressed. It is discarded too. One in doubt gets here
+///   only as a batch that must be repeated. It is sent unchanged, as the provider deduplicates only identical requests.
 ///
 /// An unusable body makes the mails dead letters, which wait for an operator.
 fn check_body(request: &ProviderRequest, steps: &[NextStep<'_>], config: &Config) -> Result<(), NotCalled> {
