@@ -27,6 +27,9 @@ const GUIDE = 'guide.test.mjs';
 /** The files of tests/e2e/ that change their process, and so get one each. They start no stack. */
 const APART = /^(cut-off|deploy-)/;
 
+/** The file of tests/e2e/ whose uploads must meet the Worker's real deadlines. It runs last, when the other lanes have left it a core. */
+const LARGE_FILES = 'large-files.test.mjs';
+
 /** The file of tests/providers/ that is a deep stage. */
 export const POSTFIX = 'postfix.test.mjs';
 
@@ -55,11 +58,12 @@ export const stages = [
     { name: 'guide', lane: 'browser', needs: ['pack'], after: 'compile', run: guide },
     { name: 'vite', lane: 'browser', needs: ['pack'], run: vitePlugin },
 
-    { name: 'e2e', lane: 'worker', needs: ['build'], after: 'compile', run: () => nodeTests('e2e', ONE_PROCESS, (name) => !APART.test(name)) },
+    { name: 'e2e', lane: 'worker', needs: ['build'], after: 'compile', run: () => nodeTests('e2e', ONE_PROCESS, (name) => !APART.test(name) && name !== LARGE_FILES) },
     { name: 'e2e-apart', lane: 'worker', needs: ['build'], run: () => nodeTests('e2e-apart', [], (name) => APART.test(name), 'e2e') },
     { name: 'providers', lane: 'worker', needs: ['build'], run: () => nodeTests('providers', ONE_PROCESS, (name) => name !== POSTFIX) },
 
     { name: 'deployments', lane: 'deployments', needs: ['install'], after: 'compile', run: deployments },
+    { name: 'e2e-large', lane: 'deployments', needs: ['build'], run: () => nodeTests('e2e-large', [], (name) => name === LARGE_FILES, 'e2e') },
 
     { name: 'object', lane: 'package', needs: ['build'], run: () => nodeTests('object', ONE_PROCESS) },
 
