@@ -192,6 +192,21 @@ async fn a_message_id_that_another_mail_has_proves_nothing() {
 }
 
 #[tokio::test]
+async fn a_stored_message_id_beyond_the_first_three_is_found_in_the_list() {
+    let world = TestWorld::new().await;
+    let id = unknown_mail(&world).await;
+    let attempts = "INSERT INTO attempts
+        (id, outbox_id, claim_token, opened_at, planned_at, closed_at, outcome, request_id, provider, provider_message_id)
+      SELECT a.id || j.key, outbox_id, claim_token, opened_at, planned_at, closed_at, outcome, request_id, provider, j.value
+      FROM attempts a, json_each(?1) j";
+    let message_ids = json!(["m1", "m2", "m3", "00000000-0000-4000-8000-000000000001"]);
+    world.sql(attempts, vec![message_ids.to_string().into()]).await;
+    let body = look_up(&world, &id).await.body;
+    assert_eq!(body["result"], "sent");
+    assert_eq!(body["looked"], json!({ "pages": 1, "candidates": 4 }));
+}
+
+#[tokio::test]
 async fn a_look_up_starts_paging_at_a_mail_that_was_sent_later() {
     let world = TestWorld::new().await;
     let id = world.record_notice().await;

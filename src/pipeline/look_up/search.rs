@@ -25,7 +25,7 @@ const PAGES_MAX: usize = 5;
 const PAGE_CALLS_MIN: u32 = 2;
 /// The most candidates that are fetched for one mail. If there are more, a person has to decide.
 const CANDIDATES_MAX: usize = 10;
-/// The most stored message ids of a mail that are checked. An attempt without a clear result seldom leaves one.
+/// The most stored message ids of a mail that are fetched directly. Any others can still be found in the list.
 const STORED_IDS_MAX: usize = 3;
 
 /// Why a search stopped before it had a result.
@@ -189,12 +189,10 @@ impl<'a, W: World> Search<'a, W> {
     async fn search_ids_then_list(&mut self, progress: &mut SearchResult<'_>) -> Result<SearchEnd, SearchStop> {
         let name = progress.mail.provider.as_deref().unwrap_or(self.config.providers.usual);
         let provider = provider_with_look_ups(name).ok_or(SearchStop::NotOffered)?;
-        let stored_ids: Vec<String> = serde_json::from_str(&progress.mail.message_ids).unwrap_or_default();
-        for id in stored_ids
-            .iter()
-            .filter(|id| is_provider_message_id(id))
-            .take(STORED_IDS_MAX)
-        {
+        let mut stored_ids: Vec<String> = serde_json::from_str(&progress.mail.message_ids).unwrap_or_default();
+        stored_ids.retain(|id| is_provider_message_id(id));
+        stored_ids.truncate(STORED_IDS_MAX);
+        for id in &stored_ids {
             if self.is_our_mail(provider, id, progress).await? {
                 return Ok(SearchEnd::Found(id.clone()));
             }
