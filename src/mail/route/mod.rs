@@ -115,9 +115,14 @@ impl<'a> Route<'_, 'a> {
                 Verdict::Wait(waiting) => waits.push(waiting),
             }
         }
-        // The safest candidate is never passed over, so `waits` is empty only if there was no candidate at all.
+        // The safest candidate is never passed over, so there is a wait. Should there be none, the mail is checked again
+        // soon, because no provider has been cleared for it.
         let shortest_wait = waits.into_iter().min_by_key(|waiting| waiting.until);
-        shortest_wait.map_or(Ok(current_provider), Err)
+        Err(shortest_wait.unwrap_or(Waiting {
+            wait: Wait::ProviderDown,
+            until: Some(self.now.plus(HEALTH_CHECK_POLL)),
+            pause: None,
+        }))
     }
 
     /// Judges `provider`, which is one of the mail's `candidates`. The first case that applies decides:
