@@ -204,11 +204,15 @@ pub(super) fn new_time_of(body: &Value, now: Millis) -> Result<Millis, Problem> 
 /// Rewrites an error's path in Resend's notation, such as `attachments[0].content_type`, and adapts its advice where
 /// the APIs differ.
 pub(super) fn with_resend_field_names(mut error: FieldError) -> FieldError {
+    // Resend has `subject`, `html` and `text` at the top level.
+    let mut names = error.path.split('/').skip(1).peekable();
+    names.next_if_eq(&"content");
+    // The app chooses the names of its variables, headers and tags, so those stay as they are.
+    let has_own_names = names.peek() != Some(&"attachments");
     let mut path = String::new();
-    for (depth, name) in error.path.split('/').skip(1).enumerate() {
+    for (depth, name) in names.enumerate() {
         let name = match name {
-            // Resend has `subject`, `html` and `text` at the top level.
-            "content" if depth == 0 => continue,
+            own if depth > 0 && has_own_names => own,
             "locale" => "tags",
             "replyTo" => "reply_to",
             "contentType" => "content_type",
@@ -349,6 +353,10 @@ mod tests {
             ("/attachments/0/contentType", "attachments[0].content_type"),
             ("/attachments/0/content", "attachments[0].content"),
             ("/data/name", "template.variables.name"),
+            ("/data/locale", "template.variables.locale"),
+            ("/data/order/data/0", "template.variables.order.data[0]"),
+            ("/content/headers/replyTo", "headers.replyTo"),
+            ("/content/replyTo", "reply_to"),
         ] {
             let error = FieldError {
                 path: ours.to_owned(),
