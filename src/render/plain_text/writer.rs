@@ -28,8 +28,8 @@ pub(super) struct Writer {
     pub(super) has_link: bool,
     /// The open tables, each with its last row.
     tables: Vec<Row>,
-    /// The open lists; a numbered one has its last number.
-    lists: Vec<Option<usize>>,
+    /// The open lists; a numbered one has its next number.
+    lists: Vec<Option<i32>>,
     /// A list item's bullet or number, to be written before its first word.
     bullet: Option<String>,
     is_preformatted: bool,
@@ -68,11 +68,13 @@ impl Writer {
             }
             b"img" => self.write_words(&attribute(tag, "alt").unwrap_or_default()),
             b"pre" => self.is_preformatted = true,
-            b"ul" | b"ol" => self.lists.push((*tag.name == b"ol").then_some(0)),
+            b"ul" => self.lists.push(None),
+            b"ol" => self.lists.push(Some(number_in(tag, "start").unwrap_or(1))),
             b"li" => {
                 self.bullet = Some(match self.lists.last_mut() {
-                    Some(Some(number)) => {
-                        *number += 1;
+                    Some(Some(next)) => {
+                        let number = number_in(tag, "value").unwrap_or(*next);
+                        *next = number.saturating_add(1);
                         format!("{number}. ")
                     }
                     _ => "- ".to_owned(),
@@ -90,7 +92,7 @@ impl Writer {
                 let target = url.trim_start_matches("mailto:").trim_start_matches("tel:");
                 // Plain text has no links, so the target follows the words: `Pay (https://…)`. It is left out if it
                 // would repeat them, or only points to a place within the mail.
-                if words != target && !url.is_empty() && !url.starts_with('#') {
+                if words != target && !target.is_empty() && !url.starts_with('#') {
                     let address = if words.is_empty() {
                         format!(" {target} ")
                     } else {
@@ -178,6 +180,10 @@ impl Writer {
             self.text.push(character);
         }
     }
+}
+
+fn number_in(tag: &StartTag<()>, name: &str) -> Option<i32> {
+    attribute(tag, name)?.parse().ok()
 }
 
 /// Whether a cell's text is more than a label or a figure. URLs do not count. U+3002 is the Chinese and Japanese full

@@ -38,6 +38,22 @@ fn a_row_stays_on_one_line_unless_it_has_columns_of_paragraphs() {
 }
 
 #[test]
+fn a_list_has_the_numbers_that_its_html_sets() {
+    assert_eq!(of_html("<ol start=3><li>a<li value=7>b<li>c</ol>"), "3. a\n7. b\n8. c");
+    assert_eq!(
+        of_html("<ol start=x><li>a<ul><li value=7>b</ul><li>c</ol>"),
+        "1. a\n- b\n2. c"
+    );
+}
+
+#[test]
+fn a_link_without_a_target_is_only_its_words() {
+    for href in ["", "mailto:", "tel:"] {
+        assert_eq!(of_html(&format!("<a href='{href}'>Ask us</a>.")), "Ask us.");
+    }
+}
+
+#[test]
 fn hidden_elements_are_omitted() {
     for style in [
         "DISPLAY:\n none !important",
