@@ -181,6 +181,10 @@ async fn restore(world: &TestWorld, tables: &[Value]) {
     for table in tables.iter().filter(|table| table["rows"] != json!([])) {
         ok(operator_post(world, "/v1/backup/insert", table).await);
     }
+    let mut lacks_count = finish_body.clone();
+    lacks_count["counts"]["suppressions"].take();
+    let refused = operator_post(world, "/v1/backup/finish", &lacks_count).await;
+    assert_eq!(refused.body["code"], "restore_incomplete");
     // `finish` works in portions, and returns `isOpen` after the last.
     while ok(operator_post(world, "/v1/backup/finish", &finish_body).await)["isOpen"].is_null() {}
 }

@@ -191,10 +191,10 @@ pub async fn complete(
     let mut transaction = while_running(Job::Restore, backup);
     for table @ Table { name, .. } in TABLES {
         // Any insert into `guards` aborts the transaction. A table that keeps its own rows through a restore may have
-        // more than the backup. A missing count becomes -1, which no table can equal.
+        // more than the backup. A missing count becomes one that no table can reach.
         let differs = if table.outlasts_restore() { "<" } else { "<>" };
         let sql = format!("INSERT INTO guards (broken) SELECT 'rows' WHERE (SELECT count(*) FROM {name}) {differs} ?");
-        let count = counts.get(name).and_then(Json::as_i64).unwrap_or(-1);
+        let count = counts.get(name).and_then(Json::as_i64).unwrap_or(i64::MAX);
         transaction.guard(INCOMPLETE, Statement::new(sql, vec![Value::Integer(count)]));
     }
     transaction.add(query!("backup/forget_sequences", tables = table_names()));
