@@ -364,8 +364,8 @@ fn check_not_dropped(sim: &Sim, mail: &Fact, row: &OutboxRow) {
     }
 }
 
-/// Whether anybody may have asked for the cancellation: an app or operator canceled any mails in this run, or this mail
-/// was replaced by a correction or by an operator's copy.
+/// Whether anybody may have asked for the cancellation: its cause names an operation that occurred in this run, or the
+/// mail was replaced by a correction or by an operator's copy.
 fn may_be_canceled(sim: &Sim, mail: &Fact, row: &OutboxRow) -> bool {
     let has_occurred = |situation| sim.oracle.report().events.contains_key(situation);
     let corrects_it = |request: &Request| request.replaces.contains(&mail.name) && is_recorded(sim, &request.mails[0]);
@@ -374,8 +374,8 @@ fn may_be_canceled(sim: &Sim, mail: &Fact, row: &OutboxRow) -> bool {
         .rows()
         .values()
         .any(|copy| copy.copy_of.as_ref() == Some(&row.id));
-    has_occurred("producer: cancels")
-        || has_occurred("operator: purges")
+    (row.cause == "canceled_by_producer" && has_occurred("producer: cancels"))
+        || (row.cause == "purged" && has_occurred("operator: purges"))
         || sim.plan.deploys.requests.iter().any(corrects_it)
         || (row.cause == "replaced_by_copy" && has_copy)
 }
