@@ -81,14 +81,23 @@ export async function retireDatabase({
 
 /**
  * After a failed upload, puts the old database back as it was. `unretire` removes the record of the move. A database
- * that the operator had closed before the deployment stays closed.
+ * that the operator had closed before the deployment stays closed. Returns a warning if this may have failed.
  */
-export async function undoRetirement({ running, secrets, databasePlan }: Deploying): Promise<void> {
+export async function undoRetirement({
+  environment,
+  running,
+  secrets,
+  databasePlan,
+}: Deploying): Promise<string | undefined> {
   const tokens = adminTokens(secrets.nextFile);
   const request = { epoch: databasePlan.epoch };
-  await requestWithTokens(`${running?.url}/v1/backup/unretire`, tokens, request);
   const wasOpenBeforeDeploy = !running?.databaseReport?.isClosed;
-  if (wasOpenBeforeDeploy) await requestWithTokens(`${running?.url}/v1/backup/reopen`, tokens, request);
+  const runStep = (step: string) => requestWithTokens(`${running?.url}/v1/backup/${step}`, tokens, request);
+  let response = await runStep('unretire');
+  // This is tried even after an error, because only the response to `unretire` may have been lost.
+  if (wasOpenBeforeDeploy) response = await runStep('reopen');
+  if (response.status === 200) return undefined;
+  return `The Worker's database may still be closed (${reasonOf(response)}), so that apps get 503. \`${environment.checkCommand}\` says what to do.`;
 }
 
 /**

@@ -89,8 +89,10 @@ async function uploadWorker(deploying: Deploying): Promise<void> {
     // The previous version needs its database back to go on sending. But an upload that reports an error may still
     // have arrived, so the retirement is undone only if the Worker is certainly unchanged.
     const hasRetiredDatabase = Boolean(databasePlan.retireCondition);
-    if (hasRetiredDatabase && (await isUnchangedSincePlan(deploying).catch(() => false)))
-      await undoRetirement(deploying);
+    if (hasRetiredDatabase && (await isUnchangedSincePlan(deploying).catch(() => false))) {
+      const warning = await undoRetirement(deploying);
+      if (warning) sayPart('warning', warning);
+    }
     throw error;
   });
   deploying.url ||= `https://${hosts[0]}`;

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { isWaitingFutile } from '../../npm/deploy/advice.ts';
+import { undoRetirement } from '../../npm/deploy/database-steps.ts';
 import { printNextSteps } from '../../npm/deploy/next-steps.ts';
 import { printedJson } from '../../npm/deploy/wrangler.ts';
 import { serve } from '../../npm/local/serve.ts';
@@ -20,6 +21,32 @@ test('the check after a deployment waits for a probe, and stops at a pause that 
       state === 'in_force',
       state,
     );
+});
+
+test('after a failed upload, deploy warns unless the database is known to be as it was', async (context) => {
+  const statuses = [];
+  const { url, close } = await serve('127.0.0.1:0', async (_call, response) =>
+    response.writeHead(statuses.shift()).end('{}'),
+  );
+  context.after(close);
+  // The statuses are those of `unretire` and, if the database was open, of `reopen`.
+  for (const [isClosed, responses, expected] of [
+    [false, [200, 200], /^$/],
+    [false, [502, 200], /^$/],
+    [false, [200, 503], /closed \(503\).*`npx sealpost check staging`/],
+    [true, [200], /^$/],
+    [true, [502], /closed \(502\)/],
+  ]) {
+    statuses.push(...responses);
+    const warning = await undoRetirement({
+      environment: { checkCommand: 'npx sealpost check staging' },
+      running: { url, databaseReport: { isClosed } },
+      secrets: { nextFile: { operatorToken: 'token' } },
+      databasePlan: { epoch: 1 },
+    });
+    assert.match(warning ?? '', expected);
+    assert.deepEqual(statuses, []);
+  }
 });
 
 /** Returns the end of `deploy`'s output, when the new version reports `troubles` at `/health`. */
