@@ -1,7 +1,7 @@
 // The patterns by which `sealpost suppress --file` recognises columns, values and file names in providers' exports and
 // hand-written lists. Column names and values are normalised first, so "Hard Bounce" is matched as "hardbounce".
 
-/** In the order in which they are imported. An address with both a complaint and a bounce keeps the complaint. */
+/** In the order in which they are imported. With a row for each, a complaint is kept over a bounce. */
 export const REASONS = ['unsubscribed', 'complained', 'bounced', 'manual'] as const;
 export type Reason = (typeof REASONS)[number];
 

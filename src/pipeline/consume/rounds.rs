@@ -14,7 +14,8 @@ use super::run::Run;
 use crate::mail::sorting::StableSort;
 use crate::mail::time::Millis;
 
-/// The limit on the total size of the request bodies in one plan. The first request is always allowed.
+/// The limit on the total size of the request bodies in one call of `plan`, and so in any round. The first request is
+/// always allowed.
 ///
 /// A round's transaction stores its bodies, which templates can make far larger than the mails' data. A call to the
 /// database (a Durable Object) is limited to 32 MiB, and escaping a body twice can quadruple its size.
