@@ -9,7 +9,6 @@
 // `worker.step(NAME)` posts to `/v1/backup/NAME`, with retries.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Failure, Refusal, say, sayPart, WrongArguments } from '../lib/say.mjs';
-import { shellWord } from '../lib/shell.mjs';
 import { closedAdvice, counted, upgradeFirst } from './advice.ts';
 import type { BackupFile } from './file.ts';
 import { ignore } from './git.ts';
@@ -86,7 +85,7 @@ export async function backup(options: Record<string, string>): Promise<void> {
   const isReadyToMove = shouldClose && !needsRestore(state);
   if (adviceIfClosed && !isReadyToMove) sayPart('warning', adviceIfClosed);
   else if (shouldClose)
-    say(`\nThe database is closed: apps get 503 until a restore. To move with this backup, name the other database in wrangler.toml, run ${worker.commands.deploy()}, and then ${worker.commands.command(`restore --file ${shellWord(path)}`)}.
+    say(`\nThe database is closed: apps get 503 until a restore. To move with this backup, name the other database in wrangler.toml and run ${worker.commands.deploy()}.
 To stay, run ${worker.commands.command('restore --reopen')}.`);
 }
 

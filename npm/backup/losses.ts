@@ -58,7 +58,7 @@ export async function undoneOperations(worker: Worker, state: State, file: Backu
     ...redoAdvice('cancellation', canceledIds, 'cancel ID'),
     ...redoAdvice('erasure', await findErasedPeople(worker, file), 'forget --recipient-hash HASH'),
     ...(purged > 0 ? [`The restore brings back ${counted(purged, 'purged mail')}.`] : []),
-    `The present suppressions stay. If you took back an import after the backup, repeat its ${command('lift-suppression --file FILE')} before you resume sending.`,
+    'The present suppressions stay.',
   ];
 }
 

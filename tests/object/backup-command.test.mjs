@@ -216,7 +216,7 @@ async function assertDryRunAndClose() {
   );
   assert.match(
     dryRunOutput,
-    /undoes 2 cancellations.*undoes 1 erasure\..*brings back 100 purged mails.*took back an import.*retry-dead --scope purged/s,
+    /undoes 2 cancellations.*undoes 1 erasure\..*brings back 100 purged mails.*retry-dead --scope purged/s,
   );
   await record(stack, notices('still-open', 1));
 
@@ -269,8 +269,7 @@ async function repeatUndoneChanges(output, { canceledId, scheduledId }) {
 test('a refused restore never advises other secrets for a database with mails, and says how to open it again', async () => {
   await stack.configure({ RECIPIENT_SECRET: randomBytes(32).toString('base64') });
   assert.doesNotMatch(await assertInNewProcess(REFUSED, 'restore --file mail.db'), /secret put|--close/);
-  const closed = await assertCommand(OK, 'backup --close --file early.db');
-  assert.equal(suggestedCommand(closed, '--file'), 'restore --file early.db --env production');
+  await assertCommand(OK, 'backup --close --file early.db');
   await assertCommand(OK, suggestedCommand(await assertCommand(REFUSED, 'restore --file mail.db'), 'restore'));
   await record(stack, notices('reopened', 1));
 });
