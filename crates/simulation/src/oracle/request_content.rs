@@ -37,6 +37,13 @@ impl ExpectedMail {
     }
 }
 
+/// Whether a mail has this address anywhere but once in its `bcc` field. Each mail of a batch is judged alone, because
+/// two of them can belong to one fact, such as a mail and the copy that an operator has sent.
+fn reveals(mail: &Json, address: &str) -> bool {
+    let occurrences = |value: &Json| value.to_string().matches(address).count();
+    occurrences(mail) > occurrences(&mail["bcc"]).min(1)
+}
+
 impl Oracle {
     /// Checks that a request by a version with `ALLOWED_RECIPIENTS` contains only allowed addresses.
     pub fn check_allowed_recipients(&self, body: &str) {
@@ -78,7 +85,7 @@ impl State {
         // A batch call's body is an array of mails.
         let mails = request.as_array().cloned().unwrap_or_else(|| vec![request]);
         let belongs_to_fact = |mail: &Json| expected_mail.has_recipient_in(&mail["to"].to_string());
-        let mail = mails.into_iter().find(belongs_to_fact).unwrap_or_default();
+        let mail = mails.iter().find(|mail| belongs_to_fact(mail)).unwrap_or(&Json::Null);
         self.report.checked(Invariant::NothingLost);
         // Files are in `attachments`, or in `parts` if the request describes a MIME message.
         let attachments = mail["attachments"].as_array().into_iter().flatten();
@@ -94,9 +101,7 @@ impl State {
         }
         for recipient in &expected_mail.recipients {
             let is_in_own_field = mail[recipient.field].to_string().contains(&recipient.address);
-            // A `bcc` address may occur once, in the `bcc` field itself, and nowhere else in the body.
-            let occurrences_max = usize::from(is_in_own_field);
-            if recipient.field == "bcc" && body.matches(&recipient.address).count() > occurrences_max {
+            if recipient.field == "bcc" && mails.iter().any(|mail| reveals(mail, &recipient.address)) {
                 self.add_violation(
                     Invariant::NoPersonalDataLeak,
                     format!("{fact} shows a bcc recipient to the others"),
