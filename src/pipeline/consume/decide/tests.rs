@@ -63,9 +63,10 @@ fn decide_in(words: &str, response: &ProviderResponse) -> (Decision, Signal) {
             // The provider has refused this mail before. With `others_accepted`, it has accepted other mail since.
             "refused_before" => case.was_refused = true,
             "others_accepted" => (case.was_refused, case.others_accepted_since) = (true, true),
-            // The mail's other provider is available now, or in 3 s.
+            // The mail's other provider is available now, in 3 s, or in a minute.
             "other_free" => case.other_provider_in = Some(Duration::ZERO),
             "other_paused" => case.other_provider_in = Some(seconds(3)),
+            "other_paused_long" => case.other_provider_in = Some(seconds(60)),
             // The setting `at_least_once` allows a second copy.
             "at_least_once" => case.may_go_twice = true,
             // An earlier call may have been accepted. With `shows_acceptance`, there is evidence that it was.
@@ -208,6 +209,9 @@ fn each_response_has_one_decision() {
              "refused: Waits(3s) security_error discard=Outdated refusal=ForNow; MailRefused"),
         ]),
         (ProviderResponse::Declined { code: Code::DeferredByServer }, &[
+            // The usual 5 s pass before the other provider is available, so this retry counts.
+            ("refused_before primary other_paused_long",
+             "refused: Waits(5s) deferred_by_server counted discard=Outdated refusal=Deferral; MailRefused"),
             // A retry that is brought forward for the other provider does not count.
             ("refused_before primary other_paused",
              "refused: Waits(3s) deferred_by_server discard=Outdated refusal=Deferral; MailRefused"),

@@ -49,6 +49,7 @@ fn replies_are_classified_by_step_code_and_text() {
         (TO, "554 5.7.1 Client host rejected: Access denied", "Misconfigured Unauthorized"),
         (TO, "550 5.1.1 Sender verify failed", "Misconfigured DomainNotVerified"),
         (TO, "550 Sending domain not found", "Misconfigured DomainNotVerified"),
+        (TO, "500 Sender verify failed", "Misconfigured DomainNotVerified"),
         (TO, "504 5.5.2 Helo command rejected", "Misconfigured Unauthorized"),
         (TO, "552 Too many recipients", UNEXPLAINED),
         (TO, "421 4.3.2 Shutting down", "Unexplained ServiceUnavailable"),
@@ -165,6 +166,8 @@ fn refused_recipients_are_left_out_depending_on_reply_and_wait() {
             "Accepted",
             "c",
         ),
+        // The status says that the mailbox is disabled, so "quota" does not point to our account.
+        ([ok, ok, "550 5.2.1 User quota exceeded"], SeveralAttempts, "Accepted", "c"),
         ([ok, ok, "451 4.3.0 Lookup failure"], JustStarted, declined, ""),
         ([ok, ok, no], JustStarted, declined, ""),
         ([ok, ok, no], SeveralAttempts, "Accepted", "c"),
