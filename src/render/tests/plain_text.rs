@@ -44,11 +44,12 @@ fn a_list_has_the_numbers_that_its_html_sets() {
         of_html("<ol start=x><li>a<ul><li value=7>b</ul><li>c</ol>"),
         "1. a\n- b\n2. c"
     );
+    assert_eq!(of_html("<ol><li>a<li></ol><p>Bye"), "1. a\n\nBye");
 }
 
 #[test]
 fn a_link_without_a_target_is_only_its_words() {
-    for href in ["", "mailto:", "tel:"] {
+    for href in ["", "mailto:", "mailto:?subject=Hi", "tel:"] {
         assert_eq!(of_html(&format!("<a href='{href}'>Ask us</a>.")), "Ask us.");
     }
 }
