@@ -166,8 +166,8 @@ async fn snapshot(world: &TestWorld) -> Vec<Value> {
     tables
 }
 
-/// Closes the database and restores the snapshot over it. The snapshot counts as outdated, so sending is paused.
-async fn restore(world: &TestWorld, tables: &[Value]) {
+/// Closes the database and loads the snapshot into it. Returns the body for the last step, `finish`.
+async fn load(world: &TestWorld, tables: &[Value]) -> Value {
     for name in ["begin", "close"] {
         run_step(world, name, "bkp_present").await;
     }
@@ -181,10 +181,12 @@ async fn restore(world: &TestWorld, tables: &[Value]) {
     for table in tables.iter().filter(|table| table["rows"] != json!([])) {
         ok(operator_post(world, "/v1/backup/insert", table).await);
     }
-    let mut lacks_count = finish_body.clone();
-    lacks_count["counts"]["suppressions"].take();
-    let refused = operator_post(world, "/v1/backup/finish", &lacks_count).await;
-    assert_eq!(refused.body["code"], "restore_incomplete");
+    finish_body
+}
+
+/// Restores the snapshot over the database. The snapshot counts as outdated, so sending is paused.
+async fn restore(world: &TestWorld, tables: &[Value]) {
+    let finish_body = load(world, tables).await;
     // `finish` works in portions, and returns `isOpen` after the last.
     while ok(operator_post(world, "/v1/backup/finish", &finish_body).await)["isOpen"].is_null() {}
 }
@@ -236,6 +238,56 @@ async fn a_restore_keeps_the_newer_of_two_suppressions() {
         integer(&world.sql("SELECT count(*) FROM suppression_history", vec![]).await[0][0]),
         3
     );
+}
+
+/// Imports a list with these people, or takes that import back.
+async fn import(world: &TestWorld, id: &str, names: &[&str], undo: bool) {
+    let addresses = Vec::from_iter(names.iter().map(|name| format!("{name}@example.com")));
+    let list = json!({ "addresses": addresses, "reason": "bounced", "importId": id, "undo": undo });
+    ok(operator_post(world, "/v1/suppressions/import", &list).await);
+}
+
+#[tokio::test]
+async fn a_restore_does_not_bring_back_an_import_that_was_taken_back() {
+    let world = with_urgent_notices().await;
+    let until = world.clock.now().plus(MINUTE).to_string();
+    let briefly = json!({ "address": "briefly@example.com", "reason": "manual", "until": until });
+    ok(operator_post(&world, "/v1/suppressions", &briefly).await);
+    let people = ["alone", "briefly", "on-both"];
+    import(&world, "wrong-list", &people, false).await;
+    import(&world, "right-list", &["on-both"], false).await;
+    let backup = snapshot(&world).await;
+    world.clock.advance(DAY);
+    import(&world, "wrong-list", &people, true).await;
+    // A database that never had the import cannot know that it was taken back.
+    let new_world = with_urgent_notices().await;
+    for (world, statuses) in [
+        (&world, ["sent", "sent", "suppressed"]),
+        (&new_world, ["suppressed"; 3]),
+    ] {
+        // The second restore finds the history that the first one has loaded.
+        restore(world, &backup).await;
+        restore(world, &backup).await;
+        for (name, status) in people.into_iter().zip(statuses) {
+            assert_eq!(
+                send_and_get_status(world, intent_for("notice", name)).await,
+                status,
+                "{name}"
+            );
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_restore_does_not_finish_if_suppressions_may_be_missing() {
+    let world = TestWorld::new().await;
+    world.suppress("one@example.com").await;
+    let mut finish_body = load(&world, &snapshot(&world).await).await;
+    for count in [Value::Null, json!(2)] {
+        finish_body["counts"]["suppressions"] = count;
+        let refused = operator_post(&world, "/v1/backup/finish", &finish_body).await;
+        assert_eq!(refused.body["code"], "restore_incomplete");
+    }
 }
 
 #[tokio::test]
