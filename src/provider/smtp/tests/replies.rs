@@ -167,7 +167,12 @@ fn refused_recipients_are_left_out_depending_on_reply_and_wait() {
             "c",
         ),
         // The status says that the mailbox is disabled, so "quota" does not point to our account.
-        ([ok, ok, "550 5.2.1 User quota exceeded"], SeveralAttempts, "Accepted", "c"),
+        (
+            [ok, ok, "550 5.2.1 User quota exceeded"],
+            SeveralAttempts,
+            "Accepted",
+            "c",
+        ),
         ([ok, ok, "451 4.3.0 Lookup failure"], JustStarted, declined, ""),
         ([ok, ok, no], JustStarted, declined, ""),
         ([ok, ok, no], SeveralAttempts, "Accepted", "c"),
