@@ -81,14 +81,13 @@ export async function retireDatabase({
 
 /**
  * After a failed upload, puts the old database back as it was. `unretire` removes the record of the move. A database
- * that the operator had closed before the deployment stays closed. Returns a warning if this may have failed.
+ * that the operator had closed before the deployment stays closed. If this may have failed, returns the reason.
  */
 export async function undoRetirement({
-  environment,
   running,
   secrets,
   databasePlan,
-}: Deploying): Promise<string | undefined> {
+}: Deploying): Promise<string | number | undefined> {
   const tokens = adminTokens(secrets.nextFile);
   const request = { epoch: databasePlan.epoch };
   const wasOpenBeforeDeploy = !running?.databaseReport?.isClosed;
@@ -96,8 +95,7 @@ export async function undoRetirement({
   let response = await runStep('unretire');
   // This is tried even after an error, because only the response to `unretire` may have been lost.
   if (wasOpenBeforeDeploy) response = await runStep('reopen');
-  if (response.status === 200) return undefined;
-  return `The Worker's database may still be closed (${reasonOf(response)}), so that apps get 503. \`${environment.checkCommand}\` says what to do.`;
+  return response.status === 200 ? undefined : reasonOf(response);
 }
 
 /**

@@ -83,18 +83,15 @@ async function reserveName(deploying: Deploying): Promise<void> {
 /** Uploads the new version. From here on, its variables at Cloudflare hold all that the next run needs. */
 async function uploadWorker(deploying: Deploying): Promise<void> {
   const { secrets, databasePlan, id } = deploying;
-  await requireUnchanged(deploying);
   const upload = { secrets: secrets.upload, vars: variablesOf(databasePlan, id), deferred: deploying.deferred };
-  const hosts = await uploadWithBucket(deploying, upload).catch(async (error) => {
-    // The previous version needs its database back to go on sending. But an upload that reports an error may still
-    // have arrived, so the retirement is undone only if the Worker is certainly unchanged.
-    const hasRetiredDatabase = Boolean(databasePlan.retireCondition);
-    if (hasRetiredDatabase && (await isUnchangedSincePlan(deploying).catch(() => false))) {
-      const warning = await undoRetirement(deploying);
-      if (warning) sayPart('warning', warning);
-    }
+  let hosts: string[];
+  try {
+    await requireUnchanged(deploying);
+    hosts = await uploadWithBucket(deploying, upload);
+  } catch (error) {
+    if (databasePlan.retireCondition) await recoverDatabase(deploying);
     throw error;
-  });
+  }
   deploying.url ||= `https://${hosts[0]}`;
   saveUpload(deploying);
   sayPart('worker', `uploaded${hosts.length > 0 ? ` to ${hosts.join(', ')}` : ''}`);
@@ -102,6 +99,23 @@ async function uploadWorker(deploying: Deploying): Promise<void> {
   await pollHealth(deploying);
   // After a switch to another database without a backup, no restore follows that would open that database.
   await reopenIfStartsEmpty(deploying);
+}
+
+/**
+ * After a failed upload, gives the previous version its retired database back, so that it can go on sending. Warns if
+ * that fails or is not safe: an upload that reports an error may still have arrived, so the retirement is undone only
+ * if the Worker is certainly unchanged.
+ */
+async function recoverDatabase(deploying: Deploying): Promise<void> {
+  const isUnchanged = await isUnchangedSincePlan(deploying).catch(() => false);
+  const fault = isUnchanged
+    ? await undoRetirement(deploying)
+    : 'Cloudflare did not confirm that the Worker is unchanged';
+  if (fault !== undefined)
+    sayPart(
+      'warning',
+      `The Worker's database may still be closed (${fault}), so that apps get 503. \`${deploying.environment.checkCommand}\` says what to do.`,
+    );
 }
 
 /** Connects each provider's delivery events, and collects instructions for whatever cannot be done automatically. */

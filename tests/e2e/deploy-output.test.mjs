@@ -1,9 +1,10 @@
-// Tests when `sealpost check` stops waiting, what `deploy` prints at its end, and how it reads wrangler's output.
+// Tests when `sealpost check` stops waiting, what `deploy` prints after a failed upload and at its end, and how it
+// reads wrangler's output.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { isWaitingFutile } from '../../npm/deploy/advice.ts';
-import { undoRetirement } from '../../npm/deploy/database-steps.ts';
 import { printNextSteps } from '../../npm/deploy/next-steps.ts';
+import { STEPS } from '../../npm/deploy/steps.ts';
 import { printedJson } from '../../npm/deploy/wrangler.ts';
 import { serve } from '../../npm/local/serve.ts';
 import { deployedWith, newMachine, PASSED_SECRETS, planOf, World } from './deploy-world.mjs';
@@ -23,6 +24,29 @@ test('the check after a deployment waits for a probe, and stops at a pause that 
     );
 });
 
+/** Runs the upload step, which fails after the database was retired. Returns the warnings that it prints. */
+async function warningsOfFailedUpload(context, overrides, expectedError = /The upload failed/) {
+  const deploying = {
+    environment: { checkCommand: 'npx sealpost check staging' },
+    account: { upload: () => Promise.reject(new Error('The upload failed.')) },
+    api: { bindings: async () => [] },
+    bindings: [],
+    secrets: { nextFile: { operatorToken: 'token' } },
+    databasePlan: { epoch: 1, retireCondition: {} },
+    ...overrides,
+  };
+  let warnings = '';
+  // The test runner writes to the same stream meanwhile, so all other output is passed on.
+  const passOn = process.stdout.write.bind(process.stdout);
+  const write = context.mock.method(process.stdout, 'write', (text, ...rest) => {
+    if (!String(text).startsWith('warning')) return passOn(text, ...rest);
+    warnings += text;
+    return true;
+  });
+  await assert.rejects(STEPS.upload(deploying), expectedError).finally(() => write.mock.restore());
+  return warnings;
+}
+
 test('after a failed upload, deploy warns unless the database is known to be as it was', async (context) => {
   const statuses = [];
   const { url, close } = await serve('127.0.0.1:0', async (_call, response) =>
@@ -38,15 +62,36 @@ test('after a failed upload, deploy warns unless the database is known to be as 
     [true, [502], /closed \(502\)/],
   ]) {
     statuses.push(...responses);
-    const warning = await undoRetirement({
-      environment: { checkCommand: 'npx sealpost check staging' },
-      running: { url, databaseReport: { isClosed } },
-      secrets: { nextFile: { operatorToken: 'token' } },
-      databasePlan: { epoch: 1 },
-    });
-    assert.match(warning ?? '', expected);
+    assert.match(await warningsOfFailedUpload(context, { running: { url, databaseReport: { isClosed } } }), expected);
     assert.deepEqual(statuses, []);
   }
+});
+
+test('deploy warns of a database that it leaves retired, because the Worker may have changed', async (context) => {
+  let requests = 0;
+  const { url, close } = await serve('127.0.0.1:0', async (_call, response) => {
+    requests += 1;
+    response.end('{}');
+  });
+  context.after(close);
+  const unchanged = async () => [];
+  const changed = async () => [{ name: 'DEPLOYMENT_ID', text: 'another' }];
+  const unreachable = () => Promise.reject(new Error('Cloudflare did not say'));
+  // Cloudflare is asked for the Worker's bindings before the upload, and again after the failure.
+  for (const [replies, error] of [
+    [[unchanged, unreachable], /The upload failed/],
+    [[unchanged, changed], /The upload failed/],
+    [[unreachable, unreachable], /Cloudflare did not say/],
+    [[changed, changed], /Somebody has changed the Worker/],
+  ])
+    assert.match(
+      await warningsOfFailedUpload(context, { running: { url }, api: { bindings: () => replies.shift()() } }, error),
+      /^warning +The Worker's database may still be closed \(Cloudflare did not confirm.*`npx sealpost check staging`/,
+    );
+  assert.equal(requests, 0, 'the retirement must not be undone');
+
+  const withoutRetirement = { api: { bindings: unreachable }, databasePlan: { epoch: 0 } };
+  assert.equal(await warningsOfFailedUpload(context, withoutRetirement, /Cloudflare did not say/), '');
 });
 
 /** Returns the end of `deploy`'s output, when the new version reports `troubles` at `/health`. */
