@@ -2,11 +2,11 @@
 // which the first deployment replaces in wrangler.toml.
 //
 // The address is a custom domain or `WORKER.SUBDOMAIN.workers.dev`, where the subdomain is the Cloudflare account's.
+
 import { Failure, sayPart } from '../lib/say.mjs';
 import { PLACEHOLDER } from '../lib/settings.mjs';
-import { Environment } from './environment.ts';
+import { Environment, hostOf } from './environment.ts';
 import { replaceIn } from './toml.ts';
-import { hostOf } from './url.ts';
 
 export function lacksAddress(environment: Environment): boolean {
   return environment.variable('PUBLIC_URL')?.includes(PLACEHOLDER) ?? false;

@@ -1,7 +1,52 @@
 // Calls Cloudflare's REST API with wrangler's login, for the facts that `deploy` needs and no wrangler command prints.
 //
+// A failed request must never be mistaken for "it does not exist", or `deploy` could take an existing deployment for a
+// new one. So every `Reply` tells the two apart, and the methods for essential facts throw if the request fails.
+//
 // Each upload creates a version of a Worker. The newest one is usually the deployed one, but not after a rollback.
-import { ApiClient, type Reply, throwUnreadable } from './api-client.ts';
+
+import { exchange } from '../lib/http.mjs';
+import { Failure } from '../lib/say.mjs';
+
+/** How long one response may take. */
+const TIMEOUT_MS = 15_000;
+
+/** The output of `wrangler auth token --json`. */
+interface Login {
+  token?: string;
+  key?: string;
+  email?: string;
+}
+
+/** The outcome of a request. At most one member is set. */
+export interface Reply<Result> {
+  result?: Result;
+  /** Cloudflare has confirmed that the resource does not exist. */
+  isAbsent?: true;
+  fault?: Fault;
+}
+
+interface Fault {
+  /** Cloudflare's status, codes and messages, or the network's error. */
+  why: string;
+  remedy: string;
+}
+
+interface Envelope<Result> {
+  result?: Result | null;
+  errors?: { code: number; message: string }[];
+}
+
+interface RequestOptions {
+  /** The body of a PATCH request. Without it, the request is a GET. */
+  patch?: object;
+  jurisdiction?: string;
+  /** The error codes that mean that the resource does not exist. */
+  notFoundCodes?: number[];
+}
+
+/** The API's codes for a Worker that does not exist, and for one that a failed first upload left without a version. */
+const NO_WORKER = [10_007, 10_222];
 
 /** A variable, secret or resource of a Worker, as Cloudflare lists it. `type` decides which members are set. */
 export interface Binding {
@@ -57,13 +102,25 @@ const ADDRESS_PAGES_MAX = 20;
 /** The API's codes for a bucket that does not exist, an account without R2, and a token that may not use R2. */
 const NO_BUCKET = [10_006, 10_042, 10_000];
 
-/**
- * A `Reply` has the `result`, or `isAbsent` if Cloudflare confirms that there is none, or the `fault` of a failed
- * request. The methods for essential facts throw on a fault, so that `deploy` never takes a running Worker as new.
- */
-export class Api extends ApiClient {
+export class Api {
+  readonly #headers: Record<string, string>;
+  #accountId: string | undefined;
+
+  constructor({ token, key = '', email = '' }: Login, accountId: string | undefined) {
+    this.#headers = token ? { authorization: `Bearer ${token}` } : { 'x-auth-key': key, 'x-auth-email': email };
+    this.#accountId = accountId;
+  }
+
+  /** Finds the configured account id, or else that of the login's only account. */
+  async accountId(): Promise<Reply<string>> {
+    if (this.#accountId) return { result: this.#accountId };
+    const { result: accounts, fault } = await this.#request<{ id: string }[]>('accounts');
+    if (accounts?.length === 1) this.#accountId = accounts[0]?.id;
+    return { result: this.#accountId, fault };
+  }
+
   async subdomain(): Promise<Reply<string>> {
-    const { result, fault } = await this.accountRequest<{ subdomain?: string }>('workers/subdomain');
+    const { result, fault } = await this.#accountRequest<{ subdomain?: string }>('workers/subdomain');
     return { result: result?.subdomain, fault };
   }
 
@@ -87,11 +144,11 @@ export class Api extends ApiClient {
   /** If no version is deployed, the newest stands in for it. `isAbsent` means that there is no such Worker. */
   async #version(worker: string, which: 'deployed' | 'newest'): Promise<Reply<Version>> {
     const path = `workers/scripts/${worker}`;
-    const newest = await this.accountRequest<Version>(`${path}/settings`);
+    const newest = await this.#accountRequest<Version>(`${path}/settings`);
     if (newest.isAbsent || which === 'newest') return newest;
     const id = await this.#deployedVersionId(worker);
     if (!id) return newest;
-    const { result, fault } = await this.accountRequest<{ resources?: Version }>(`${path}/versions/${id}`);
+    const { result, fault } = await this.#accountRequest<{ resources?: Version }>(`${path}/versions/${id}`);
     return { result: result?.resources, fault };
   }
 
@@ -101,21 +158,21 @@ export class Api extends ApiClient {
    */
   async runsNewest(worker: string): Promise<boolean> {
     const id = await this.#deployedVersionId(worker);
-    const listed = await this.accountRequest<{ items?: { id: string }[] }>(`workers/scripts/${worker}/versions`);
+    const listed = await this.#accountRequest<{ items?: { id: string }[] }>(`workers/scripts/${worker}/versions`);
     return !id || id === listed.result?.items?.[0]?.id;
   }
 
   /** Returns the id of the version that gets the most traffic in the latest deployment. */
   async #deployedVersionId(worker: string): Promise<string | undefined> {
     type Listed = { deployments?: { versions: { version_id: string; percentage: number }[] }[] };
-    const { result, fault } = await this.accountRequest<Listed>(`workers/scripts/${worker}/deployments`);
+    const { result, fault } = await this.#accountRequest<Listed>(`workers/scripts/${worker}/deployments`);
     const listed = result ?? throwUnreadable(`which version of ${worker} is deployed`, fault);
     return listed.deployments?.[0]?.versions.sort((one, other) => other.percentage - one.percentage)[0]?.version_id;
   }
 
   /** Returns the named queues that exist. */
   async queues(names: string[]): Promise<Queue[]> {
-    const listed = await this.accountRequest<Queue[]>(
+    const listed = await this.#accountRequest<Queue[]>(
       `queues?${names.map((name) => new URLSearchParams({ name })).join('&')}`,
     );
     return (
@@ -125,7 +182,7 @@ export class Api extends ApiClient {
   }
 
   bucket(name: string, jurisdiction: string | undefined): Promise<Reply<object>> {
-    return this.accountRequest(`r2/buckets/${name}`, { jurisdiction, notFoundCodes: NO_BUCKET });
+    return this.#accountRequest(`r2/buckets/${name}`, { jurisdiction, notFoundCodes: NO_BUCKET });
   }
 
   /** The id of the subscription that brings the events of Cloudflare Email Service for this domain into this queue. */
@@ -133,7 +190,7 @@ export class Api extends ApiClient {
     type Subscription = { id: string; source: { type: string; domain?: string }; destination: { queue_id: string } };
     const id = (await this.queues([queue]))[0]?.queue_id;
     if (!id) return {};
-    const { result: subscriptions, fault } = await this.accountRequest<Subscription[]>(
+    const { result: subscriptions, fault } = await this.#accountRequest<Subscription[]>(
       `event_subscriptions/subscriptions?queue_id=${id}`,
     );
     const mailSubscriptions = subscriptions?.filter(
@@ -150,12 +207,12 @@ export class Api extends ApiClient {
    */
   async redirect(subscription: string, queue: string): Promise<void> {
     const destination = { type: 'queues.queue', queue_id: (await this.queues([queue]))[0]?.queue_id };
-    await this.accountRequest(`event_subscriptions/subscriptions/${subscription}`, { patch: { destination } });
+    await this.#accountRequest(`event_subscriptions/subscriptions/${subscription}`, { patch: { destination } });
   }
 
   /** The tag of the last of wrangler.toml's `[[migrations]]` that a Worker has had. */
   async migrationTag(worker: string): Promise<string | undefined> {
-    const service = await this.accountRequest<{ default_environment?: { script?: { migration_tag?: string } } }>(
+    const service = await this.#accountRequest<{ default_environment?: { script?: { migration_tag?: string } } }>(
       `workers/services/${worker}`,
     );
     return service.result?.default_environment?.script?.migration_tag;
@@ -165,7 +222,7 @@ export class Api extends ApiClient {
   async zoneOf(domain: string): Promise<Reply<string>> {
     let zones: Reply<{ id: string }[]> = {};
     for (let name = domain; name.includes('.'); name = name.slice(name.indexOf('.') + 1)) {
-      zones = await this.request(
+      zones = await this.#request(
         `zones?${new URLSearchParams({ name, 'account.id': (await this.accountId()).result ?? '' })}`,
       );
       if (zones.result?.[0]) return { result: zones.result[0].id };
@@ -176,7 +233,7 @@ export class Api extends ApiClient {
   /** Whether Cloudflare Email Service may send from a domain, and whether it keeps a copy of each mail. */
   async sendingDomain(zoneId: string, domain: string): Promise<Reply<{ sends: boolean; keepsPreviews: boolean }>> {
     type Domain = { name: string; enabled?: boolean; preview_enabled?: boolean };
-    const { result: domains, fault } = await this.request<Domain[]>(`zones/${zoneId}/email/sending/subdomains`);
+    const { result: domains, fault } = await this.#request<Domain[]>(`zones/${zoneId}/email/sending/subdomains`);
     if (!domains) return { fault };
     const found = domains.find(({ name, enabled }) => name === domain && enabled !== false);
     return { result: { sends: Boolean(found), keepsPreviews: Boolean(found?.preview_enabled) } };
@@ -187,11 +244,66 @@ export class Api extends ApiClient {
     type Destination = { email: string; verified?: string | null };
     for (let page = 1; page <= ADDRESS_PAGES_MAX; page += 1) {
       const path = `email/routing/addresses?per_page=${ADDRESSES_PER_PAGE}&page=${page}`;
-      const { result, fault } = await this.accountRequest<Destination[]>(path);
+      const { result, fault } = await this.#accountRequest<Destination[]>(path);
       const listed = result ?? throwUnreadable('which addresses are verified', fault);
       if (listed.some(({ email, verified }) => verified && email.toLowerCase() === address)) return true;
       if (listed.length < ADDRESSES_PER_PAGE) break;
     }
     return false;
   }
+
+  async #accountRequest<Result>(path: string, options?: RequestOptions): Promise<Reply<Result>> {
+    const { result: id, fault } = await this.accountId();
+    if (id) return this.#request(`accounts/${id}/${path}`, options);
+    return {
+      fault: fault ?? { why: 'the account is not known', remedy: 'Set account_id at the top of wrangler.toml.' },
+    };
+  }
+
+  async #request<Result>(
+    path: string,
+    { patch, jurisdiction, notFoundCodes = NO_WORKER }: RequestOptions = {},
+  ): Promise<Reply<Result>> {
+    const base =
+      process.env.CLOUDFLARE_API_BASE_URL ?? process.env.CF_API_BASE_URL ?? 'https://api.cloudflare.com/client/v4';
+    let status = 0;
+    try {
+      const method = patch ? 'PATCH' : 'GET';
+      const headers = {
+        ...this.#headers,
+        'content-type': 'application/json',
+        ...(jurisdiction && { 'cf-r2-jurisdiction': jurisdiction }),
+      };
+      const response = await exchange(`${base}/${path}`, {
+        method,
+        headers,
+        body: JSON.stringify(patch),
+        timeoutMs: TIMEOUT_MS,
+      });
+      status = response.status;
+      const { result, errors }: Envelope<Result> = JSON.parse(response.text);
+      if (notFoundCodes.includes(errors?.[0]?.code ?? 0)) return { isAbsent: true };
+      if (result && status < 300) return { result };
+      const codes = errors?.map(({ code, message }) => `, code ${code}: ${message}`) ?? [];
+      return { fault: { why: `status ${status}${codes.join('')}`, remedy: remedyFor(status) } };
+    } catch (error) {
+      // A response that is no JSON comes from something in front of the API, so it says nothing about the token.
+      const why = status ? `status ${status}, without JSON` : ((error as { code?: string }).code ?? 'no response');
+      return { fault: { why, remedy: remedyFor(status >= 500 ? status : 0) } };
+    }
+  }
+}
+
+/** Stops the command, because a reply lacks a fact that it needs. */
+export function throwUnreadable(what: string, fault?: Fault): never {
+  const { why = 'its response lacks that', remedy = 'Run the command again.' } = fault ?? {};
+  throw new Failure(`Cloudflare did not say ${what} (${why}).\n${remedy}`);
+}
+
+/** Advice for a failed request. The status 0 means that there was no response. */
+function remedyFor(status: number): string {
+  if (status === 0) return 'Check the network, and run the command again.';
+  if (status === 429 || status >= 500) return 'Run the command again in a few minutes.';
+  if (status !== 401 && status !== 403) return 'Run the command again.';
+  return 'Your token must be allowed to edit Workers and Queues of this account. Then run the command again.';
 }

@@ -9,20 +9,27 @@
 //
 // It needs two tokens: an app's to send the mail, and an operator's to read its status. Each comes from the file that
 // `deploy` saved on this machine, or from an environment variable.
+
 import { randomUUID } from 'node:crypto';
 import { backupAge, closedAdvice, commandsFor } from '../backup/advice.ts';
 import type { State } from '../backup/state.ts';
+import { ask } from '../lib/machine.mjs';
+import { parseSettings } from '../lib/parser.mjs';
 import { compileProject } from '../lib/project.mjs';
 import { Failure, sayPart } from '../lib/say.mjs';
-import { type Deployment, mainProviderPause } from './advice.ts';
-import { followEvents, followMail, StageFailure } from './check-mail.ts';
-import { defaultRecipient } from './check-recipient.ts';
-import { type Environment, findEnvironment } from './environment.ts';
+import { type Deployment, followEvents, followMail, mainProviderPause, StageFailure } from './check-mail.ts';
+import { isCi } from './ci.ts';
+import {
+  type DeployedFile,
+  deployedFilePath,
+  type Environment,
+  findEnvironment,
+  readDeployedFile,
+} from './environment.ts';
 import { PROVIDER_SETUPS, providersInUse } from './provider-setups.ts';
-import { whoGetsMail } from './recipients.ts';
-import { adminTokens, type DeployedFile, deployedFilePath, readDeployedFile } from './secrets.ts';
-import { readSettings, UNREADABLE_ADDRESS } from './settings.ts';
-import { faultOf, type Health, obstacleOf, requestJson, requestWithTokens } from './worker.ts';
+import { addressIn, whoGetsMail } from './recipients.ts';
+import { readSettings, type Settings, UNREADABLE_ADDRESS } from './settings.ts';
+import { adminTokens, faultOf, type Health, obstacleOf, requestJson, requestWithTokens } from './worker.ts';
 
 /** Problems in `/health` that only deserve a warning, each with the setting that causes it. */
 const RULES_WITHOUT_TOKEN = {
@@ -230,4 +237,27 @@ function tokenRefused(environment: Environment, url: string, kind: TokenKind): s
 
 function howToAddToken({ title }: Environment, kind: TokenKind): string {
   return `This makes a new one:\n  npx sealpost token add check ${kind === 'producer' ? '--app' : '--role admin'} --env ${title}`;
+}
+
+const NO_REPLY = /(?<![a-z])(no|do[-_.]?not|dont)[-_.]?(repl|respon)[^@]*@/;
+
+/**
+ * Chooses who gets the mail without `--to`, where the provider has no test address.
+ *
+ * Prefers the team's address (`TEAM_MAIL`, else the reply address, else the sender). A no-reply address is skipped,
+ * because a bounce harms a new account's reputation. The second choice is `REDIRECT_TO`.
+ *
+ * If that leaves no address, or only the sender's, the user is prompted, except in CI. Returns undefined if there is
+ * still no address.
+ */
+async function defaultRecipient({ config }: Environment, { team, from }: Settings): Promise<string | undefined> {
+  // `UNREADABLE_ADDRESS` stands for an address that is stored as a secret, and so cannot be read.
+  const canReceiveMail = team !== UNREADABLE_ADDRESS && !NO_REPLY.test(addressIn(team));
+  const suggestion = canReceiveMail ? team : (parseSettings(config.vars).allowed?.redirectTo ?? undefined);
+  // The sender's own address needs confirming, because it may have no mailbox.
+  if ((suggestion && suggestion !== from) || isCi(process.env)) return suggestion;
+  const input = await ask(
+    `Who gets the mail? Give an address that you can read${suggestion ? ` [${suggestion}]` : ''}: `,
+  );
+  return input?.trim() || suggestion;
 }

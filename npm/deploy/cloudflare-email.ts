@@ -1,16 +1,14 @@
 // Sets up Cloudflare Email Service during `deploy`: lets the sender's domain send, and subscribes a queue of the Worker
-// to its delivery events. Where the login does not allow that, the user gets instructions instead.
-import { sayPart } from '../lib/say.mjs';
-import type { Reply } from './api-client.ts';
-import {
-  cloudflareSteps,
-  dmarcWarning,
-  domainOf,
-  leavesEventsToProduction,
-  sendingStep,
-  subscribeArguments,
-} from './events.ts';
+// to its delivery events. Where the login does not allow that, the user gets instructions instead. `check` uses this
+// file to find out why no event has come.
+
+import { Failure, sayPart } from '../lib/say.mjs';
+import { Account } from './account.ts';
+import { type Reply, throwUnreadable } from './api.ts';
+import type { Deployment } from './check-mail.ts';
+import { type Environment, loadEnvFiles } from './environment.ts';
 import { agrees } from './prompts.ts';
+import { addressIn, domainOf } from './recipients.ts';
 import type { Deploying } from './steps.ts';
 
 /** Subscribes to the events of Cloudflare Email Service. Returns instructions if the user has to act. */
@@ -94,4 +92,91 @@ async function takeOverSubscription(
     sayPart('events', `those of ${domain} no longer go to ${other.title}: give it a sender at a subdomain of its own`);
   }
   return undefined;
+}
+
+/** The events of Cloudflare Email Service. */
+const EVENTS = ['delivered', 'deferred', 'bounced', 'rejected', 'failed', 'complained'].map(
+  (kind) => `message.${kind}`,
+);
+
+/** The arguments with which wrangler subscribes a queue to those events. */
+function subscribeArguments(queue: string, domain: string, zoneId: string): string[] {
+  const source = ['--source', 'email.sending', '--domain', domain, '--zone-id', zoneId];
+  return ['queues', 'subscription', 'create', queue, ...source, '--events', EVENTS.join(',')];
+}
+
+/**
+ * Whether production uses this domain's events. A domain has only one subscription, so `environment` then gets none.
+ */
+function leavesEventsToProduction(environment: Environment, domain: string): boolean {
+  const needsEvents = (other: Environment): boolean =>
+    Boolean(other.variable('EVENTS_QUEUE_NAME')) && domainOf(other.variable('MAIL_FROM') ?? '') === domain;
+  return environment.others().some((other) => other.isProduction && needsEvents(other));
+}
+
+/** The warning that follows an instruction to enable sending for `domain` at Cloudflare. */
+function dmarcWarning(domain: string): string {
+  return `That adds DNS records, and can add the DMARC policy p=reject. Recipients then refuse all other mail from ${domain} and its subdomains that passes neither SPF nor DKIM, such as your company's own. To be safe, put MAIL_FROM at a subdomain that sends nothing else.`;
+}
+
+function sendingStep(environment: Environment, domain: string): string {
+  return `Let ${domain} send, if it does not yet. ${dmarcWarning(domain)}
+  ${environment.wrangler(`email sending enable ${domain}`)}`;
+}
+
+/** The instructions for connecting the events by hand. "The top level" is the unnamed environment of wrangler.toml. */
+export function cloudflareSteps(environment: Environment, from: string, zoneId?: string): string {
+  const domain = domainOf(from);
+  const queue = environment.variable('EVENTS_QUEUE_NAME');
+  if (leavesEventsToProduction(environment, domain))
+    return `The events of ${domain} are production's, so ${environment.name || 'the top level'} gets none. To have its own, give it a MAIL_FROM at a subdomain, such as ${environment.name || 'test'}.${domain}, and run \`${environment.deployCommand}\`.`;
+  if (!queue)
+    return `Name a queue for Cloudflare's events in EVENTS_QUEUE_NAME, add a [[${environment.table('queues.consumers')}]] for it, and run \`${environment.deployCommand}\`.`;
+  return `${sendingStep(environment, domain)}
+Have its events brought to the Worker${zoneId ? '' : ". The zone's id stands in Cloudflare's dashboard, on the domain's overview"}:
+  ${environment.wrangler(subscribeArguments(queue, domain, zoneId ?? 'ZONE_ID').join(' '))}`;
+}
+
+export interface MissingEvent {
+  /** True if the setup is correct, and Cloudflare may simply send no event for this recipient. */
+  isExpected: boolean;
+  advice: string;
+}
+
+const VERIFIED_ADDRESS_ADVICE =
+  "Cloudflare may send no event for a verified destination address of your account, and the free plan allows no others. Look into the recipient's mailbox, and try the events with --to and another address.";
+
+/**
+ * Asks Cloudflare why it has sent no event about the mail of `sealpost check`.
+ *
+ * There are two likely causes: our queue is not subscribed to the events of the sender's domain, or the recipient is a
+ * *verified destination address* of the Cloudflare account, for which there may be no events. Telling them apart needs
+ * a login at Cloudflare, which is optional for `check`. Without one, the advice names both.
+ */
+export async function explainMissingEvent({ environment, from }: Deployment, recipient: string): Promise<MissingEvent> {
+  const queue = environment.eventsQueue;
+  const domain = domainOf(from);
+  const unconnected = { isExpected: false, advice: cloudflareSteps(environment, from) };
+  // A domain can have only one subscription, so this environment has none if production needs the same domain's events.
+  if (!queue || leavesEventsToProduction(environment, domain)) return unconnected;
+  try {
+    loadEnvFiles(environment.name);
+    const api = await new Account(environment, { isDeploying: false }).api();
+    const { result: subscription, fault } = await api.emailSubscription(queue, domain);
+    if (fault) throwUnreadable('its subscriptions', fault);
+    if (!subscription) return unconnected;
+    if (await api.isVerifiedDestination(addressIn(recipient)))
+      return { isExpected: true, advice: VERIFIED_ADDRESS_ADVICE };
+    const advice = `The events of ${domain} are subscribed. See in Cloudflare's dashboard whether that subscription or the queue ${queue} is paused, or give the mail more time with --wait.`;
+    return { isExpected: false, advice };
+  } catch (error) {
+    if (!(error instanceof Failure)) throw error;
+    return { isExpected: false, advice: adviceForBothCauses(environment, error) };
+  }
+}
+
+/** The advice when Cloudflare could not be asked. */
+function adviceForBothCauses(environment: Environment, error: Failure): string {
+  const loginHint = `With a login that may read Queues and Email Routing Addresses, the check tells the two apart. ${error.message.split('\n')[0]}`;
+  return `${VERIFIED_ADDRESS_ADVICE} If none comes then either, \`${environment.deployCommand}\` connects them.\n${loginHint}`;
 }

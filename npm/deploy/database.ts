@@ -1,13 +1,12 @@
 // Reads and migrates a database at Turso directly from this machine, so that `deploy` can see whether it has mails
 // before any Worker uses it.
+
 import { networkAdvice } from '../lib/network.mjs';
 import { Failure, sayPart } from '../lib/say.mjs';
 import { withVariables } from '../lib/shell.mjs';
 import { migrate } from '../lib/stack.mjs';
-import type { Environment } from './environment.ts';
-import { readDeployedFile } from './secrets.ts';
-import { readSettings } from './settings.ts';
-import { sharedDatabase } from './wiring.ts';
+import { type Environment, readDeployedFile } from './environment.ts';
+import { readSettings, sharedDatabase } from './settings.ts';
 import { requestJson } from './worker.ts';
 
 /** These are separate queries, because an empty database or an earlier schema lacks some tables and columns. */

@@ -3,23 +3,22 @@
 //
 // Two flags are for a new version whose database lacks the earlier mails. `--leave-mails` gives those mails up, and
 // `--await-backup` makes the new version refuse mail until a backup of them is restored.
+
 import { randomUUID } from 'node:crypto';
 import { servedWarnings } from '../init/served.ts';
 import { Failure, say, sayPart } from '../lib/say.mjs';
 import { Account } from './account.ts';
 import { checkDomain, lacksAddress } from './address.ts';
 import { readTurso } from './database.ts';
-import { loadEnvFiles } from './env-files.ts';
-import { findEnvironment } from './environment.ts';
+import { findEnvironment, loadEnvFiles } from './environment.ts';
 import { type Facts, readFacts } from './facts.ts';
-import { untilItWorks } from './health.ts';
 import { printNextSteps } from './next-steps.ts';
 import { makePlan, type Plan } from './plan.ts';
 import { promptForSecret } from './prompts.ts';
 import { MissingSecret } from './secret-plan.ts';
-import { checkNoSecretInVars, checkPlaceholders, readSettings } from './settings.ts';
+import { checkNoSecretInVars, checkPlaceholders, checkWiring, readSettings } from './settings.ts';
 import { STEPS } from './steps.ts';
-import { checkWiring } from './wiring.ts';
+import { untilItWorks } from './upload.ts';
 import { obstacleOf } from './worker.ts';
 
 export async function deploy(options: Record<string, string>): Promise<void> {

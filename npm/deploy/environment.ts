@@ -1,9 +1,14 @@
-// Reads one environment of wrangler.toml, such as production or staging, and formats commands for it.
+// Reads one environment of wrangler.toml, such as production or staging, and formats commands for it. For each
+// environment, this machine also has a file with the secrets of its deployment, such as `.sealpost/deployed.json`.
+
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { findProject } from '../lib/folders.mjs';
+import { stackHome } from '../lib/paths.mjs';
 import { Failure } from '../lib/say.mjs';
+import { OF_WRANGLER, unreadFiles } from '../lib/unread.mjs';
 import { type Endpoint, endpointsOf } from '../lib/webhook.mjs';
-import { readConfig, readRawConfig, usesObject } from '../lib/wrangler.mjs';
+import { envFiles, readConfig, readEnvFiles, readRawConfig, usesObject } from '../lib/wrangler.mjs';
 
 /** The class of the database's Durable Object. */
 export const OBJECT_CLASS = 'SealpostDatabase';
@@ -225,3 +230,46 @@ export function findEnvironment(name: string): Environment {
 function environmentNames(): string[] {
   return ['', ...Object.keys(readRawConfig().env ?? {})];
 }
+
+/**
+ * Loads wrangler's own variables from the .env files, so that `deploy` uses the same Cloudflare account as wrangler.
+ * Returns warnings about the files' other contents.
+ */
+export function loadEnvFiles(environmentName: string): string[] {
+  const { name } = findEnvironment(environmentName);
+  // With `true`, the process's own variables take precedence over the files.
+  for (const [variable, value] of Object.entries(readEnvFiles(envFiles(name), true)))
+    if (OF_WRANGLER.test(variable)) process.env[variable] = value;
+  return unreadFiles(name);
+}
+
+/** The secrets, and notes such as `workerUrl`. They may be stale if someone has since deployed from another machine. */
+export type DeployedFile = Record<string, string | undefined>;
+
+/** The path of an environment's file, relative to the working directory. */
+export function deployedFilePath({ name }: Environment): string {
+  return relative(process.cwd(), join(stackHome, `deployed${name && `-${name}`}.json`));
+}
+
+export function readDeployedFile(environment: Environment): DeployedFile {
+  const path = deployedFilePath(environment);
+  try {
+    // An editor may have added a byte order mark.
+    return existsSync(path) ? (JSON.parse(readFileSync(path, 'utf8').replace(/^\ufeff/, '')) as DeployedFile) : {};
+  } catch {
+    throw new Failure(
+      `${path} cannot be read as JSON. Repair it, or restore your copy: it has the secrets of ${environment.title}.`,
+    );
+  }
+}
+
+export function writeDeployedFile(environment: Environment, deployedFile: DeployedFile): void {
+  mkdirSync(stackHome, { recursive: true, mode: 0o700 });
+  writeFileSync(deployedFilePath(environment), `${JSON.stringify(deployedFile, null, 2)}\n`, { mode: 0o600 });
+}
+
+/** Removes surrounding white space and trailing slashes, so that a path can be appended. */
+export const trimUrl = (url: string | undefined): string | undefined => url?.trim().replace(/\/+$/, '');
+
+/** The host of a URL in a setting, or '' if that is missing or invalid. */
+export const hostOf = (url: string | null | undefined): string => URL.parse(url ?? '')?.hostname ?? '';

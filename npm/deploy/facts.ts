@@ -2,14 +2,11 @@
 // and changes nothing. A fact that cannot be read stops the command or stays undefined; it never counts as absent.
 import type { Account } from './account.ts';
 import { addressOf, customDomainOf, lacksAddress } from './address.ts';
-import type { Api, Binding } from './api.ts';
-import { type Reply, throwUnreadable } from './api-client.ts';
+import { type Api, type Binding, type Reply, throwUnreadable } from './api.ts';
 import { type AppFacts, readAppFacts } from './app/facts.ts';
 import { isCi } from './ci.ts';
 import type { Turso } from './database.ts';
-import type { Environment } from './environment.ts';
-import { type DeployedFile, readDeployedFile } from './secrets.ts';
-import { trimUrl } from './url.ts';
+import { type DeployedFile, type Environment, readDeployedFile, trimUrl } from './environment.ts';
 import { type Health, type JsonResponse, requestJson } from './worker.ts';
 import { describeVersion, findRunning, type WorkerVersion } from './worker-version.ts';
 

@@ -1,13 +1,13 @@
 // Prints the end of `deploy`'s output: warnings, where the tokens are, and what the user still has to do.
+
 import { parseSettings } from '../lib/parser.mjs';
 import { Failure, say, sayPart } from '../lib/say.mjs';
-import { howToDeploy } from './app/pending.ts';
+import type { Endpoint } from '../lib/webhook.mjs';
+import { howToDeploy } from './app/plan.ts';
 import { isCi } from './ci.ts';
-import type { Environment } from './environment.ts';
-import { appSteps } from './events.ts';
+import { awaitsAnyBackup, awaitsBackup } from './database-plan.ts';
+import { deployedFilePath, type Environment } from './environment.ts';
 import { whoGetsMail } from './recipients.ts';
-import { deployedFilePath } from './secrets.ts';
-import { awaitsAnyBackup, awaitsBackup } from './start-condition.ts';
 import type { Deploying } from './steps.ts';
 
 /** `troubles` are the problems that the new version reports at `/health`. */
@@ -114,4 +114,13 @@ function printAppSteps({ environment, secrets, url, pendingApp }: Deploying): vo
   if (pendingApp)
     say(`\nLeft to do: the app ${pendingApp.worker} ${pendingApp.why}.${retryNotice} ${howToDeploy(pendingApp)}`);
   say(`\nThen send a first mail through it:\n  ${environment.checkCommand}`);
+}
+
+/** Describes where an app's events go, and where its signing secret is. `hasSecret` is true if this machine has it. */
+function appSteps(environment: Environment, { name, url }: Endpoint, hasSecret: boolean): string {
+  const part = name ? `after "${name}:"` : 'without a name';
+  const place = hasSecret
+    ? `is in ${deployedFilePath(environment)}: in APP_WEBHOOK_SECRETS, the whsec_… ${part}`
+    : 'is with whoever added that endpoint';
+  return `Events go to ${url ?? 'the service binding APP_WEBHOOK'}. The secret with which that app verifies them ${place}.`;
 }

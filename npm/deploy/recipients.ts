@@ -1,4 +1,6 @@
-// Describes for `deploy` and `check` who can get mail from a restricted environment, such as staging.
+// Describes for `deploy` and `check` who can get mail from a restricted environment, such as staging, and takes mail
+// addresses apart.
+
 import { parseSettings } from '../lib/parser.mjs';
 import type { Environment } from './environment.ts';
 
@@ -19,4 +21,17 @@ export function whoGetsMail(environment: Environment): string | undefined {
 
 export function howToAllow(environment: Environment): string {
   return `Name addresses or @domains in ALLOWED_RECIPIENTS ${environment.underVars}, or set REDIRECT_TO there to your own address, and run \`${environment.deployCommand}\`.`;
+}
+
+/** The address of a mailbox such as `Ada <ada@example.org>`, in lower case. */
+export function addressIn(mailbox: string): string {
+  return (/<([^<>]*)>\s*$/.exec(mailbox)?.[1] ?? mailbox).trim().toLowerCase();
+}
+
+/** Returns `example.org` for `Ada <ada@example.org>`. */
+export function domainOf(from: string): string {
+  return from
+    .replace(/.*@|>.*/g, '')
+    .trim()
+    .toLowerCase();
 }

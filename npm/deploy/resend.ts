@@ -3,13 +3,12 @@
 //
 // `secrets.upload` goes to the Worker, and `secrets.nextFile` is saved on this machine for later deployments.
 // `secrets.has` is true if the Worker has a secret already, or gets it with this upload.
+
 import { sayPart } from '../lib/say.mjs';
-import type { Environment } from './environment.ts';
-import { resendEndpoint, resendSteps } from './events.ts';
+import { withVariables } from '../lib/shell.mjs';
+import { type Environment, trimUrl, writeDeployedFile } from './environment.ts';
 import type { SecretPlan } from './secret-plan.ts';
-import { writeDeployedFile } from './secrets.ts';
 import type { Deploying } from './steps.ts';
-import { trimUrl } from './url.ts';
 import { requestJson } from './worker.ts';
 
 /** The events of Resend that Sealpost reads. */
@@ -31,6 +30,16 @@ interface Webhook {
   status: string;
   events: string[] | null;
   signing_secret: string;
+}
+
+const resendEndpoint = (workerUrl: string): string => `${workerUrl}/v1/receipts/resend`;
+
+/** The instructions for connecting the events by hand. */
+export function resendSteps(environment: Environment, workerUrl: string): string {
+  return `At https://resend.com/webhooks add a webhook to
+  ${resendEndpoint(workerUrl)}
+with all events that begin with "email.", and run this with the signing secret that it shows:
+  ${withVariables({ WEBHOOK_SECRETS: 'whsec_…' }, environment.deployCommand)}`;
 }
 
 const webhooksApiUrl = (environment: Environment): string =>

@@ -4,13 +4,14 @@
 // (`saved`). Sealpost's own secrets are generated if neither has them. Cloudflare lists a Worker's secrets by name but
 // never shows their values, and the file may be outdated. So, as a rule, the file only fills in secrets that the Worker
 // lacks, and replacing one takes an environment variable.
+
 import { randomBytes } from 'node:crypto';
 import { Failure } from '../lib/say.mjs';
 import { withVariables } from '../lib/shell.mjs';
 import { isCi, isWorkersBuilds } from './ci.ts';
+import { type DeployedFile, deployedFilePath } from './environment.ts';
 import type { Facts } from './facts.ts';
 import { exampleValues, providersInUse } from './provider-setups.ts';
-import { type DeployedFile, deployedFilePath } from './secrets.ts';
 import type { Settings } from './settings.ts';
 import { APP_WEBHOOK, planSigningSecrets } from './signing-secrets.ts';
 import { sha256 } from './tokens/token.ts';

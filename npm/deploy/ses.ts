@@ -1,7 +1,7 @@
 // The instructions that `deploy` and `check` print for Amazon SES: the IAM policy for the Worker's key, and the
 // commands that route SES's events to the Worker through SNS.
 import type { Environment } from './environment.ts';
-import { domainOf } from './events.ts';
+import { domainOf } from './recipients.ts';
 
 /** Without OPEN and CLICK, for which SES would rewrite the mails. */
 const EVENTS = ['SEND', 'DELIVERY', 'DELIVERY_DELAY', 'BOUNCE', 'COMPLAINT', 'REJECT'];

@@ -5,6 +5,7 @@
 // adds `blog`: uploading the list that this machine has `saved` would lose the secret of `shop`. So a list is uploaded
 // only if the user has passed it as an environment variable, the Worker has none, or the Worker reports a hash which
 // confirms that this machine knows its list.
+
 import { Failure } from '../lib/say.mjs';
 import { withSecrets } from '../lib/webhook.mjs';
 import type { Facts } from './facts.ts';

@@ -1,4 +1,5 @@
 // Changes one line of wrangler.toml. wrangler's own editor would drop the file's comments.
+
 import { readFileSync, writeFileSync } from 'node:fs';
 import { projectConfig } from '../lib/wrangler.mjs';
 

@@ -1,9 +1,20 @@
-// Prepares the arguments and the configuration for `wrangler deploy`, and reads its report.
+// Uploads the Worker together with its R2 bucket for large attachments, and waits until the new version responds. R2 is
+// optional, so an account or token that cannot use it gets a Worker without the bucket.
+//
+// `Account.upload` runs `wrangler deploy`. This file prepares its arguments and configuration, and reads its report.
+
 import { readFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { BOT_CHALLENGE } from '../lib/network.mjs';
+import { Failure, sayPart } from '../lib/say.mjs';
 import { readRawConfig } from '../lib/wrangler.mjs';
 import { addedFlags } from './address.ts';
+import { isWorkersBuilds } from './ci.ts';
+import { awaitsBackup } from './database-plan.ts';
 import type { Bucket, Environment, Service } from './environment.ts';
 import { addedPlacement } from './placement.ts';
+import type { Deploying } from './steps.ts';
+import { faultOf, type Health, type JsonResponse, requestJson } from './worker.ts';
 
 /** The values that an upload adds to the configuration in wrangler.toml. */
 export interface Upload {
@@ -14,6 +25,59 @@ export interface Upload {
    * instead. The Worker treats that as a failing event handler, and so keeps the events for a retry.
    */
   deferred?: Service[];
+}
+
+/** An upload failed in a way that suggests its R2 bucket is the cause, so it may succeed without that binding. */
+export class BucketNotBound extends Failure {}
+
+/** The reasons why a deployment gets no bucket, each with its remedy. */
+const NO_BUCKET_REASONS = {
+  noR2: {
+    why: 'your Cloudflare account has no R2',
+    remedy: 'turn it on at dash.cloudflare.com, under R2 Object Storage',
+  },
+  noPermission: {
+    why: 'your Cloudflare token may not use R2',
+    remedy: 'give it the permission "Workers R2 Storage: Edit"',
+  },
+};
+
+/** Returns the Worker's host names. `hasFiles` means that stored mails need the bucket, which makes it mandatory. */
+export async function uploadWithBucket(
+  { account, environment, hasFiles }: Deploying,
+  upload: Upload,
+): Promise<string[]> {
+  const { bucket } = environment;
+  if (!bucket?.bucket_name) return account.upload(upload);
+  const name = bucket.bucket_name;
+  const outcome = await account.createBucket(name, bucket.jurisdiction);
+  if (outcome === 'created' || outcome === 'exists') {
+    sayPart('bucket', `${name} ${outcome === 'created' ? 'was made' : 'is there'}`);
+    return account.upload(upload);
+  }
+  if (outcome === 'noPermission') {
+    // Somebody else may have made it, and a token that cannot make a bucket may still bind one.
+    try {
+      const hosts = await account.upload(upload);
+      sayPart('bucket', `${name} is there`);
+      return hosts;
+    } catch (error) {
+      if (!(error instanceof BucketNotBound)) throw error;
+    }
+  }
+  const { why, remedy } = NO_BUCKET_REASONS[outcome];
+  const nextStep = `${remedy}, and ${environment.deployAgain}`;
+  if (hasFiles)
+    throw new Failure(
+      `Mails in the database have files in the bucket ${name}, but ${why}. Nothing was uploaded: ${nextStep}.`,
+    );
+  // The second argument is the binding to leave out.
+  const hosts = await account.upload(upload, bucket);
+  sayPart(
+    'bucket',
+    `none, since ${why}. The files of a mail may have 2 MiB instead of 20. For larger ones, ${nextStep}.`,
+  );
+  return hosts;
 }
 
 /** Returns the `--var` arguments of an upload. */
@@ -65,4 +129,55 @@ export function uploadedHosts(outputPath: string): string[] {
   const targets = entries.flatMap((line) => (JSON.parse(line) as { targets?: string[] }).targets ?? []);
   // The targets also include schedules and queues, which the pattern for host names leaves out.
   return targets.flatMap((target) => /^(?:https:\/\/)?([\w-]+(?:\.[\w-]+)+)/.exec(target)?.[1] ?? []);
+}
+
+/** Time between two requests to a Worker that does not respond yet. */
+const POLL_MS = 2_000;
+
+/** Waits until `/health` reports no fatal problem beyond those that the plan expects. Returns all its problems. */
+export async function untilItWorks(deploying: Deploying): Promise<string[]> {
+  const { url, databasePlan, shell } = deploying;
+  const expected: string[] = [];
+  // When the mails move to a new database, that stays closed until their backup has been restored into it.
+  if (awaitsBackup(databasePlan.startCondition)) expected.push('database_closed');
+  // Cloudflare's CI generates no tokens, so it is normal there that no app has one yet.
+  if (isWorkersBuilds(shell)) expected.push('producer_door_closed');
+  const { troubles = [] } = await pollHealth(deploying, (health) => faultOf(url, health, expected));
+  return troubles;
+}
+
+/**
+ * Polls `/health` until the uploaded version responds and `faultIn` finds nothing. The previous version may respond for
+ * a while, and is told apart by the id of its upload (`deployment`).
+ */
+export async function pollHealth(
+  { environment, url, id, waitMs }: Deploying,
+  faultIn?: (health: JsonResponse<Health>) => string | undefined,
+): Promise<Partial<Health>> {
+  for (let deadline = Date.now() + waitMs, attempts = 0; ; attempts += 1) {
+    const health = await requestJson<Health>(`${url}/health`);
+    const isNewVersion = health.body.deployment === id;
+    const fault = isNewVersion ? faultIn?.(health) : explainOtherResponse(url, health);
+    if (!fault) return health.body;
+    // Once the new version responds, only database errors can be temporary, so other faults end the wait.
+    const mayBeTemporary = /database_(ambiguous|statement_failed)|schema_mismatch/.test(String(health.body.troubles));
+    if (Date.now() >= deadline || (isNewVersion && !mayBeTemporary))
+      throw new Failure(
+        `The Worker was uploaded, but ${fault}.\nThen ${environment.deployAgain}; --wait gives it more seconds.`,
+      );
+    if (attempts % 10 === 0)
+      sayPart('worker', `waiting up to ${Math.ceil((deadline - Date.now()) / 1_000)} s for the new version at ${url}`);
+    await sleep(POLL_MS);
+  }
+}
+
+/** Explains a response to `/health` that did not come from the uploaded version. */
+function explainOtherResponse(url: string, health: JsonResponse<Health>): string {
+  const otherVersionFault = `another Sealpost responds at ${url}: the version before, which can take minutes to end, or another Worker, if PUBLIC_URL is wrong`;
+  // A Sealpost with valid settings responds with a list of `troubles`, even if it is empty.
+  if (health.body.troubles) return otherVersionFault;
+  // Status 0 means that nothing responded, or that Cloudflare showed a bot challenge, which proves that DNS works.
+  const isUnreachable = health.status === 0 && health.error !== BOT_CHALLENGE;
+  const dnsHint = isUnreachable ? '. A new name can take some minutes to work' : '';
+  return (faultOf(url, health) ?? otherVersionFault) + dnsHint;
 }

@@ -1,6 +1,8 @@
 // JSON requests for `deploy`, `check` and `token`, and the interpretation of the deployed Worker's `/health`.
+
 import { exchange } from '../lib/http.mjs';
 import { networkAdvice } from '../lib/network.mjs';
+import type { DeployedFile } from './environment.ts';
 
 /** How long one response may take. */
 const TIMEOUT_MS = 15_000;
@@ -107,4 +109,12 @@ export function parseBody<Body>(text: string): JsonResponse<Body>['body'] {
   } catch {
     return {};
   }
+}
+
+/**
+ * The tokens to try for an admin's request: the saved one, and then `SEALPOST_OPERATOR_TOKEN`, in case a colleague has
+ * revoked the first.
+ */
+export function adminTokens(deployedFile: DeployedFile): string[] {
+  return [deployedFile.operatorToken, process.env.SEALPOST_OPERATOR_TOKEN].flatMap((token) => token || []);
 }

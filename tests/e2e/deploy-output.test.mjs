@@ -2,10 +2,10 @@
 // reads wrangler's output.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { isWaitingFutile } from '../../npm/deploy/advice.ts';
+import { printedJson } from '../../npm/deploy/account.ts';
+import { isWaitingFutile } from '../../npm/deploy/check-mail.ts';
 import { printNextSteps } from '../../npm/deploy/next-steps.ts';
 import { STEPS } from '../../npm/deploy/steps.ts';
-import { printedJson } from '../../npm/deploy/wrangler.ts';
 import { serve } from '../../npm/local/serve.ts';
 import { deployedWith, newMachine, PASSED_SECRETS, planOf, World } from './deploy-world.mjs';
 

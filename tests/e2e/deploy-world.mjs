@@ -13,10 +13,9 @@
 //
 // These rules imitate src/api/backup/; tests/package/team.test.mjs runs the real ones.
 import { RESERVATION } from '../../npm/deploy/api.ts';
-import { variablesOf } from '../../npm/deploy/database-plan.ts';
+import { awaitsBackup, variablesOf } from '../../npm/deploy/database-plan.ts';
 import { Environment } from '../../npm/deploy/environment.ts';
 import { makePlan } from '../../npm/deploy/plan.ts';
-import { awaitsBackup } from '../../npm/deploy/start-condition.ts';
 import { sha256 } from '../../npm/deploy/tokens/token.ts';
 import { describeVersion } from '../../npm/deploy/worker-version.ts';
 

@@ -5,13 +5,14 @@
 // binding, then the app is deployed, and then Sealpost again.
 //
 // The app's bindings to Sealpost are called senders here, and Sealpost's bindings to the app are called handlers.
-import { parseSettings } from '../../lib/parser.mjs';
+
+import { bindingsAsSettings, type Parsed, parseSettings } from '../../lib/parser.mjs';
 import { Failure } from '../../lib/say.mjs';
-import type { Service } from '../environment.ts';
+import type { Deployed } from '../api.ts';
+import { isWorkersBuilds } from '../ci.ts';
+import { isHandler, type Service } from '../environment.ts';
 import type { Facts } from '../facts.ts';
 import { type AppConfig, configFor, type LocalApp } from './facts.ts';
-import { findPendingApp, type PendingApp, sendersOf } from './pending.ts';
-import { checkRemovedBindings } from './removed-bindings.ts';
 
 export interface AppPlan {
   /** The handlers that Sealpost's first upload leaves out, because their Worker does not exist yet. */
@@ -93,4 +94,175 @@ function appFaults(
     if (boundApps.includes(props.app)) return [];
     return `${theApp} sends as "${props.app}", which BINDING_APPS under [${environment.varsTable}] of wrangler.toml lacks, so its mails would be refused. Make the two agree, or remove its binding ${binding}.`;
   });
+}
+
+/** The export of Sealpost's Worker that a sender calls. */
+const ENTRYPOINT = 'SealpostBinding';
+
+/**
+ * The only script that is ever run: it builds, deploys that build, and does nothing else. Any other may upload an
+ * earlier build, name another Worker or environment, or migrate production's database.
+ */
+const PLAIN_SCRIPT = /^(tsc( -b)? && )?(react-router|vite) build && wrangler deploy$/;
+
+/** An app that has to be deployed, because it does not exist or lacks a binding or entrypoint. */
+export interface PendingApp {
+  worker: string;
+  env: string;
+  folder: string;
+  /** The reason, worded to follow the Worker's name in a sentence. */
+  why: string;
+  /** Whether `deploy` runs the app's script, asks first, or only prints instructions. */
+  how: 'run' | 'ask' | 'say';
+}
+
+/**
+ * Decides whether the app has to be deployed after Sealpost, and whether `deploy` may do that itself. A sender that was
+ * added to the app's wrangler file, or an export that a handler calls, works only once the app is deployed again.
+ */
+export function findPendingApp(facts: Facts): PendingApp | undefined {
+  const { environment } = facts;
+  const { local, workers } = facts.app;
+  const config = local && configFor(environment, local);
+  // The deployed bindings of a Pages project are not checked. The user gets a warning about that instead.
+  if (!config || config.pages_build_output_dir) return undefined;
+  const { name: worker, env } = config;
+  const senders = sendersOf(config).filter(({ service }) => service === environment.workerName);
+  const handlers = environment.handlers.filter(({ service }) => service === worker);
+  // Cloudflare is asked about the app only if Sealpost is set up for bindings. `workers` then has an entry for it,
+  // which is null if the app is not deployed.
+  const wasLookedUp = worker in workers;
+  if (!wasLookedUp || senders.length + handlers.length === 0) return undefined;
+  const deployed = workers[worker];
+  const why = deployed ? describeMissing(deployed, senders, handlers) : 'does not exist yet';
+  if (!why) return undefined;
+  return { worker, env, folder: local.folder, why, how: chooseHow(facts, local, config) };
+}
+
+const sendersOf = ({ services = [] }: AppConfig): Service[] =>
+  services.filter(({ entrypoint }) => entrypoint === ENTRYPOINT);
+
+function chooseHow(
+  { environment, shell, app }: Facts,
+  { scripts, hasCloudflarePlugin }: LocalApp,
+  { name, env, route, routes }: AppConfig,
+): PendingApp['how'] {
+  if (!PLAIN_SCRIPT.test(commandsOf(scripts, 'deploy').join(' && '))) return 'say';
+  // Without Cloudflare's Vite plugin, an older wrangler ignores CLOUDFLARE_ENV, and would replace production.
+  if (env && !hasCloudflarePlugin) return 'say';
+  // Deploying Sealpost's staging, for example, must not deploy the app's production.
+  if ((env || 'production') !== environment.title) return 'say';
+  // In Cloudflare's CI, wrangler would upload the app in Sealpost's place.
+  if (isWorkersBuilds(shell)) return 'say';
+  // Even a new Worker can replace a live site, because it takes its routes from the Worker that has them.
+  const mayBeLive = app.workers[name] || route || routes?.length;
+  return mayBeLive ? 'ask' : 'run';
+}
+
+/**
+ * Returns the instruction to deploy the app. It names no command, because only the app's authors know the right one.
+ */
+export function howToDeploy({ env }: PendingApp): string {
+  return `Build the app anew${env && ` for its environment ${env}`}, if it has a build, and deploy it as you usually do.`;
+}
+
+/** Names the bindings and the handlers' entrypoints that the deployed app lacks, if any. */
+function describeMissing(
+  { bindings, entrypoints }: Deployed,
+  senders: Service[],
+  handlers: Service[],
+): string | undefined {
+  // `props.app` is the name under which the app sends. If Cloudflare leaves the props out, they count as equal.
+  const has = ({ service, props }: Service): boolean =>
+    bindings.some(
+      (deployed) =>
+        deployed.service === service &&
+        deployed.entrypoint === ENTRYPOINT &&
+        (deployed.props ?? props)?.app === props?.app,
+    );
+  const missingParts = senders.filter((sender) => !has(sender)).map(({ binding }) => `this binding ${binding}`);
+  for (const { entrypoint } of handlers) {
+    const isNamedExport = entrypoint && entrypoint !== 'default';
+    // `entrypoints` is undefined if Cloudflare does not describe the app's code. No export counts as missing then.
+    if (isNamedExport && entrypoints && !entrypoints.includes(entrypoint)) missingParts.push(entrypoint);
+  }
+  return missingParts.length > 0 ? `is deployed without ${missingParts.join(' and ')}` : undefined;
+}
+
+/** The commands of a script, with those of its hooks and of the scripts that it runs. */
+function commandsOf(scripts: LocalApp['scripts'], name: string): string[] {
+  if (!scripts[name]) return [];
+  const commands = [`pre${name}`, name, `post${name}`].flatMap((each) =>
+    scripts[each] ? String(scripts[each]).split('&&') : [],
+  );
+  return commands.flatMap((command) => {
+    const [, inner = ''] = /^(?:p?npm|yarn|bun) run (\S+)$/.exec(command.trim()) ?? [];
+    // Blanking the current script prevents endless recursion.
+    return scripts[inner] ? commandsOf({ ...scripts, [name]: '' }, inner) : command.trim().replace(/^npx /, '');
+  });
+}
+
+/** The name of a handler that all apps share. */
+const SHARED = '';
+
+/**
+ * Checks whether the upload disconnects an app, by comparing the deployed settings with the new ones.
+ *
+ * `BINDING_APPS` lists the apps that may send through a service binding. A handler has the name of the app whose events
+ * it gets, unless all apps share it. So an app can lose its handler by accident: while `BINDING_APPS` is only `shop`,
+ * the binding `APP_EVENTS` serves shop. With a second app it is only the shared handler, and shop needs
+ * `APP_EVENTS_SHOP`.
+ *
+ * Throws if an app would lose its handler while the binding stays, as in that example. Returns a warning for any other
+ * handler that is removed, and for each app that leaves `BINDING_APPS`.
+ */
+function checkRemovedBindings({ environment: { config }, bindings: deployedBindings = [], running }: Facts): string[] {
+  const oldBindings = deployedBindings.flatMap(({ name, service }) => (service ? name : []));
+  const newBindings = config.services?.map(({ binding }) => binding) ?? [];
+  if (!running?.vars.BINDING_APPS && !oldBindings.some(isHandler)) return [];
+  const before = parseSettings({ ...running?.vars, ...bindingsAsSettings(oldBindings) });
+  const after = parseSettings({
+    // With `keep_vars`, an upload keeps the deployed variables that wrangler.toml does not set.
+    ...(config.keep_vars && running?.vars),
+    ...config.vars,
+    ...bindingsAsSettings(newBindings),
+  });
+  const removedHandlers = before.handlers.filter(({ name }) => !getsEvents(name, after));
+  for (const handler of removedHandlers) if (newBindings.includes(handler.binding)) checkKeptBinding(handler, after);
+  // "The feed" is the list of events that apps can poll at /v1/events.
+  return [
+    ...removedHandlers.map(
+      ({ name, binding }) =>
+        `${binding} no longer gets the events of ${name || 'the shared endpoint'}, and any that still wait for it stay only in the feed`,
+    ),
+    ...before.boundApps.flatMap((name) =>
+      after.boundApps.includes(name) ? [] : `BINDING_APPS no longer has ${name}, so its binding is refused`,
+    ),
+  ];
+}
+
+/** Waiting events are stored under the app's name, so a webhook of the same name can replace a handler. */
+function getsEvents(name: string, { handlers, endpoints: webhooks }: Parsed): boolean {
+  return [...handlers, ...webhooks].some((each) => each.name === name);
+}
+
+/**
+ * Checks a handler that is gone although its binding is still in wrangler.toml:
+ *
+ * - It was the shared handler: allowed, because no app loses its own.
+ * - The binding is now another app's handler, as after renaming the only app: allowed.
+ * - The binding is now only the shared handler, or no handler at all: this throws.
+ */
+function checkKeptBinding({ name: app, binding }: Parsed['handlers'][number], after: Parsed): void {
+  const hasNewOwner = after.handlers.some((each) => each.binding === binding && each.name !== SHARED);
+  if (app === SHARED || hasNewOwner) return;
+  const ownBindingName = `APP_EVENTS_${app.toUpperCase().replaceAll('-', '_')}`;
+  // For a removed app, the binding must go too. An app that is still listed needs a binding of its own name. The old
+  // binding must stay beside that one if it has also been serving as the shared handler. It has not if the app may see
+  // only its own mails (`mails=own`), or if a webhook takes the shared events.
+  const remedy = after.boundApps.includes(app)
+    ? `rename that binding to ${ownBindingName} if ${app} has mails=own in \`token list\`, or if APP_WEBHOOK_URL has a shared address. Otherwise keep it, and add a copy of it named ${ownBindingName}`
+    : `remove that binding too, with every other APP_EVENTS binding that leads to its Worker, or put ${app} back into BINDING_APPS`;
+  throw new Failure(`${binding} would no longer be the handler of ${app}, whose events could be lost or mixed with other apps'. Nothing was uploaded.
+In wrangler.toml, ${remedy}.`);
 }

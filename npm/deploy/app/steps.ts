@@ -3,16 +3,19 @@
 // The app calls the Worker to send mail, and the Worker calls the app to pass on delivery events, each over a service
 // binding. A binding needs its target to exist, so the Worker is first uploaded without its bindings to a new app,
 // which are `deferred`. All steps share the object `deploying`, and update it for those that follow.
+
+import { spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
+import { resolve } from 'node:path';
+import { settingName } from '../../lib/parser.mjs';
 import { Failure, sayPart } from '../../lib/say.mjs';
-import { uploadWithBucket } from '../bucket.ts';
+import { isCi } from '../ci.ts';
 import { variablesOf } from '../database-plan.ts';
-import { pollHealth, untilItWorks } from '../health.ts';
-import { adminTokens } from '../secrets.ts';
+import { agrees } from '../prompts.ts';
 import type { Deploying } from '../steps.ts';
-import { requestWithTokens } from '../worker.ts';
-import { findPendingApp, howToDeploy } from './pending.ts';
-import { deployApp } from './script.ts';
+import { pollHealth, untilItWorks, uploadWithBucket } from '../upload.ts';
+import { adminTokens, requestWithTokens } from '../worker.ts';
+import { findPendingApp, howToDeploy, type PendingApp } from './plan.ts';
 
 /**
  * Waits until the Worker is healthy, and then deploys the user's app, if one needs it (`pendingApp`). The app can then
@@ -66,4 +69,47 @@ export async function retryEvents({ environment, url, secrets }: Deploying): Pro
   });
   const byHand = `those that have waited for more than a day need \`npx sealpost retry-events --env ${environment.title}\``;
   sayPart('events', status === 200 ? 'any that have waited for the app are on their way' : byHand);
+}
+
+const COMMAND = 'npm run deploy';
+
+/**
+ * Runs the app's deploy script, and returns whether it did. `worker` is the app's name at Cloudflare, `env` its
+ * Wrangler environment, and `why` a reason such as "does not exist yet". `how` is the plan's choice: `run` the script,
+ * `ask` first, or leave it to the user (`say`).
+ */
+async function deployApp(
+  { environment, api, app, shell }: Deploying,
+  { worker, env, folder, why, how }: PendingApp,
+): Promise<boolean> {
+  const question = `The app ${worker} ${why}. Build and deploy it from this working copy, with \`${COMMAND}\`? That replaces whatever its addresses serve now.`;
+  if (how === 'say' || (how === 'ask' && (isCi(shell) || !(await agrees(question))))) return false;
+  const again = `\`${environment.deployCommand}\` goes on from here`;
+  // The plan skips the question only for an app that does not exist. Check that again, so as not to overwrite one.
+  if (how === 'run' && (await api.deployed(worker)))
+    throw new Failure(
+      `The Worker was uploaded, but somebody has deployed ${worker} since the plan was made, so the app was left alone. ${again}.`,
+    );
+  sayPart('app', `running \`${COMMAND}\``);
+  // Set the environment and account explicitly: the app's .env files could name others, and a live app would be
+  // replaced.
+  const variables = { ...withoutSecrets(process.env), CLOUDFLARE_ENV: env, CLOUDFLARE_ACCOUNT_ID: app.accountId };
+  // With `ignore-scripts`, npm would skip a build in `predeploy`. The plan has checked that the hooks only build and
+  // deploy.
+  const withHooks = { ...variables, npm_config_ignore_scripts: 'false' };
+  const { status } = spawnSync(COMMAND, { shell: true, cwd: resolve(folder), env: withHooks, stdio: 'inherit' });
+  if (status !== 0)
+    throw new Failure(
+      `The Worker was uploaded, but the app's \`${COMMAND}\` failed; the reason is above.\nNothing is lost: ${again}.`,
+    );
+  return true;
+}
+
+/** Removes Sealpost's secrets from the environment, because a build can put any variable into its bundle. */
+function withoutSecrets(variables: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
+  return Object.fromEntries(
+    Object.entries(variables).filter(
+      ([name]) => !settingName(name).isSecret && !/^SEALPOST_\w*(TOKEN|SECRET)/.test(name),
+    ),
+  );
 }

@@ -1,12 +1,22 @@
 // Apps and operators authenticate with tokens, and the Worker's settings restrict each token by its name. Removing or
 // mistyping a name can therefore give a token more rights. So before an upload, `deploy` compares the deployed settings
 // with the new ones. A finding is either a refusal, which stops the upload, or a warning.
-import { type Parsed, parseSettings } from '../../lib/parser.mjs';
+//
+// `listing` has the Worker's tokens, if they could be read. Otherwise only the names of its secrets show which tokens
+// exist (`hasOwnSecret`). A placeholder is what remains of a removed token, and admits nobody.
+
+import { droppedRules, type Parsed, parseSettings } from '../../lib/parser.mjs';
 import type { Environment } from '../environment.ts';
-import { checkAppRules, checkNewBoundApps } from './app-rights.ts';
 import { checkNamesHaveTokens } from './mistyped-names.ts';
-import { checkOperatorRoles } from './operator-rights.ts';
-import type { Listing } from './token.ts';
+import {
+  droppedRulesWarning,
+  hasOwnSecret,
+  idOf,
+  isPlaceholder,
+  type Listing,
+  ownRulesOf,
+  type Token,
+} from './token.ts';
 
 interface TokenFacts {
   /** The running Worker's variables; undefined on a first deployment. */
@@ -45,4 +55,181 @@ export function tokenFindings({ config, title }: Environment, facts: TokenFacts)
   checkNewBoundApps(review);
   checkNamesHaveTokens(review);
   return { refusals: review.refusals, warnings: review.warnings };
+}
+
+type Entry = Parsed['operators'][number];
+
+/**
+ * An entry in OPERATOR_RULES overrides the role of the token with that name. If the token `ada` has no role, which
+ * means admin, then removing the entry `ada: role=support` makes her an admin. An entry can also name the address or
+ * `@domain` of people who sign in through Cloudflare Access.
+ *
+ * Checks what becomes of each deployed entry:
+ * - A new entry gives a higher role. Somebody wrote that role down, so this only warns.
+ * - A token's entry is removed. This refuses if the token's own role is higher, and warns if that is unknown.
+ * - An entry that matches no token is removed. It may be a typo, so this refuses if another token would become admin.
+ */
+function checkOperatorRoles(review: Review): void {
+  const { before, after, listing, warnings } = review;
+  const operatorTokens = listing?.items.filter(({ kind }) => kind === 'operator') ?? [];
+  for (const oldEntry of before.operators) {
+    const { name, role, rank, isToken } = oldEntry;
+    // A person without an entry falls under that of their `@domain`. A higher rank means more rights.
+    const entry = operatorEntry(after, name) ?? operatorEntry(after, name.replace(/^.*@/, '@'));
+    if (entry && entry.rank > rank) {
+      const why =
+        entry.name === name
+          ? ''
+          : `: without a rule of their own, that of ${entry.name} holds. To shut them out, change the policy of Cloudflare Access`;
+      warnings.push(`OPERATOR_RULES raises ${name} from ${role} to ${entry.role}${why}`);
+    }
+    const liftsTokenRestriction = !entry && isToken && role !== 'admin';
+    if (!liftsTokenRestriction) continue;
+    const tokens = operatorTokens.filter((token) => token.name === name);
+    if (listing && tokens.length === 0) checkMistypedEntry(review, oldEntry, operatorTokens);
+    else checkRoleWithoutEntry(review, oldEntry, tokens);
+  }
+}
+
+const operatorEntry = ({ operators }: Parsed, name: string) => operators.find((entry) => entry.name === name);
+
+/** Without the entry, each of its `tokens` gets the role in its own secret, or admin if that has none. */
+function checkRoleWithoutEntry(
+  { listing, title, refusals, warnings }: Review,
+  { name, role, rank }: Entry,
+  tokens: Token[],
+): void {
+  let isAnyRoleUnknown = !listing;
+  const ownRoles = [];
+  for (const token of tokens) {
+    if (isPlaceholder(token)) continue;
+    // This is '' if the secret has no role, and undefined if the Worker is too old (0.4.0) to report it.
+    const rules = ownRulesOf(token);
+    if (rules === undefined) isAnyRoleUnknown = true;
+    else ownRoles.push(...parseSettings({ OPERATOR_RULES: `${name}: ${rules || 'role=admin'}` }).operators);
+  }
+  const higherRole = ownRoles.find((each) => each.rank > rank);
+  const loses = `the operator ${name} loses role=${role} of the deployed OPERATOR_RULES`;
+  const remove = `To shut it out, run \`npx sealpost token remove ${name} --env ${title}\``;
+  if (higherRole)
+    refusals.push(
+      `${loses}, and its token would become ${higherRole.role}. ${remove} first. To raise it, write "${name}: role=${higherRole.role}"`,
+    );
+  else if (isAnyRoleUnknown)
+    warnings.push(
+      `${loses}, and is an admin unless its token has a role or is removed. ${remove}. If the name was misspelt, correct it instead`,
+    );
+}
+
+/**
+ * Refuses the removal of an entry that matches no token, if that would let another token in as admin.
+ *
+ * Suppose that the token `ada` has no role of its own, and her entry is mistyped as `aad: role=support`. She would be
+ * an admin by default, so the Worker refuses all tokens without a role for as long as an entry matches no token.
+ * Deleting the entry, instead of correcting it, would end that protection.
+ */
+function checkMistypedEntry({ after, refusals }: Review, { name, role }: Entry, operatorTokens: Token[]): void {
+  const firstInList = operatorTokens.find(({ secret }) => secret === 'OPERATOR_TOKENS');
+  for (const token of operatorTokens) {
+    // The token that the first deployment creates is exempt. It has no name, and so is listed under its id.
+    const isInitialToken = token === firstInList && token.name === idOf(token.hash);
+    if (isInitialToken || isPlaceholder(token)) continue;
+    const isNamedInDeployedSettings = token.namedIn.length > 0;
+    const hasNoRoleYet = ownRulesOf(token) === '' && !isNamedInDeployedSettings;
+    if (hasNoRoleYet && !operatorEntry(after, token.name))
+      refusals.push(
+        `the deployed OPERATOR_RULES names ${name}, which has no token. Without that rule, the token ${token.name} would be let in as admin. Write "${token.name}: role=${role}", or the role that it should have`,
+      );
+  }
+}
+
+/**
+ * Warns of each restriction of an app that the upload drops.
+ *
+ * An app's rules are restrictions, and can be in two places: in the secret of its token, and in its entry in
+ * PRODUCER_RULES. An entry replaces all of the token's own rules. So even a new entry can widen the app's rights: if
+ * the token `shop` has `per_day=100`, adding `shop: mails=own` drops that daily limit.
+ */
+function checkAppRules(review: Review): void {
+  const { before, after } = review;
+  for (const name of new Set([...before.apps, ...after.apps].map((app) => app.name))) {
+    const oldEntry = before.apps.find((app) => app.name === name)?.rules;
+    const newEntry = after.apps.find((app) => app.name === name)?.rules;
+    const tokenRules = readableTokenRules(review, name);
+    const hasUnreadableToken = tokenRules.length === 0 && hasOwnSecret(review.secretNames, 'app', name);
+    const app = { name, oldEntry, tokenRules, hasUnreadableToken };
+    review.warnings.push(...(newEntry === undefined ? warningsWithoutEntry(app) : warningsWithEntry(app, newEntry)));
+  }
+}
+
+/** The restrictions that an app has before the upload. */
+interface AppRules {
+  name: string;
+  /** Its rules in the deployed PRODUCER_RULES, if that names it. */
+  oldEntry?: string;
+  /** The rules in the secret of each of its tokens. */
+  tokenRules: string[];
+  /** Whether a secret's name shows that it has a token, whose rules are unknown. */
+  hasUnreadableToken: boolean;
+}
+
+/** Returns the own rules of each of the app's tokens, leaving out tokens for which the listing does not show them. */
+function readableTokenRules({ listing, after }: Review, name: string): string[] {
+  const tokens = listing?.items.filter((token) => token.kind === 'app' && token.name === name) ?? [];
+  // A removed token can leave a placeholder, which keeps its rules but lets nobody in. Those rules matter only to a
+  // bound app: another Worker that sends over a service binding, and so needs no token.
+  const applicable = tokens.filter((token) => !isPlaceholder(token) || after.boundApps.includes(name));
+  return applicable.flatMap(({ ownRules, namedIn, rules: rulesInForce }) => {
+    // A Worker of release 0.4.0 lists no `ownRules`. The rules in force are the token's own only if no entry has
+    // replaced them.
+    const hasEntry = namedIn.includes('PRODUCER_RULES');
+    return ownRules ?? (hasEntry ? [] : rulesInForce);
+  });
+}
+
+/** The entry is removed, so the token's own rules apply again. */
+function warningsWithoutEntry({ name, oldEntry = '', tokenRules, hasUnreadableToken }: AppRules): string[] {
+  const lostRules = droppedRules(oldEntry, tokenRules.find(Boolean) ?? '');
+  if (lostRules.length === 0) return [];
+  return [droppedFromEntry(name, lostRules) + (hasUnreadableToken ? ', unless its token has the same' : '')];
+}
+
+/** The new `entry` replaces both the old one and the token's own rules. */
+function warningsWithEntry({ name, oldEntry = '', tokenRules, hasUnreadableToken }: AppRules, entry: string): string[] {
+  const lostTokenRules = [...new Set(tokenRules.flatMap((rules) => droppedRules(rules, entry)))];
+  const lostEntryRules = droppedRules(oldEntry, entry).filter((rule) => !lostTokenRules.includes(rule));
+  const warnings = [];
+  if (lostTokenRules.length > 0) warnings.push(droppedRulesWarning(name, lostTokenRules));
+  if (lostEntryRules.length > 0) warnings.push(droppedFromEntry(name, lostEntryRules));
+  if (hasUnreadableToken && entry !== oldEntry)
+    warnings.push(
+      `the rules of the token of ${name} could not be read, and its entry in PRODUCER_RULES replaces them: any mails=, families=, senders= or per_day= that "${entry}" lacks is dropped. \`npx sealpost token list\` with --env names each`,
+    );
+  return warnings;
+}
+
+const droppedFromEntry = (name: string, rules: string[]): string =>
+  `the app ${name} loses ${rules.join(' ')} of the deployed PRODUCER_RULES`;
+
+/**
+ * Warns of each name in `BINDING_APPS`, the list of bound apps, that may be a new name for an existing app.
+ *
+ * For example, an app has sent with the token `shop`, and switches to a service binding as `store`. It then counts as a
+ * new app, and loses the rules and idempotency keys of `shop`.
+ */
+function checkNewBoundApps({ before, after, isFirstDeployment, secretNames, listing, warnings }: Review): void {
+  if (isFirstDeployment) return;
+  // Without a listing, assume the token `app`, which every first deployment creates.
+  const appsWithToken = listing?.items.flatMap(({ kind, name }) => (kind === 'app' ? name : [])) ?? ['app'];
+  const existingApps = [...new Set([...before.boundApps, ...appsWithToken])];
+  const possibleFormerNames = existingApps.filter((name) => !after.boundApps.includes(name));
+  // Nothing was renamed if all apps are known, and each is in the new list.
+  if (listing && possibleFormerNames.length === 0) return;
+  for (const name of after.boundApps) {
+    if (existingApps.includes(name)) continue;
+    if (!listing && hasOwnSecret(secretNames, 'app', name)) continue;
+    warnings.push(
+      `BINDING_APPS names ${name}, which is a new app. If it has sent under another name${possibleFormerNames.length > 0 ? ` (${possibleFormerNames.join(', ')})` : ''}, write that name here and in its binding's props: otherwise it loses its rules, and a repeated request can send a second mail`,
+    );
+  }
 }

@@ -10,6 +10,7 @@
 // - With an admin's token, it gets the Worker's full list of tokens (`listing`).
 // - Otherwise it sees only the names of the Worker's secrets. PRODUCER_TOKEN_SHOP_1A2B3C4D reveals a token `shop`, but
 //   the tokens inside a shared secret such as PRODUCER_TOKENS stay unseen.
+
 import { nearestName, type Parsed } from '../../lib/parser.mjs';
 import type { Review } from './findings.ts';
 import { hasOwnSecret, type Kind, type Listing, PREFIX, toSecretName } from './token.ts';

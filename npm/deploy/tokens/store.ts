@@ -1,13 +1,27 @@
 // What the commands `sealpost token add`, `list` and `remove` share: the place where tokens are stored, and the wait
 // for the Worker to apply a change.
+
+import { existsSync, mkdirSync, readFileSync, realpathSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { stackHome } from '../../lib/paths.mjs';
+import { isUp, readRecord } from '../../lib/record.mjs';
 import { Failure } from '../../lib/say.mjs';
-import { loadEnvFiles } from '../env-files.ts';
-import { findEnvironment } from '../environment.ts';
-import { type JsonResponse, reasonOf, requestWithTokens } from '../worker.ts';
-import { deployedStore } from './deployed.ts';
-import { localStore } from './local.ts';
-import type { ErrorMessage, Listing, Token } from './token.ts';
+import { loadSecrets, loadTokens, tokensFolder } from '../../lib/secrets.mjs';
+import { PLACEHOLDER } from '../../lib/settings.mjs';
+import { devVariablesPath } from '../../lib/wrangler.mjs';
+import { Account } from '../account.ts';
+import {
+  deployedFilePath,
+  Environment,
+  findEnvironment,
+  loadEnvFiles,
+  readDeployedFile,
+  trimUrl,
+  writeDeployedFile,
+} from '../environment.ts';
+import { adminTokens, type Health, type JsonResponse, reasonOf, requestJson, requestWithTokens } from '../worker.ts';
+import { type ErrorMessage, idOf, isList, type Listing, listingFrom, sha256, type Token } from './token.ts';
 
 /** The place where tokens are stored: a deployment, or the local stack's folder. */
 export interface TokenStore {
@@ -85,4 +99,143 @@ export async function untilApplied(
 /** Prints to standard error, because standard output has only the token or the list. */
 export function report(text: string): void {
   process.stderr.write(`${text}\n`);
+}
+
+/**
+ * Chooses the Worker's address. PUBLIC_URL is preferred, since a colleague may have changed it. The address saved on
+ * this machine is used while PUBLIC_URL is a placeholder, another environment's, or not live yet.
+ */
+async function chooseUrl(environment: Environment, savedUrl: string | undefined): Promise<string | undefined> {
+  const publicUrlOf = (each: Environment): string | undefined => trimUrl(each.variable('PUBLIC_URL'));
+  const configuredUrl = publicUrlOf(environment);
+  if (
+    !configuredUrl ||
+    configuredUrl.includes(PLACEHOLDER) ||
+    environment.others().some((other) => publicUrlOf(other) === configuredUrl)
+  )
+    return savedUrl;
+  if (!savedUrl || savedUrl === configuredUrl) return configuredUrl;
+  // The two URLs differ. Tokens go to the configured one only if a Sealpost already responds there, which is recognised
+  // by a list of `troubles`, even an empty one, in `/health`.
+  return (await requestJson<Health>(`${configuredUrl}/health`)).body.troubles ? configuredUrl : savedUrl;
+}
+
+/**
+ * The store behind `--env`. A deployment's tokens are hashes in Cloudflare secrets. wrangler writes them, but only the
+ * Worker can read them, so listing them takes a request with an admin's token.
+ */
+async function deployedStore(environment: Environment): Promise<TokenStore> {
+  const account = new Account(environment, { isDeploying: false });
+  const deployedFile = readDeployedFile(environment);
+  const url = await chooseUrl(environment, deployedFile.workerUrl);
+  const possibleAdminTokens = adminTokens(deployedFile);
+  const command = (words: string): string => `npx sealpost ${words} --env ${environment.title}`;
+  const tooOld = `The Worker at ${url} is of an earlier release, which knows only lists of tokens. Run \`${environment.deployCommand}\` first.`;
+  return {
+    title: environment.title,
+    url,
+    possibleAdminTokens,
+    vars: environment.config.vars,
+    command,
+    async secretNames() {
+      const names = await account.secretNames();
+      // No secrets means no deployment. Stop here, because storing a token would make wrangler create an empty Worker.
+      if (names.length === 0)
+        throw new Failure(`${environment.title} is not deployed yet: run \`${environment.deployCommand}\` first.`);
+      const response = url ? await requestJson(`${url}/v1/tokens`) : undefined;
+      // A 404 with an error code comes from a Sealpost that lacks this endpoint.
+      if (response?.status === 404 && response.body.code) throw new Failure(tooOld);
+      return names;
+    },
+    // Returns the tokens (`items`), the apps that use a service binding (`bound`) and the unreadable secrets
+    // (`broken`). On failure it returns a message.
+    async list() {
+      if (!url) return `The Worker's address is not known: set PUBLIC_URL ${environment.underVars}.`;
+      const { status, body, error } = await requestWithTokens<Listing>(`${url}/v1/tokens`, possibleAdminTokens);
+      if (body.items) return { items: body.items, bound: body.bound ?? [], broken: body.broken ?? [] };
+      if (status === 404 && body.code) return tooOld;
+      if (status !== 401 && status !== 403)
+        return `The Worker does not list its tokens (${body.code ?? error ?? status}): see ${url}/health.`;
+      return `The Worker at ${url} lists its tokens only to an admin, and neither ${deployedFilePath(environment)} nor SEALPOST_OPERATOR_TOKEN has an admin's token.
+Set that variable. Your login at Cloudflare is enough to make such a token:
+  ${command('token add NAME --role admin')}`;
+    },
+    put: (secretName, value) => account.putSecret(secretName, value),
+    remove(secretName, remainingTokens) {
+      // A secret holds either one token, or a list that is rewritten with its remaining tokens.
+      if (!isList(secretName)) return account.deleteSecret(secretName);
+      // An empty list is stored as ",". If the secret were deleted, the next `deploy` would recreate it from a token
+      // saved on that machine, which could be the removed one.
+      // A list item is `name:hash`, or only the hash. The Worker reports such a nameless token under its short id.
+      return account.putSecret(
+        secretName,
+        remainingTokens.map(({ name, hash }) => (name === idOf(hash) ? hash : `${name}:${hash}`)).join(',') || ',',
+      );
+    },
+    // Deletes this machine's saved copy of a removed token.
+    forget(hash) {
+      const stale = ['producerToken', 'operatorToken'].filter((name) => sha256(deployedFile[name] ?? '') === hash);
+      for (const name of stale) delete deployedFile[name];
+      if (stale.length > 0) writeDeployedFile(environment, deployedFile);
+    },
+  };
+}
+
+/**
+ * The store without `--env`. It edits the files of the local development stack (in `stackHome`), so the stack need not
+ * be running. Where a deployment has a secret for an added token, the stack has a file of the same name.
+ */
+function localStore(): TokenStore {
+  // The empty name selects the top level of wrangler.toml.
+  const { vars } = new Environment('').config;
+  mkdirSync(tokensFolder(stackHome), { recursive: true, mode: 0o700 });
+  const { producerToken, operatorToken } = loadSecrets(stackHome);
+  // The two tokens that the stack generates for itself: one for an app (`producer`), and one for an operator.
+  const builtInTokens = { PRODUCER_TOKENS: `app:${sha256(producerToken)}`, OPERATOR_TOKENS: sha256(operatorToken) };
+  const secrets: Record<string, string> = { ...builtInTokens, ...loadTokens(stackHome) };
+  return {
+    title: 'the local stack',
+    url: readRecord(stackHome)?.workerUrl,
+    // While the stack is up, a Worker that refuses connections is only restarting.
+    willListen: () => isUp(stackHome),
+    // The tokens to try for requests that need the admin role.
+    possibleAdminTokens: [operatorToken],
+    vars,
+    command: (words) => `npx sealpost ${words}`,
+    secretNames: async () => Object.keys(secrets),
+    list: async () => listingFrom(vars, secrets),
+    async put(secretName, value) {
+      writeAtomically(join(tokensFolder(stackHome), secretName), value);
+      // Drop any old line, end the text with a line break, and append the new line.
+      changeDevVariables(
+        (text) => `${removeLine(secretName, text).replace(/[^\n]$/, '$&\n')}${secretName}='${value}'\n`,
+      );
+    },
+    async remove(secretName) {
+      const path = relative(process.cwd(), join(stackHome, 'secrets.json'));
+      // `isList` matches PRODUCER_TOKENS and OPERATOR_TOKENS, which hold the two built-in tokens.
+      if (isList(secretName))
+        throw new Failure(
+          `The local stack needs the two tokens that it has made itself. For a new one, delete its line in ${path} and restart the stack.`,
+        );
+      rmSync(join(tokensFolder(stackHome), secretName));
+      changeDevVariables((text) => removeLine(secretName, text));
+    },
+  };
+}
+
+const removeLine = (secretName: string, text: string): string =>
+  text.replace(new RegExp(`^${secretName}=.*\\r?\\n?`, 'm'), '');
+
+/** Applies the change to `.dev.vars` too, because a plain `wrangler dev` reads that file. */
+function changeDevVariables(change: (text: string) => string): void {
+  if (existsSync(devVariablesPath))
+    writeAtomically(realpathSync(devVariablesPath), change(readFileSync(devVariablesPath, 'utf8')));
+}
+
+/** Writes through a temporary file, so that a running stack never reads half of it. */
+function writeAtomically(path: string, text: string): void {
+  const draft = `${path}.new`;
+  writeFileSync(draft, text, { mode: 0o600 });
+  renameSync(draft, path);
 }
