@@ -3,6 +3,7 @@
 
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
+import type { Unstable_Config } from 'wrangler';
 import { findProject } from '../lib/folders.mjs';
 import { stackHome } from '../lib/paths.mjs';
 import { Failure } from '../lib/say.mjs';
@@ -12,8 +13,6 @@ import { envFiles, readConfig, readEnvFiles, readRawConfig, usesObject } from '.
 
 /** The class of the database's Durable Object. */
 export const OBJECT_CLASS = 'SealpostDatabase';
-
-type Route = string | { pattern: string; custom_domain?: boolean };
 
 /** A binding of an R2 bucket. Without a name, wrangler makes one up. */
 export interface Bucket {
@@ -34,32 +33,13 @@ export interface Service {
 /** Whether a service binding of this name is one through which Sealpost calls an app's event handler, `onEvent`. */
 export const isHandler = (binding: string): boolean => /^APP_EVENTS(_|$)/.test(binding);
 
-/** The parts of wrangler's configuration that Sealpost reads. */
-export interface Config {
+/** wrangler's own type of a configuration, narrowed to the forms in which Sealpost reads some of its members. */
+export type Config = Unstable_Config & {
   name: string;
   vars: Record<string, unknown>;
-  queues: { producers: { binding: string; queue: string }[]; consumers: { queue: string; max_batch_size?: number }[] };
-  r2_buckets: Bucket[];
-  send_email: { name: string }[];
-  services?: Service[];
-  triggers: { crons?: string[] };
-  placement?: object;
-  account_id?: string;
-  compatibility_flags?: string[];
-  route?: Route;
-  routes?: Route[];
-  workers_dev?: boolean;
-  preview_urls?: boolean;
-  keep_vars?: boolean;
-  durable_objects: { bindings: { name: string; class_name: string; script_name?: string }[] };
-  migrations?: {
-    tag: string;
-    new_sqlite_classes?: string[];
-    deleted_classes?: string[];
-    renamed_classes?: { from: string }[];
-  }[];
-  exports?: Record<string, { state?: string }>;
-}
+  queues: Required<Unstable_Config['queues']>;
+  exports: Record<string, { state?: string }>;
+};
 
 export class Environment {
   /** Its name in wrangler.toml; '' is the file's top level. */

@@ -11,11 +11,7 @@ import type { Api, Deployed } from '../api.ts';
 import type { Config, Environment } from '../environment.ts';
 
 /** One environment of the app's wrangler file; `env` is '' for its top level. */
-export type AppConfig = Pick<Config, 'name' | 'services' | 'account_id' | 'route' | 'routes'> & {
-  env: string;
-  /** Set if the app is a Pages project instead of a Worker. */
-  pages_build_output_dir?: string;
-};
+export type AppConfig = Config & { env: string };
 
 export interface LocalApp {
   /** Both paths are relative to the working directory. */

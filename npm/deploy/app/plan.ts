@@ -124,7 +124,7 @@ export function findPendingApp(facts: Facts): PendingApp | undefined {
   const { environment } = facts;
   const { local, workers } = facts.app;
   const config = local && configFor(environment, local);
-  // The deployed bindings of a Pages project are not checked. The user gets a warning about that instead.
+  // Only a Pages project has an output folder. Its deployed bindings are not checked, and the user gets a warning.
   if (!config || config.pages_build_output_dir) return undefined;
   const { name: worker, env } = config;
   const senders = sendersOf(config).filter(({ service }) => service === environment.workerName);
