@@ -8,16 +8,18 @@
 import { randomBytes } from 'node:crypto';
 import { Failure } from '../lib/say.mjs';
 import { withVariables } from '../lib/shell.mjs';
+import { withSecrets } from '../lib/webhook.mjs';
 import { isCi, isWorkersBuilds } from './ci.ts';
 import { type DeployedFile, deployedFilePath } from './environment.ts';
 import type { Facts } from './facts.ts';
 import { exampleValues, providersInUse } from './provider-setups.ts';
 import type { Settings } from './settings.ts';
-import { APP_WEBHOOK, planSigningSecrets } from './signing-secrets.ts';
 import { sha256 } from './tokens/token.ts';
 
 /** The size of a generated secret, and the minimum length of a token that the user supplies. */
 const SECRET_BYTES = 32;
+
+const APP_WEBHOOK = 'APP_WEBHOOK_SECRETS';
 
 const random = (encoding: BufferEncoding): string => randomBytes(SECRET_BYTES).toString(encoding);
 
@@ -41,7 +43,7 @@ export class SecretPlan {
   readonly nextFile: DeployedFile;
   readonly warnings: string[] = [];
   /** Whether that file has the current `APP_WEBHOOK_SECRETS`, with which the Worker signs events for apps. */
-  hasSigningSecrets = false;
+  readonly hasSigningSecrets: boolean;
   /**
    * The state before the deployment. `environment` is the target in wrangler.toml, such as staging, `running` is the
    * deployed Worker, if any, and `secretNames` lists the secrets at Cloudflare.
@@ -54,7 +56,7 @@ export class SecretPlan {
     // Without a Durable Object, the database is at Turso.
     if (!facts.environment.durableObjectBinding) this.#addTursoToken();
     this.#addProviderCredentials(settings);
-    this.#addSigningSecrets();
+    this.hasSigningSecrets = this.#addSigningSecrets();
     for (const kind of ['producer', 'operator']) this.#addFirstToken(kind);
   }
 
@@ -78,8 +80,8 @@ export class SecretPlan {
   addHashSecrets(earlierMails: string | undefined): void {
     const { environment, shell, saved } = this.#facts;
     // Each secret's name at Cloudflare, and its key in the file.
-    const hashSecrets = Object.entries({ KEY_SECRETS: 'keySecrets', RECIPIENT_SECRET: 'recipientSecret' });
-    for (const [name, fileKey] of hashSecrets.filter(([each]) => !this.has(each))) {
+    for (const [name, fileKey] of Object.entries({ KEY_SECRETS: 'keySecrets', RECIPIENT_SECRET: 'recipientSecret' })) {
+      if (this.has(name)) continue;
       if (earlierMails && !shell[name] && !saved[fileKey])
         throw new Failure(`${earlierMails}
 Its mails were recorded with ${name}, which is neither at Cloudflare nor on this machine. With a new one, a repeated request would be a second mail. Nothing was uploaded.
@@ -170,11 +172,65 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
       );
   }
 
-  #addSigningSecrets(): void {
-    const { isKnownHere, listToUpload, warning } = planSigningSecrets(this.#facts);
-    this.hasSigningSecrets = isKnownHere;
-    if (listToUpload) this.#set(APP_WEBHOOK, listToUpload);
-    if (warning) this.warnings.push(warning);
+  /**
+   * Decides whether to upload `APP_WEBHOOK_SECRETS`, the list of secrets with which the Worker signs events. It has one
+   * entry for each app's webhook, and `withSecrets` generates those that are missing.
+   *
+   * The list can only be replaced as a whole. Suppose that a colleague has added the webhook `shop`, and this machine
+   * now adds `blog`: uploading the list that this machine has saved would lose the secret of `shop`. So the cases are:
+   *
+   * - The user has passed a list. It is uploaded, unless that would lose the secret of a deployed webhook.
+   * - The Worker has no list. Nothing can be lost, so the new list is uploaded.
+   * - The Worker reports the hash of the saved list, or of this machine's last upload (the two differ if the user has
+   *   edited the file). Nobody else has changed the Worker's list, so the new list is uploaded if it differs.
+   * - The Worker reports another hash or none, or no list is saved. The Worker may have secrets that this machine
+   *   lacks, so nothing is uploaded. The user is warned if that skips a change.
+   *
+   * Returns whether this machine has the Worker's list after the deployment.
+   */
+  #addSigningSecrets(): boolean {
+    const {
+      environment: { webhooks },
+      running,
+      shell,
+      saved,
+    } = this.#facts;
+    const deployedWebhooks = webhooks.filter(({ name }) => running?.webhookNames.includes(name));
+    // The hash is ignored if a newer version exists, as after a rollback, because an upload inherits that one's secrets.
+    const workerHash = running?.isNewest ? running.databaseReport?.appWebhookSha256 : undefined;
+
+    const passedList = shell[APP_WEBHOOK];
+    if (passedList) {
+      const replacesOtherList = this.has(APP_WEBHOOK) && workerHash !== sha256(passedList);
+      // `withSecrets` changes a list only if a webhook has no entry in it.
+      if (replacesOtherList && withSecrets(deployedWebhooks, passedList) !== passedList)
+        throw new Failure(
+          `${APP_WEBHOOK} lacks an endpoint that the Worker has, whose secret would be lost. Pass the whole list, or none. Nothing was uploaded.`,
+        );
+      this.#set(APP_WEBHOOK, withSecrets(webhooks, passedList));
+      return true;
+    }
+    if (webhooks.length === 0) return false;
+
+    const { [APP_WEBHOOK]: savedList, appWebhookSha256: lastUploadHash } = saved;
+    const newList = withSecrets(webhooks, savedList);
+    if (!this.has(APP_WEBHOOK)) {
+      this.#set(APP_WEBHOOK, newList);
+      return true;
+    }
+    // If the Worker reports no hash, this machine's last upload is the best guess at its list.
+    const changesList = savedList && sha256(newList) !== (workerHash ?? lastUploadHash);
+    const isConfirmed = savedList && workerHash && [sha256(savedList), lastUploadHash].includes(workerHash);
+    if (isConfirmed) {
+      if (changesList) this.#set(APP_WEBHOOK, newList);
+      return true;
+    }
+    const addsWebhook = deployedWebhooks.length < webhooks.length;
+    if (addsWebhook || changesList)
+      this.warnings.push(
+        `the Worker keeps its ${APP_WEBHOOK}, because it does not confirm that this machine has the same list. An endpoint that is not in it gets no events until the current list is passed in ${APP_WEBHOOK}`,
+      );
+    return false;
   }
 
   /** Gives a Worker that has none its first token for an app (`producer`) or an operator. Only a hash is uploaded. */
