@@ -5,6 +5,7 @@
 
 import { Failure, sayPart } from '../lib/say.mjs';
 import { PLACEHOLDER } from '../lib/settings.mjs';
+import { type Reply, throwUnreadable } from './api.ts';
 import { Environment, hostOf } from './environment.ts';
 import { replaceIn } from './toml.ts';
 
@@ -12,25 +13,20 @@ export function lacksAddress(environment: Environment): boolean {
   return environment.variable('PUBLIC_URL')?.includes(PLACEHOLDER) ?? false;
 }
 
-const routesOf = ({ config: { routes = [], route } }: Environment) => routes.concat(route ?? []);
+/** A route may be written as only its pattern, which is then no custom domain. */
+const routesOf = ({ config: { routes = [], route } }: Environment): { pattern: string; custom_domain?: boolean }[] =>
+  routes.concat(route ?? []).map((each) => (typeof each === 'string' ? { pattern: each } : each));
 
 /** By wrangler's default, only a Worker without routes gets an address at workers.dev. */
 export const usesWorkersDev = (environment: Environment): boolean =>
   environment.config.workers_dev ?? routesOf(environment).length === 0;
-
-export function customDomainOf(environment: Environment): string | undefined {
-  return routesOf(environment).flatMap((each) =>
-    typeof each === 'object' && each.custom_domain ? each.pattern : [],
-  )[0];
-}
 
 /**
  * Fails if the upload would take a domain away from another environment. wrangler itself only warns of that. The top
  * level, which has no name, is exempt: it is the named environments that inherit its `routes`.
  */
 export function checkDomain(environment: Environment): void {
-  const patternsOf = (owner: Environment): string[] =>
-    routesOf(owner).map((each) => (typeof each === 'string' ? each : each.pattern));
+  const patternsOf = (owner: Environment): string[] => routesOf(owner).map(({ pattern }) => pattern);
   const domain = patternsOf(environment).find((pattern) => environment.others().flatMap(patternsOf).includes(pattern));
   if (domain && environment.name)
     throw new Failure(`${environment.title} would take the domain ${domain} from another environment: it inherits \`routes\`. Nothing was uploaded.
@@ -46,16 +42,19 @@ export function checkSubdomain(environment: Environment, subdomain: string | und
 If it is deployed in another account, check your login and account_id. Otherwise correct it ${environment.underVars}, and ${environment.deployAgain}.`);
 }
 
-/** The Worker's own domain, or else its address at workers.dev. */
-export function addressOf(environment: Environment, subdomain: string | undefined): string {
-  const { name } = environment.config;
+/** Replaces the placeholder in PUBLIC_URL, in memory only: with the Worker's own domain, or its address at workers.dev. */
+export function fillInAddress(environment: Environment, { result: subdomain, fault }: Reply<string>): void {
+  const { name, vars } = environment.config;
+  const customDomain = routesOf(environment).find((route) => route.custom_domain)?.pattern;
+  if (fault && !customDomain) throwUnreadable("the account's workers.dev subdomain", fault);
   const isAtWorkersDev = usesWorkersDev(environment);
-  const host = customDomainOf(environment) ?? (isAtWorkersDev && subdomain && `${name}.${subdomain}.workers.dev`);
-  if (host) return `https://${host}`;
+  const host = customDomain ?? (isAtWorkersDev && subdomain && `${name}.${subdomain}.workers.dev`);
   const register =
     'If your Cloudflare account has no workers.dev subdomain yet, open Workers at dash.cloudflare.com to register one. Otherwise set';
-  throw new Failure(`The Worker's address was not found. ${isAtWorkersDev ? register : 'Set'} PUBLIC_URL ${environment.underVars}.
+  if (!host)
+    throw new Failure(`The Worker's address was not found. ${isAtWorkersDev ? register : 'Set'} PUBLIC_URL ${environment.underVars}.
 Nothing was uploaded. Then ${environment.deployAgain}.`);
+  vars.PUBLIC_URL = `https://${host}`;
 }
 
 /** Saves PUBLIC_URL in wrangler.toml. `environment` already has the real address, but so far only in memory. */

@@ -119,7 +119,8 @@ export async function followMail(deployment: Deployment, id: string, recipient: 
     while (!stage.isPassed(mail)) {
       const mustGiveUp = Date.now() - started > waitMs || (await isWaitingFutile(deployment, mail));
       const isEventOverdue = mustGiveUp || Date.now() - started > CLOUDFLARE_EVENT_DUE_MS;
-      if (lacksCloudflareEvent(deployment, mail) && isEventOverdue) {
+      const lacksEvent = mail.status === 'sent' && !mail.delivery;
+      if (lacksEvent && isEventOverdue && (mail.provider ?? deployment.provider) === 'cloudflare') {
         missingEvent ??= await explainMissingEvent(deployment, recipient);
         // The recipient is a verified destination address.
         if (missingEvent.isExpected) return sayPart('delivered', `is not known: ${missingEvent.advice}`);
@@ -151,10 +152,6 @@ export async function followMail(deployment: Deployment, id: string, recipient: 
         );
     }
   }
-}
-
-function lacksCloudflareEvent({ provider }: Deployment, mail: Mail): boolean {
-  return mail.status === 'sent' && !mail.delivery && (mail.provider ?? provider) === 'cloudflare';
 }
 
 async function sayFallback(deployment: Deployment): Promise<void> {
@@ -208,7 +205,10 @@ export async function isWaitingFutile(deployment: Deployment, mail: Mail): Promi
   if (mail.cause === 'testing_recipient' && !fallback) return true;
   if (IN_PROGRESS.includes(mail.status)) {
     if (mail.cause !== 'paused' || fallback) return false;
-    return staysPaused(deployment, mail);
+    // Just after a lift, the mail can still show the cause `paused`, so see whether its pause is still in force.
+    const { pausedFor } = (await getAsOperator<Cause>(deployment, `explain/${mail.id}`)).body;
+    const pauses = await listItems<Pause>(deployment, 'pauses');
+    return pauses.some(({ scope, state }) => scope === pausedFor && state === 'in_force');
   }
   if (mail.status !== 'sent') return true;
   if (mail.delivery) return !ON_ITS_WAY.includes(mail.delivery);
@@ -225,20 +225,8 @@ async function listItems<Item>(deployment: Deployment, path: string): Promise<It
   return (await getAsOperator<{ items: Item[] }>(deployment, path)).body.items ?? [];
 }
 
-/** Whether the mail's pause is still in force. Just after a lift, the mail can still show the cause `paused`. */
-async function staysPaused(deployment: Deployment, { id }: Mail): Promise<boolean> {
-  const { pausedFor } = (await getAsOperator<Cause>(deployment, `explain/${id}`)).body;
-  const pauses = await listItems<Pause>(deployment, 'pauses');
-  return pauses.some(({ scope, state }) => scope === pausedFor && state === 'in_force');
-}
-
 /** Returns the text to print about a test mail that has not been delivered to `recipient`. */
 async function advice(deployment: Deployment, mail: Mail, recipient: string): Promise<string> {
-  return adviceFromStatus(deployment, mail, recipient) ?? adviceFromWorker(deployment, mail);
-}
-
-/** Covers the cases that the mail's status alone explains. */
-function adviceFromStatus(deployment: Deployment, mail: Mail, recipient: string): string | undefined {
   const { environment, url } = deployment;
   const provider = mail.provider ?? deployment.provider;
   const tailCommand = `\`${environment.wrangler('tail')}\``;
@@ -257,13 +245,13 @@ function adviceFromStatus(deployment: Deployment, mail: Mail, recipient: string)
     return `The mail was not sent, because ALLOWED_RECIPIENTS of ${environment.title} does not name its recipient (recipient_not_allowed). ${howToAllow(environment)} --to sends the check to another address.`;
   if (recipient === deployment.from && (mail.delivery === 'bounced' || mail.status === 'suppressed'))
     return `The mail to your own sender is ${mail.delivery ?? mail.status}. If that address has no mailbox, this is no fault of the deployment: name one that you can read with --to, or in TEAM_MAIL.`;
-  return undefined;
+  // The mail's status alone does not explain it.
+  return adviceFromWorker(deployment, mail);
 }
 
 /** Asks the Worker for the pause or other cause that has stopped the mail. */
 async function adviceFromWorker(deployment: Deployment, mail: Mail): Promise<string> {
-  const explained = await getAsOperator<Cause>(deployment, `explain/${mail.id}`);
-  const { text = '', pausedFor, pauseReason } = explained.body;
+  const { text = '', pausedFor, pauseReason } = (await getAsOperator<Cause>(deployment, `explain/${mail.id}`)).body;
   // A pause of all mail, or of this kind of mail, holds it at every provider.
   if (pausedFor && !pausedFor.startsWith('provider:'))
     return pauseAdvice({ ...deployment, provider: mail.provider ?? deployment.provider }, pausedFor, pauseReason);
@@ -300,14 +288,12 @@ async function pauseAdvice(deployment: Deployment, scope: string, knownReason?: 
   const reason = knownReason ?? cause?.pauseReason ?? '';
   // `secretsFail` matches the reasons that suggest wrong credentials.
   const { secrets, secretsFail } = PROVIDER_SETUPS[pausedProvider] ?? {};
-  const commands = [
-    ...(secretsFail?.test(reason) ? [withVariables(exampleValues(secrets), environment.deployCommand)] : []),
-    `npx sealpost lift-pause '${scope}' --env ${environment.title}`,
-  ];
+  const commands = [`npx sealpost lift-pause '${scope}' --env ${environment.title}`];
+  if (secretsFail?.test(reason)) commands.unshift(withVariables(exampleValues(secrets), environment.deployCommand));
   const explanation = cause
     ? `${cause.title}. ${cause.text}`
     : `Sending through ${pausedProvider} is paused${reason && ` (${reason})`}.`;
-  return `${explanation}\n${commands.map((command) => `  ${command}`).join('\n')}`;
+  return [explanation, ...commands].join('\n  ');
 }
 
 /**
@@ -315,24 +301,20 @@ async function pauseAdvice(deployment: Deployment, scope: string, knownReason?: 
  * `http_401` for a webhook, or `handler_missing` for an app that should have an `onEvent` method.
  */
 function endpointAdvice(environment: Environment, refusal: string): string {
-  if (refusal.includes('handler_') || environment.webhooks.length === 0)
-    return handlerAdvice(environment, refusal.includes('handler_missing'));
+  const { handlers, webhooks, title } = environment;
+  if (refusal.includes('handler_') || webhooks.length === 0) {
+    const onlyHandler = handlers.length === 1 ? handlers[0] : undefined;
+    const { service = 'YOUR_APP', entrypoint = 'the entrypoint of its binding' } = onlyHandler ?? {};
+    const hint = refusal.includes('handler_missing')
+      ? `If it does, \`${environment.deployCommand}\` has not bound it yet: run that.`
+      : `If it does, onEvent threw or took too long, and \`npx wrangler tail ${service}\` shows why. It must also accept events about mails that the app did not send, such as this one.`;
+    return `The deployed Worker ${service} must export ${entrypoint} from its main module, with a method onEvent. ${hint}
+After that, \`npx sealpost retry-events --env ${title}\` sends the waiting events at once.`;
+  }
   if (/http_40[013]|secret_missing/.test(refusal))
     return `The app must verify events with its secret: APP_WEBHOOK_SECRETS in ${deployedFilePath(environment)}.`;
   const zoneHint =
     'If the app is a Worker of the same zone, wrangler.toml needs compatibility_flags = ["global_fetch_strictly_public"], or a service binding APP_WEBHOOK.';
   const hasFlag = environment.config.compatibility_flags?.includes('global_fetch_strictly_public');
   return `Check APP_WEBHOOK_URL, and that the app is deployed.${hasFlag ? '' : ` ${zoneHint}`}`;
-}
-
-/** Advice for an app that receives events through its `onEvent` method, over a service binding. */
-function handlerAdvice(environment: Environment, isMissing: boolean): string {
-  const { handlers, title } = environment;
-  const onlyHandler = handlers.length === 1 ? handlers[0] : undefined;
-  const { service = 'YOUR_APP', entrypoint = 'the entrypoint of its binding' } = onlyHandler ?? {};
-  const hint = isMissing
-    ? `If it does, \`${environment.deployCommand}\` has not bound it yet: run that.`
-    : `If it does, onEvent threw or took too long, and \`npx wrangler tail ${service}\` shows why. It must also accept events about mails that the app did not send, such as this one.`;
-  return `The deployed Worker ${service} must export ${entrypoint} from its main module, with a method onEvent. ${hint}
-After that, \`npx sealpost retry-events --env ${title}\` sends the waiting events at once.`;
 }

@@ -19,17 +19,11 @@ import { compileProject } from '../lib/project.mjs';
 import { Failure, sayPart } from '../lib/say.mjs';
 import { type Deployment, followEvents, followMail, mainProviderPause, StageFailure } from './check-mail.ts';
 import { isCi } from './ci.ts';
-import {
-  type DeployedFile,
-  deployedFilePath,
-  type Environment,
-  findEnvironment,
-  readDeployedFile,
-} from './environment.ts';
+import { deployedFilePath, type Environment, findEnvironment, readDeployedFile } from './environment.ts';
 import { PROVIDER_SETUPS, providersInUse } from './provider-setups.ts';
-import { addressIn, whoGetsMail } from './recipients.ts';
+import { addressIn, sayWhoGetsMail } from './recipients.ts';
 import { readSettings, type Settings, UNREADABLE_ADDRESS } from './settings.ts';
-import { adminTokens, faultOf, type Health, obstacleOf, requestJson, requestWithTokens } from './worker.ts';
+import { adminTokens, faultOf, obstacleOf, readHealth, requestWithTokens } from './worker.ts';
 
 /** Problems in `/health` that only deserve a warning, each with the setting that causes it. */
 const RULES_WITHOUT_TOKEN = {
@@ -65,7 +59,10 @@ async function checkStages(
   { to, family: requestedFamily, wait = '0' }: Record<string, string>,
 ): Promise<void> {
   const deployedFile = readDeployedFile(environment);
-  const appTokens = appTokensToTry(environment, deployedFile);
+  // Both sources are tried, because a colleague may have revoked the token in this machine's file. A mail's events go to
+  // the app that sent it, so if apps have event handlers, the variable goes first and chooses whose handler is checked.
+  const appTokens = [deployedFile.producerToken, process.env.SEALPOST_PRODUCER_TOKEN].flatMap((token) => token || []);
+  if (environment.handlers.length > 0) appTokens.reverse();
   const operatorTokens = adminTokens(deployedFile);
   const missingToken = (kind: TokenKind): Failure =>
     new Failure(
@@ -81,20 +78,18 @@ async function checkStages(
   const { troubles, operatorToken } = await checkWorker(environment, url, operatorTokens);
   if (appTokens.length === 0) throw missingToken('producer');
   const fallback = settings.fallback && settings.fallback !== provider ? settings.fallback : undefined;
-  // Advice about missing delivery events depends on how many providers send them. Those that do have `eventSteps`.
-  const hasSeveralEventSources = providersInUse(settings).filter(({ eventSteps }) => eventSteps).length > 1;
   const deployment: Deployment = {
     environment,
     url,
     operatorToken,
     provider,
     fallback,
-    hasSeveralEventSources,
+    // The providers that send delivery events have `eventSteps`.
+    hasSeveralEventSources: providersInUse(settings).filter(({ eventSteps }) => eventSteps).length > 1,
     from: settings.from,
     troubles,
   };
-  const recipientNotice = whoGetsMail(environment);
-  if (recipientNotice) sayPart('recipients', recipientNotice);
+  sayWhoGetsMail(environment);
 
   // While the main provider is paused, the fallback sends the mail. One provider's test address may bounce at another.
   const activeProvider = fallback && (await mainProviderPause(deployment)) ? fallback : provider;
@@ -103,9 +98,9 @@ async function checkStages(
   if (recipient !== undefined) {
     const id = await submitMail(deployment, appTokens, family, recipient);
     sayPart('recorded', `${id}, to ${recipient} through ${activeProvider}`);
-    await followMail(deployment, id, recipient, Number(wait) * 1_000);
-    if (environment.webhooks.length + environment.handlers.length > 0)
-      await followEvents(deployment, id, Number(wait) * 1_000);
+    const waitMs = Number(wait) * 1_000;
+    await followMail(deployment, id, recipient, waitMs);
+    if (environment.webhooks.length + environment.handlers.length > 0) await followEvents(deployment, id, waitMs);
   } else {
     // The last resort was the team's own address. Either it is stored as a secret, which this command cannot read, or
     // mail to it would probably bounce.
@@ -117,14 +112,6 @@ async function checkStages(
     );
   }
   checkRelay(troubles);
-}
-
-/** Both sources are tried, because a colleague may have revoked the token in this machine's file. */
-function appTokensToTry({ handlers }: Environment, { producerToken: saved }: DeployedFile): string[] {
-  const passed = process.env.SEALPOST_PRODUCER_TOKEN;
-  // A mail's events go to the app that sent it. If apps have event handlers, the token from the environment therefore
-  // goes first, so that the user can choose whose handler is checked.
-  return (handlers.length > 0 ? [passed, saved] : [saved, passed]).flatMap((token) => token || []);
 }
 
 function checkRelay(troubles: string[]): void {
@@ -173,9 +160,8 @@ async function checkWorker(
   tokens: string[],
 ): Promise<Pick<Deployment, 'troubles' | 'operatorToken'>> {
   const [operatorToken = '', ...others] = tokens;
-  const health = await requestJson<Health>(`${url}/health`, operatorToken);
-  const troubles = health.body.troubles ?? [];
-  const { schemaVersion } = health.body;
+  const health = await readHealth(url, operatorToken);
+  const { troubles = [], schemaVersion } = health.body;
   const fetchState = async (): Promise<Partial<State>> =>
     (await requestWithTokens<State>(`${url}/v1/backup/state`, tokens, {})).body;
   const commands = commandsFor({ env: environment.title });

@@ -11,11 +11,18 @@ import { agrees } from './prompts.ts';
 import { addressIn, domainOf } from './recipients.ts';
 import type { Deploying } from './steps.ts';
 
+/** The events of Cloudflare Email Service. */
+const EVENTS = 'message.delivered,message.deferred,message.bounced,message.rejected,message.failed,message.complained';
+
 /** Subscribes to the events of Cloudflare Email Service. Returns instructions if the user has to act. */
 export async function connectCloudflare(deploying: Deploying): Promise<string | undefined> {
-  const { environment, account, api } = deploying;
-  const { from } = deploying.settings;
-  const queue = environment.eventsQueue;
+  const {
+    environment,
+    account,
+    api,
+    settings: { from },
+  } = deploying;
+  const { eventsQueue: queue, jurisdiction } = environment;
   const domain = domainOf(from);
   const zone = await api.zoneOf(domain);
   const zoneId = zone.result;
@@ -23,7 +30,11 @@ export async function connectCloudflare(deploying: Deploying): Promise<string | 
   // A domain can have only one subscription. So this environment gets no events if production sends from the same
   // domain and needs them, or if it has no queue for them. `cloudflareSteps` words the instructions for the user.
   if (!queue || leavesEventsToProduction(environment, domain)) return cloudflareSteps(environment, from, zoneId);
-  await warnOfJurisdiction(deploying, queue);
+  if (jurisdiction && (await api.queues([queue]))[0]?.jurisdiction !== jurisdiction)
+    sayPart(
+      'warning',
+      `the queue ${queue} holds addresses and subjects, and is not in the jurisdiction ${jurisdiction}. Only a new queue can be: name one in EVENTS_QUEUE_NAME and its consumer, deploy, and move the domain's event subscription to it`,
+    );
   const takeoverSteps = environment.isProduction && (await takeOverSubscription(deploying, queue, domain));
   if (takeoverSteps) return takeoverSteps;
   const { result: subscription } = await api.emailSubscription(queue, domain);
@@ -62,14 +73,6 @@ async function offerToEnableSending(
   return isOff;
 }
 
-async function warnOfJurisdiction({ environment: { jurisdiction }, api }: Deploying, queue: string): Promise<void> {
-  if (jurisdiction && (await api.queues([queue]))[0]?.jurisdiction !== jurisdiction)
-    sayPart(
-      'warning',
-      `the queue ${queue} holds addresses and subjects, and is not in the jurisdiction ${jurisdiction}. Only a new queue can be: name one in EVENTS_QUEUE_NAME and its consumer, deploy, and move the domain's event subscription to it`,
-    );
-}
-
 /**
  * A domain can have only one subscription, so production takes it over from any other environment. Returns
  * instructions if the user has to act.
@@ -94,24 +97,24 @@ async function takeOverSubscription(
   return undefined;
 }
 
-/** The events of Cloudflare Email Service. */
-const EVENTS = ['delivered', 'deferred', 'bounced', 'rejected', 'failed', 'complained'].map(
-  (kind) => `message.${kind}`,
-);
-
 /** The arguments with which wrangler subscribes a queue to those events. */
 function subscribeArguments(queue: string, domain: string, zoneId: string): string[] {
   const source = ['--source', 'email.sending', '--domain', domain, '--zone-id', zoneId];
-  return ['queues', 'subscription', 'create', queue, ...source, '--events', EVENTS.join(',')];
+  return ['queues', 'subscription', 'create', queue, ...source, '--events', EVENTS];
 }
 
 /**
  * Whether production uses this domain's events. A domain has only one subscription, so `environment` then gets none.
  */
 function leavesEventsToProduction(environment: Environment, domain: string): boolean {
-  const needsEvents = (other: Environment): boolean =>
-    Boolean(other.variable('EVENTS_QUEUE_NAME')) && domainOf(other.variable('MAIL_FROM') ?? '') === domain;
-  return environment.others().some((other) => other.isProduction && needsEvents(other));
+  return environment
+    .others()
+    .some(
+      (other) =>
+        other.isProduction &&
+        other.variable('EVENTS_QUEUE_NAME') &&
+        domainOf(other.variable('MAIL_FROM') ?? '') === domain,
+    );
 }
 
 /** The warning that follows an instruction to enable sending for `domain` at Cloudflare. */
@@ -138,8 +141,8 @@ Have its events brought to the Worker${zoneId ? '' : ". The zone's id stands in 
 }
 
 export interface MissingEvent {
-  /** True if the setup is correct, and Cloudflare may simply send no event for this recipient. */
-  isExpected: boolean;
+  /** Set if the setup is correct, and Cloudflare may simply send no event for this recipient. */
+  isExpected?: true;
   advice: string;
 }
 
@@ -156,7 +159,7 @@ const VERIFIED_ADDRESS_ADVICE =
 export async function explainMissingEvent({ environment, from }: Deployment, recipient: string): Promise<MissingEvent> {
   const queue = environment.eventsQueue;
   const domain = domainOf(from);
-  const unconnected = { isExpected: false, advice: cloudflareSteps(environment, from) };
+  const unconnected = { advice: cloudflareSteps(environment, from) };
   // A domain can have only one subscription, so this environment has none if production needs the same domain's events.
   if (!queue || leavesEventsToProduction(environment, domain)) return unconnected;
   try {
@@ -168,15 +171,12 @@ export async function explainMissingEvent({ environment, from }: Deployment, rec
     if (await api.isVerifiedDestination(addressIn(recipient)))
       return { isExpected: true, advice: VERIFIED_ADDRESS_ADVICE };
     const advice = `The events of ${domain} are subscribed. See in Cloudflare's dashboard whether that subscription or the queue ${queue} is paused, or give the mail more time with --wait.`;
-    return { isExpected: false, advice };
+    return { advice };
   } catch (error) {
     if (!(error instanceof Failure)) throw error;
-    return { isExpected: false, advice: adviceForBothCauses(environment, error) };
+    return {
+      advice: `${VERIFIED_ADDRESS_ADVICE} If none comes then either, \`${environment.deployCommand}\` connects them.
+With a login that may read Queues and Email Routing Addresses, the check tells the two apart. ${error.message.split('\n')[0]}`,
+    };
   }
-}
-
-/** The advice when Cloudflare could not be asked. */
-function adviceForBothCauses(environment: Environment, error: Failure): string {
-  const loginHint = `With a login that may read Queues and Email Routing Addresses, the check tells the two apart. ${error.message.split('\n')[0]}`;
-  return `${VERIFIED_ADDRESS_ADVICE} If none comes then either, \`${environment.deployCommand}\` connects them.\n${loginHint}`;
 }

@@ -26,9 +26,6 @@ import type { WorkerVersion } from './worker-version.ts';
 
 const NO_BACKUP = 'none_';
 
-/** The suffix is random, because a database never waits for one value twice. */
-const newStartCondition = (prefix: string): string => prefix + randomBytes(12).toString('hex');
-
 export const startsEmpty = (condition = ''): boolean => condition.startsWith(NO_BACKUP);
 
 export const awaitsBackup = (condition?: string): boolean => condition !== undefined && !startsEmpty(condition);
@@ -81,8 +78,17 @@ export function planDatabase(facts: Facts): DatabasePlan {
   const phase = phaseOf(running?.databaseReport);
   // A move that has begun is finished first, whatever the flags say.
   if (running && phase === 'moved') return planMove({ ...facts, running });
-  if (abandonFlag) return abandonDatabase(facts);
-  if (!running) return planWithoutWorker(facts);
+  if (abandonFlag) {
+    const plan = freshStart(facts, abandonFlag === 'leave-mails' ? NO_BACKUP : ANY_BACKUP);
+    return { ...plan, retireCondition: canRetire(facts) ? UNCONDITIONALLY : undefined };
+  }
+  if (!running) {
+    // This is the first deployment, or somebody has deleted the Worker, and its Durable Object with it. But if the mails
+    // are still at Turso, nothing was lost.
+    const sign = !isTargetInUse(facts) && findSignOfDeletion(facts);
+    if (!sign) return { epoch: 0 };
+    return recoverFromLoss(facts, `Cloudflare has no Worker ${environment.workerName}, although ${sign}`);
+  }
   if (running.database !== environment.database) return planMove({ ...facts, running });
   if (turso && !turso.createdAt) return recoverFromLoss(facts, `${environment.database} has lost its tables`);
   // This is an ordinary update. It may come between a move and its restore, so the new version awaits the same backup
@@ -111,19 +117,6 @@ function mayBeInUse(facts: Facts): boolean {
   if (running?.databaseReport) return phaseOf(running.databaseReport) === 'in_use';
   // Without a report from the Worker, a Durable Object that stays must be assumed to be in use.
   return running?.database === environment.database && !turso;
-}
-
-function abandonDatabase(facts: Facts): DatabasePlan {
-  const plan = freshStart(facts, facts.abandonFlag === 'leave-mails' ? NO_BACKUP : ANY_BACKUP);
-  return { ...plan, retireCondition: canRetire(facts) ? UNCONDITIONALLY : undefined };
-}
-
-/** Cloudflare has no such Worker: either this is the first deployment, or somebody has deleted the Worker. */
-function planWithoutWorker(facts: Facts): DatabasePlan {
-  // A Durable Object is deleted with its Worker. But if the mails are still at Turso, nothing was lost.
-  const sign = isTargetInUse(facts) ? undefined : findSignOfDeletion(facts);
-  if (!sign) return { epoch: 0 };
-  return recoverFromLoss(facts, `Cloudflare has no Worker ${facts.environment.workerName}, although ${sign}`);
 }
 
 /** Has the new version refuse mail until any backup is restored. */
@@ -221,8 +214,7 @@ function handOver(change: DatabaseChange): DatabasePlan {
   if (!canRetire(change) || !backupOrAny) return refuse(change);
   const retirementPlan = { epoch: nextEpoch(change), retireCondition: { backup: backupOrAny } };
   if (!isTargetInUse(change)) return { ...retirementPlan, startCondition: backupOrAny };
-  const wasDeclaredLost = awaitsAnyBackup(backupOrAny);
-  return wasDeclaredLost ? retirementPlan : refuse(change);
+  return awaitsAnyBackup(backupOrAny) ? retirementPlan : refuse(change);
 }
 
 /**
@@ -230,7 +222,8 @@ function handOver(change: DatabaseChange): DatabasePlan {
  * with `ANY_BACKUP` only after some backup has been restored.
  */
 function freshStart(facts: Facts, prefix: string): DatabasePlan {
-  return { epoch: nextEpoch(facts), startCondition: newStartCondition(prefix) };
+  // The suffix is random, because a database never waits for one value twice.
+  return { epoch: nextEpoch(facts), startCondition: prefix + randomBytes(12).toString('hex') };
 }
 
 export const runningEpoch = ({ running }: Facts): number => Number(running?.vars.DATABASE_EPOCH ?? 0);

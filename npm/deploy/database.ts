@@ -7,6 +7,7 @@ import { withVariables } from '../lib/shell.mjs';
 import { migrate } from '../lib/stack.mjs';
 import { type Environment, readDeployedFile } from './environment.ts';
 import { readSettings, sharedDatabase } from './settings.ts';
+import type { Deploying } from './steps.ts';
 import { requestJson } from './worker.ts';
 
 /** These are separate queries, because an empty database or an earlier schema lacks some tables and columns. */
@@ -93,7 +94,9 @@ export async function readTurso(
   const { hasMails, hasFiles, isOpen, createdAt, keyIds, recipient } = Object.fromEntries(
     names.map((name, at) => [name, results[at]?.response?.result?.rows?.[0]?.[0]?.value]),
   );
-  const other = createdAt && findOtherOwner(environment, createdAt);
+  // Another environment may have this database, or a copy of it. Its deployments have then saved the same creation time.
+  const other =
+    createdAt && environment.others().find((each) => readDeployedFile(each).databaseCreatedAt === createdAt);
   if (other) return { tursoFault: `${sharedDatabase(environment, other)}; a copy will not do. Nothing was uploaded.` };
   const turso = {
     hasMails: Boolean(hasMails),
@@ -107,15 +110,12 @@ export async function readTurso(
 }
 
 /**
- * Finds another environment that has this database, or a copy of it, by the creation times that earlier deployments
- * saved on this machine.
+ * Migrates the database, and notes its `createdAt` for this machine's file. If the running version cannot use the new
+ * schema, it responds with 503 until the new version is uploaded.
  */
-const findOtherOwner = (environment: Environment, createdAt: string) =>
-  environment.others().find((each) => readDeployedFile(each).databaseCreatedAt === createdAt);
-
-/** Returns the database's `createdAt`. */
-export async function migrateTurso(environment: Environment, url: string, token: string): Promise<string | undefined> {
-  const output = await migrate(url, token).catch(({ message }: Error) => {
+export async function migrateDatabase({ environment, settings, secrets: { nextFile } }: Deploying): Promise<void> {
+  const token = nextFile.DATABASE_TOKEN ?? '';
+  const output = await migrate(settings.databaseUrl ?? '', token).catch(({ message }: Error) => {
     throw new Failure(
       `${message}.\n${message.includes('DATABASE_TOKEN') ? newTokenAdvice(environment) : `Then ${environment.deployAgain}.`}`,
     );
@@ -123,7 +123,7 @@ export async function migrateTurso(environment: Environment, url: string, token:
   sayPart('database', output);
   const { turso, tursoFault } = await readTurso(environment, token);
   if (tursoFault) throw new Failure(tursoFault);
-  return turso?.createdAt;
+  nextFile.databaseCreatedAt = turso?.createdAt;
 }
 
 function newTokenAdvice(environment: Environment): string {

@@ -1,13 +1,13 @@
 // The first stage of `deploy`: reads all that its plan depends on from Cloudflare, the running Worker and this machine,
 // and changes nothing. A fact that cannot be read stops the command or stays undefined; it never counts as absent.
 import type { Account } from './account.ts';
-import { addressOf, customDomainOf, lacksAddress } from './address.ts';
-import { type Api, type Binding, type Reply, throwUnreadable } from './api.ts';
+import { fillInAddress, lacksAddress } from './address.ts';
+import type { Api, Binding } from './api.ts';
 import { type AppFacts, readAppFacts } from './app/facts.ts';
 import { isCi } from './ci.ts';
 import type { Turso } from './database.ts';
 import { type DeployedFile, type Environment, readDeployedFile, trimUrl } from './environment.ts';
-import { type Health, type JsonResponse, requestJson } from './worker.ts';
+import { type Health, type JsonResponse, readHealth } from './worker.ts';
 import { describeVersion, findRunning, type WorkerVersion } from './worker-version.ts';
 
 export interface Facts {
@@ -70,7 +70,8 @@ export async function readFacts(
   if (isAddressNew) fillInAddress(environment, subdomain);
   const queues = await api.queues(environment.queueNames);
   const bindings = await api.bindings(environment.workerName);
-  const running = await findRunning(api, queues, { environment, saved, bindings });
+  const running = await findRunning(api, environment, saved, queues, bindings);
+  const runningUrl = running && (running.vars.PUBLIC_URL ?? saved.workerUrl);
   return {
     environment,
     isAddressNew,
@@ -82,24 +83,12 @@ export async function readFacts(
     secretNames,
     running,
     newest: running && describeVersion(running.name, (await api.bindings(running.name, 'newest')) ?? []),
-    health: await readHealth(environment, running, saved),
+    health: await readHealth(trimUrl(runningUrl ?? environment.variable('PUBLIC_URL') ?? '')),
     shell: Object.fromEntries(Object.entries(process.env).map(([name, value]) => [name, value?.trim() || undefined])),
     ...(await readBucket(environment, api)),
     app: await readAppFacts(environment, api),
     now: Date.now(),
   };
-}
-
-/** Replaces the placeholder in PUBLIC_URL, in memory only. */
-function fillInAddress(environment: Environment, { result: subdomain, fault }: Reply<string>): void {
-  if (fault && !customDomainOf(environment)) throwUnreadable("the account's workers.dev subdomain", fault);
-  environment.config.vars.PUBLIC_URL = addressOf(environment, subdomain);
-}
-
-function readHealth(environment: Environment, running: WorkerVersion | undefined, saved: DeployedFile) {
-  const runningUrl = running && (running.vars.PUBLIC_URL ?? saved.workerUrl);
-  const url = runningUrl ?? environment.variable('PUBLIC_URL') ?? '';
-  return requestJson<Health>(`${trimUrl(url)}/health`);
 }
 
 async function readBucket(environment: Environment, api: Api) {

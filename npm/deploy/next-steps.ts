@@ -2,12 +2,11 @@
 
 import { parseSettings } from '../lib/parser.mjs';
 import { Failure, say, sayPart } from '../lib/say.mjs';
-import type { Endpoint } from '../lib/webhook.mjs';
 import { howToDeploy } from './app/plan.ts';
 import { isCi } from './ci.ts';
 import { awaitsAnyBackup, awaitsBackup } from './database-plan.ts';
 import { deployedFilePath, type Environment } from './environment.ts';
-import { whoGetsMail } from './recipients.ts';
+import { sayWhoGetsMail } from './recipients.ts';
 import type { Deploying } from './steps.ts';
 
 /** `troubles` are the problems that the new version reports at `/health`. */
@@ -98,8 +97,7 @@ function printRestoreStepsOrFail({ environment, running, databasePlan }: Deployi
 
 function printAppSteps({ environment, secrets, url, pendingApp }: Deploying): void {
   const boundApps = boundAppsOf(environment);
-  const recipientNotice = whoGetsMail(environment);
-  if (recipientNotice) sayPart('recipients', recipientNotice);
+  sayWhoGetsMail(environment);
   const key = savedTokensApply(secrets) ? `producerToken of ${deployedFilePath(environment)}` : "the app's token";
   if (boundApps)
     say(`\nNo token is needed for ${boundApps}: a binding to ${environment.workerName} is enough to send.`);
@@ -109,18 +107,17 @@ function printAppSteps({ environment, secrets, url, pendingApp }: Deploying): vo
     );
   for (const { service, entrypoint = 'the default export' } of environment.handlers)
     say(`Events go to ${entrypoint} of ${service}, over a binding and without a secret.`);
-  for (const endpoint of environment.webhooks) say(`\n${appSteps(environment, endpoint, secrets.hasSigningSecrets)}`);
+  for (const { name, url: target } of environment.webhooks) {
+    const part = name ? `after "${name}:"` : 'without a name';
+    const place = secrets.hasSigningSecrets
+      ? `in ${deployedFilePath(environment)}: in APP_WEBHOOK_SECRETS, the whsec_… ${part}`
+      : 'with whoever added that endpoint';
+    say(
+      `\nEvents go to ${target ?? 'the service binding APP_WEBHOOK'}. The secret with which that app verifies them is ${place}.`,
+    );
+  }
   const retryNotice = environment.handlers.length > 0 ? ' Events that it cannot take are tried again for a day.' : '';
   if (pendingApp)
     say(`\nLeft to do: the app ${pendingApp.worker} ${pendingApp.why}.${retryNotice} ${howToDeploy(pendingApp)}`);
   say(`\nThen send a first mail through it:\n  ${environment.checkCommand}`);
-}
-
-/** Describes where an app's events go, and where its signing secret is. `hasSecret` is true if this machine has it. */
-function appSteps(environment: Environment, { name, url }: Endpoint, hasSecret: boolean): string {
-  const part = name ? `after "${name}:"` : 'without a name';
-  const place = hasSecret
-    ? `is in ${deployedFilePath(environment)}: in APP_WEBHOOK_SECRETS, the whsec_… ${part}`
-    : 'is with whoever added that endpoint';
-  return `Events go to ${url ?? 'the service binding APP_WEBHOOK'}. The secret with which that app verifies them ${place}.`;
 }

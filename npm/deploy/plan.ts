@@ -46,15 +46,11 @@ export interface Plan extends AppPlan {
 type SettingsParser = (secrets: Record<string, string>) => Settings;
 
 /** Checks that deploying is safe, and returns the plan. */
-export function makePlan(facts: Facts, settingsWith: SettingsParser): Plan {
-  checkWorkerIsOurs(facts);
+export function makePlan(found: Facts, settingsWith: SettingsParser): Plan {
+  checkWorkerIsOurs(found);
   // Usually the deployed version has the mails. But if they were moved to another database and the Worker was then
   // rolled back, a newer version has them. Planning from the deployed one would lose mails, or send some twice.
-  return planTakeover({ ...facts, running: versionWithMails(facts) }, settingsWith);
-}
-
-/** Plans how the new version takes over from `facts.running`, if there is one. */
-function planTakeover(facts: Facts, settingsWith: SettingsParser): Plan {
+  const facts = { ...found, running: versionWithMails(found) };
   const { environment, running, turso } = facts;
   checkSubdomain(environment, facts.subdomain);
   const app = planApp(facts);
@@ -69,8 +65,7 @@ function planTakeover(facts: Facts, settingsWith: SettingsParser): Plan {
 
   // Stored mails are found by keyed hashes, so with new secrets a repeated request would become a second mail. Missing
   // secrets are therefore generated only if there are no earlier mails. Otherwise this throws, quoting the reason.
-  const whyNoNewSecrets = describeEarlierMails(facts, databasePlan);
-  secrets.addHashSecrets(whyNoNewSecrets);
+  secrets.addHashSecrets(describeEarlierMails(facts, databasePlan));
   const hashWarnings = turso?.hasMails ? checkHashSecrets(facts, secrets.upload, turso) : [];
   const tokenWarnings = checkTokens(facts, secrets);
 
@@ -138,8 +133,8 @@ function leftBehindWarnings({ environment, running, abandonFlag }: Facts, { reti
   if (!abandonFlag) return [];
   if (running.databaseReport?.move)
     return [`--${abandonFlag} has no effect in this run, which only finishes an earlier move`];
-  const closesOldDatabase = Boolean(retireCondition);
-  const staysOpen = running.database !== environment.database && !closesOldDatabase;
+  // Only a database that is retired gets closed.
+  const staysOpen = running.database !== environment.database && !retireCondition;
   return staysOpen ? [`${running.database} is not closed, so a rollback would send its waiting mails`] : [];
 }
 
@@ -235,7 +230,7 @@ function describeUpload(facts: Facts, databasePlan: DatabasePlan, deferred: Serv
   const { environment, running } = facts;
   const { config, bucket, database } = environment;
   // Without `keep_vars`, an upload also removes the variables that wrangler.toml lacks.
-  const names = Object.keys(config.keep_vars ? { ...config.vars } : { ...config.vars, ...running?.vars });
+  const names = Object.keys(config.keep_vars ? config.vars : { ...config.vars, ...running?.vars });
   // The variables that `deploy` sets itself are not the user's changes. Their names do not depend on the id.
   const setByDeploy = Object.keys(variablesOf(databasePlan, 'any id'));
   const changed = names.filter(

@@ -2,21 +2,21 @@
 // addresses apart.
 
 import { parseSettings } from '../lib/parser.mjs';
+import { sayPart } from '../lib/say.mjs';
 import type { Environment } from './environment.ts';
 
-/** Returns undefined if wrangler.toml sets neither `ALLOWED_RECIPIENTS` nor `REDIRECT_TO`. */
-export function whoGetsMail(environment: Environment): string | undefined {
+/** Prints nothing if wrangler.toml sets neither `ALLOWED_RECIPIENTS` nor `REDIRECT_TO`. */
+export function sayWhoGetsMail(environment: Environment): void {
   const list = parseSettings(environment.config.vars).allowed;
-  if (!list) return undefined;
+  if (!list) return;
   const { addresses, domains, redirectTo: redirect } = list;
   // An entry at the reserved domain `.invalid` is only a placeholder.
   const allowed = [...addresses, ...domains.map((domain) => `@${domain}`)]
     .filter((entry) => !entry.endsWith('.invalid'))
     .join(', ');
-  const { title } = environment;
-  if (allowed)
-    return `${title} mails only ${allowed}; ${redirect ? `${redirect} takes the place of everybody else` : 'everybody else is left out'}`;
-  return redirect ? `${title} sends all mail to ${redirect}` : `${title} mails nobody yet. ${howToAllow(environment)}`;
+  const others = redirect ? `${redirect} takes the place of everybody else` : 'everybody else is left out';
+  const everybody = redirect ? `sends all mail to ${redirect}` : `mails nobody yet. ${howToAllow(environment)}`;
+  sayPart('recipients', `${environment.title} ${allowed ? `mails only ${allowed}; ${others}` : everybody}`);
 }
 
 export function howToAllow(environment: Environment): string {

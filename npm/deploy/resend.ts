@@ -67,7 +67,7 @@ export async function connectResend({ environment, secrets, running, url: worker
     const existingWebhook = listed.body.data?.find(
       (webhook) => webhook.endpoint === endpoint && webhook.status !== 'disabled',
     );
-    return setUpWebhook(secrets, { apiUrl, key }, endpoint, existingWebhook);
+    return setUpWebhook(secrets, apiUrl, key, endpoint, existingWebhook);
   }
 }
 
@@ -77,7 +77,8 @@ export async function connectResend({ environment, secrets, running, url: worker
  */
 async function setUpWebhook(
   secrets: SecretPlan,
-  { apiUrl, key }: { apiUrl: string; key: string },
+  apiUrl: string,
+  key: string,
   endpoint: string,
   existingWebhook?: Webhook,
 ): Promise<void> {
@@ -117,12 +118,9 @@ export async function moveResend({ environment, secrets, url: workerUrl }: Deplo
   const endpoint = resendEndpoint(workerUrl);
   if (!previousEndpoint || previousEndpoint === endpoint) return undefined;
   let isMoved = false;
-  for (const key of [RESEND_API_KEY, RESEND_ACCOUNT_KEY]) {
-    if (!id || !key) continue;
-    const { status } = await requestJson(`${webhooksApiUrl(environment)}/${id}`, key, { endpoint }, 'PATCH');
-    isMoved = status === 200;
-    if (isMoved) break;
-  }
+  for (const key of [RESEND_API_KEY, RESEND_ACCOUNT_KEY])
+    if (id && key && !isMoved)
+      isMoved = (await requestJson(`${webhooksApiUrl(environment)}/${id}`, key, { endpoint }, 'PATCH')).status === 200;
   secrets.nextFile.webhookEndpoint = endpoint;
   writeDeployedFile(environment, secrets.nextFile);
   if (!isMoved)

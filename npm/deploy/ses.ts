@@ -4,7 +4,7 @@ import type { Environment } from './environment.ts';
 import { domainOf } from './recipients.ts';
 
 /** Without OPEN and CLICK, for which SES would rewrite the mails. */
-const EVENTS = ['SEND', 'DELIVERY', 'DELIVERY_DELAY', 'BOUNCE', 'COMPLAINT', 'REJECT'];
+const EVENTS = 'SEND,DELIVERY,DELIVERY_DELAY,BOUNCE,COMPLAINT,REJECT';
 
 /** By default, SNS drops an event after a minute of refusals. It allows an hour at most. */
 const RETRIES = {
@@ -38,7 +38,7 @@ export function sesSteps(environment: Environment, workerUrl: string, from: stri
 For SES's events, run these with your own AWS login:
   aws sesv2 create-configuration-set --region ${region} --configuration-set-name ${set}
   TOPIC=$(aws sns create-topic --region ${region} --name ${name}-events --attributes SignatureVersion=2 --query TopicArn --output text); echo "$TOPIC"
-  aws sesv2 create-configuration-set-event-destination --region ${region} --configuration-set-name ${set} --event-destination-name sealpost --event-destination "Enabled=true,MatchingEventTypes=[${EVENTS.join(',')}],SnsDestination={TopicArn=$TOPIC}"
+  aws sesv2 create-configuration-set-event-destination --region ${region} --configuration-set-name ${set} --event-destination-name sealpost --event-destination "Enabled=true,MatchingEventTypes=[${EVENTS}],SnsDestination={TopicArn=$TOPIC}"
 Under [${environment.varsTable}] in wrangler.toml, set SES_CONFIGURATION_SET = "${set}", and SES_TOPIC_ARN to what was printed. Run \`${environment.deployCommand}\`, and only then:
 ${subscribe('"$TOPIC"')}`;
 }

@@ -47,11 +47,10 @@ export function checkPlaceholders(environment: Environment): void {
   const unfilledNames = Object.keys(vars).filter(
     (variable) => variable !== 'PUBLIC_URL' && environment.variable(variable)?.includes(PLACEHOLDER),
   );
-  if (unfilledNames.length > 0)
-    throw refusal(
-      environment,
-      unfilledNames.map((variable) => `${variable}: ${hints[variable] ?? 'still has its placeholder'}`),
-    );
+  refuseFaults(
+    environment,
+    unfilledNames.map((variable) => `${variable}: ${hints[variable] ?? 'still has its placeholder'}`),
+  );
 }
 
 /** Fails where a password is a variable, which wrangler prints and Cloudflare's dashboard shows. */
@@ -61,7 +60,7 @@ export function checkNoSecretInVars(environment: Environment): void {
   );
   const fault = (name: string): string =>
     `${name} is a secret: remove it, and pass it to the command as an environment variable. If it was committed, change it`;
-  if (exposedSecrets.length > 0) throw refusal(environment, exposedSecrets.map(fault));
+  refuseFaults(environment, exposedSecrets.map(fault));
 }
 
 /**
@@ -75,8 +74,10 @@ export function readSettings(
   secrets: Record<string, string> = {},
   deployedSecretNames?: string[],
 ): Settings {
-  const { vars } = environment.config;
-  const values: Record<string, unknown> = { ...bindingsAsSettings(bindingNames(environment)), ...vars, ...secrets };
+  const { vars, send_email: senders, services = [] } = environment.config;
+  const bindingNames = [...senders.map(({ name }) => name), ...services.map(({ binding }) => binding)];
+  if (environment.durableObjectBinding) bindingNames.push('DATABASE');
+  const values: Record<string, unknown> = { ...bindingsAsSettings(bindingNames), ...vars, ...secrets };
   // A user may keep MAIL_FROM in a secret, so its absence from wrangler.toml is a mistake only once we know that there
   // is no such secret. Until then it is null, which tells the parser that it is set to an unknown value.
   const maySenderBeSecret = !deployedSecretNames || deployedSecretNames.includes('MAIL_FROM');
@@ -86,25 +87,16 @@ export function readSettings(
   // A secret is not in wrangler.toml, so this message must not send the user there.
   if (fault && fault.setting in secrets) throw new Failure(`${fault.message}. Nothing was uploaded.`);
   // The warnings list variables that nothing reads, one of which may be the missing setting misspelt.
-  if (fault) throw refusal(environment, [explainFault(environment, fault), ...warnings]);
+  if (fault) refuseFaults(environment, [explainFault(environment, fault), ...warnings]);
   // Without a fault, the parser has returned all of `Settings` but `needsAccountKey` and `warnings`.
   const parsedSettings = settings as Settings;
-  const needsAccountKey = parseSettings(vars).apps.some(({ resend }) => resend.length > 0);
   return {
     ...parsedSettings,
     from: parsedSettings.from || UNREADABLE_ADDRESS,
     team: parsedSettings.team || UNREADABLE_ADDRESS,
-    needsAccountKey,
+    needsAccountKey: parseSettings(vars).apps.some(({ resend }) => resend.length > 0),
     warnings: [...warnings, ...freePlanWarnings(environment)],
   };
-}
-
-function bindingNames({ config: { send_email: senders, services = [] }, durableObjectBinding }: Environment): string[] {
-  return [
-    ...senders.map(({ name }) => name),
-    ...services.map(({ binding }) => binding),
-    ...(durableObjectBinding ? [durableObjectBinding.name] : []),
-  ];
 }
 
 function explainFault(environment: Environment, { setting, message }: Fault): string {
@@ -132,12 +124,12 @@ export function rulesFault(rules: string): string | undefined {
     : `names a family that families.toml does not have: "${unknownFamily}"`;
 }
 
-/** The error that lists what the user must correct in wrangler.toml. */
-function refusal(environment: Environment, faults: string[]): Failure {
-  const list = faults.map((fault) => `  ${fault}`).join('\n');
-  return new Failure(
-    `wrangler.toml waits for you, under [${environment.varsTable}]:\n${list}\nNothing was uploaded. Then ${environment.deployAgain}.`,
-  );
+/** Fails with the list of what the user must correct in wrangler.toml, unless that is empty. */
+function refuseFaults(environment: Environment, faults: string[]): void {
+  if (faults.length > 0)
+    throw new Failure(
+      `wrangler.toml waits for you, under [${environment.varsTable}]:\n  ${faults.join('\n  ')}\nNothing was uploaded. Then ${environment.deployAgain}.`,
+    );
 }
 
 /** Fails if the Worker would start but send no mail, or would share resources with another environment. */
@@ -149,11 +141,12 @@ export function checkWiring(environment: Environment, settings: Settings): void 
       `PUBLIC_URL is the address of another Worker; this one's is https://${environment.workerName}.SUBDOMAIN.workers.dev`,
     );
   for (const other of environment.others()) faults.push(...sharedWith(environment, other));
-  if (faults.length > 0) throw refusal(environment, faults);
+  refuseFaults(environment, faults);
 }
 
 function bindingFaults(environment: Environment): string[] {
-  const { queues, triggers } = environment.config;
+  const { durableObjectBinding } = environment;
+  const { queues, triggers, exports, migrations } = environment.config;
   const faults: string[] = [];
   for (const variable of ['QUEUE_NAME', 'DEAD_LETTER_QUEUE_NAME', 'EVENTS_QUEUE_NAME']) {
     const queue = environment.trimmedVariable(variable);
@@ -163,10 +156,8 @@ function bindingFaults(environment: Environment): string[] {
   const mainQueue = environment.trimmedVariable('QUEUE_NAME');
   if (!queues.producers.some(({ binding, queue }) => binding === 'OUTBOX_QUEUE' && queue === mainQueue))
     faults.push(`[[${environment.table('queues.producers')}]] must bind OUTBOX_QUEUE to the queue in QUEUE_NAME`);
-  const { durableObjectBinding, config } = environment;
   const isDeclared =
-    config.exports?.[OBJECT_CLASS] ||
-    config.migrations?.some((step) => step.new_sqlite_classes?.includes(OBJECT_CLASS));
+    exports?.[OBJECT_CLASS] || migrations?.some((step) => step.new_sqlite_classes?.includes(OBJECT_CLASS));
   // With `script_name`, the class is declared by another Worker.
   if (
     durableObjectBinding &&

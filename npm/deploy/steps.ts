@@ -13,7 +13,7 @@ import type { Account } from './account.ts';
 import { writeAddress } from './address.ts';
 import { type Api, RESERVATION } from './api.ts';
 import { bindApp, deployPendingApp, retryEvents } from './app/steps.ts';
-import { execute, migrateTurso } from './database.ts';
+import { execute, migrateDatabase } from './database.ts';
 import { copyAdvice, startsEmpty, variablesOf } from './database-plan.ts';
 import { writeDeployedFile } from './environment.ts';
 import type { Facts } from './facts.ts';
@@ -81,14 +81,14 @@ async function reserveName(deploying: Deploying): Promise<void> {
 
 /** Uploads the new version. From here on, its variables at Cloudflare hold all that the next run needs. */
 async function uploadWorker(deploying: Deploying): Promise<void> {
-  const { secrets, databasePlan, id } = deploying;
-  const upload = { secrets: secrets.upload, vars: variablesOf(databasePlan, id), deferred: deploying.deferred };
+  const { running, secrets, databasePlan, deferred, id } = deploying;
+  const upload = { secrets: secrets.upload, vars: variablesOf(databasePlan, id), deferred };
   let hosts: string[];
   try {
     await requireUnchanged(deploying);
     hosts = await uploadWithBucket(deploying, upload);
   } catch (error) {
-    if (databasePlan.retireCondition) await recoverDatabase(deploying);
+    if (databasePlan.retireCondition) await undoRetirement(deploying);
     throw error;
   }
   deploying.url ||= `https://${hosts[0]}`;
@@ -96,25 +96,40 @@ async function uploadWorker(deploying: Deploying): Promise<void> {
   sayPart('worker', `uploaded${hosts.length > 0 ? ` to ${hosts.join(', ')}` : ''}`);
   // Wait for the new version to respond, whatever problems it reports.
   await pollHealth(deploying);
-  // After a switch to another database without a backup, no restore follows that would open that database.
-  await reopenIfStartsEmpty(deploying);
+  // After a switch to another database without a backup, as with `--leave-mails`, that database may still be closed from
+  // an earlier use, and no restore follows that would open it. The Worker agrees to open it only if it is empty. Later
+  // deployments keep the start condition, so only a new one means that this deployment made the switch.
+  const { startCondition } = databasePlan;
+  if (startsEmpty(startCondition) && startCondition !== running?.vars.AWAITED_BACKUP)
+    await requestWithTokens(`${deploying.url}/v1/backup/reopen`, adminTokens(secrets.nextFile), { deployment: id });
 }
 
 /**
- * After a failed upload, gives the previous version its retired database back, so that it can go on sending. Warns if
- * that fails or is not safe: an upload that reports an error may still have arrived, so the retirement is undone only
- * if the Worker is certainly unchanged.
+ * After a failed upload, puts the retired database back as it was, so that the previous version can go on sending.
+ * `unretire` removes the record of the move. A database that the operator had closed before the deployment stays
+ * closed. Warns if this is not safe, or may have failed.
  */
-async function recoverDatabase(deploying: Deploying): Promise<void> {
-  const isUnchanged = await isUnchangedSincePlan(deploying).catch(() => false);
-  const fault = isUnchanged
-    ? await undoRetirement(deploying)
-    : 'Cloudflare did not confirm that the Worker is unchanged';
-  if (fault !== undefined)
+async function undoRetirement(deploying: Deploying): Promise<void> {
+  const {
+    environment,
+    running,
+    secrets,
+    databasePlan: { epoch },
+  } = deploying;
+  const warn = (reason: string | number) =>
     sayPart(
       'warning',
-      `The Worker's database may still be closed (${fault}), so that apps get 503. \`${deploying.environment.checkCommand}\` says what to do.`,
+      `The Worker's database may still be closed (${reason}), so that apps get 503. \`${environment.checkCommand}\` says what to do.`,
     );
+  // An upload that reports an error may still have arrived, so the Worker must certainly be unchanged.
+  if (!(await isUnchangedSincePlan(deploying).catch(() => false)))
+    return warn('Cloudflare did not confirm that the Worker is unchanged');
+  const runStep = (step: string) =>
+    requestWithTokens(`${running?.url}/v1/backup/${step}`, adminTokens(secrets.nextFile), { epoch });
+  let response = await runStep('unretire');
+  // This is tried even after an error, because only the response to `unretire` may have been lost.
+  if (!running?.databaseReport?.isClosed) response = await runStep('reopen');
+  if (response.status !== 200) warn(reasonOf(response));
 }
 
 /** Connects each provider's delivery events, and collects instructions for whatever cannot be done automatically. */
@@ -172,18 +187,6 @@ ${copyAdvice(environment.deployCommand)}`);
 }
 
 /**
- * Migrates a Turso database. If the running version cannot use the new schema, it responds with 503 until the new
- * version is uploaded.
- */
-async function migrateDatabase({ environment, settings, secrets: { nextFile } }: Deploying): Promise<void> {
-  nextFile.databaseCreatedAt = await migrateTurso(
-    environment,
-    settings.databaseUrl ?? '',
-    nextFile.DATABASE_TOKEN ?? '',
-  );
-}
-
-/**
  * Retires the old database before the Worker switches to another, so that a rollback cannot send its waiting mails
  * again. This has two effects:
  *
@@ -208,37 +211,4 @@ async function retireDatabase({
     throw new Failure(
       `The Worker did not give up its database (${reasonOf(response)}). Nothing was uploaded; run the command again.`,
     );
-}
-
-/**
- * After a failed upload, puts the old database back as it was. `unretire` removes the record of the move. A database
- * that the operator had closed before the deployment stays closed. If this may have failed, returns the reason.
- */
-async function undoRetirement({ running, secrets, databasePlan }: Deploying): Promise<string | number | undefined> {
-  const tokens = adminTokens(secrets.nextFile);
-  const request = { epoch: databasePlan.epoch };
-  const wasOpenBeforeDeploy = !running?.databaseReport?.isClosed;
-  const runStep = (step: string) => requestWithTokens(`${running?.url}/v1/backup/${step}`, tokens, request);
-  let response = await runStep('unretire');
-  // This is tried even after an error, because only the response to `unretire` may have been lost.
-  if (wasOpenBeforeDeploy) response = await runStep('reopen');
-  return response.status === 200 ? undefined : reasonOf(response);
-}
-
-/**
- * Opens the new database if this deployment switches to it without a backup, as with `--leave-mails`. It may still be
- * closed from an earlier use, and no restore follows that would open it. The Worker agrees only if it is empty.
- */
-async function reopenIfStartsEmpty({
-  databasePlan: { startCondition },
-  running,
-  secrets,
-  url,
-  id,
-}: Deploying): Promise<void> {
-  // The start condition says which backup, if any, a version waits for. It is uploaded as AWAITED_BACKUP and later
-  // deployments keep it, so only a new value means that this deployment made the switch.
-  const isNewCondition = startCondition !== running?.vars.AWAITED_BACKUP;
-  if (startsEmpty(startCondition) && isNewCondition)
-    await requestWithTokens(`${url}/v1/backup/reopen`, adminTokens(secrets.nextFile), { deployment: id });
 }

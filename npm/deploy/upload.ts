@@ -14,7 +14,7 @@ import { awaitsBackup } from './database-plan.ts';
 import type { Bucket, Environment, Service } from './environment.ts';
 import { addedPlacement } from './placement.ts';
 import type { Deploying } from './steps.ts';
-import { faultOf, type Health, type JsonResponse, requestJson } from './worker.ts';
+import { faultOf, type Health, type JsonResponse, readHealth } from './worker.ts';
 
 /** The values that an upload adds to the configuration in wrangler.toml. */
 export interface Upload {
@@ -155,7 +155,7 @@ export async function pollHealth(
   faultIn?: (health: JsonResponse<Health>) => string | undefined,
 ): Promise<Partial<Health>> {
   for (let deadline = Date.now() + waitMs, attempts = 0; ; attempts += 1) {
-    const health = await requestJson<Health>(`${url}/health`);
+    const health = await readHealth(url);
     const isNewVersion = health.body.deployment === id;
     const fault = isNewVersion ? faultIn?.(health) : explainOtherResponse(url, health);
     if (!fault) return health.body;

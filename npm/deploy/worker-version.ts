@@ -43,8 +43,10 @@ export interface WorkerVersion {
  */
 export async function findRunning(
   api: Api,
+  environment: Environment,
+  saved: DeployedFile,
   queues: Queue[],
-  { environment, saved, bindings }: Pick<Facts, 'environment' | 'saved' | 'bindings'>,
+  bindings: Facts['bindings'],
 ): Promise<WorkerVersion | undefined> {
   const consumerWorkers = queues.flatMap(({ consumers = [] }) =>
     consumers.map((consumer) => consumer.script ?? consumer.script_name),
@@ -133,7 +135,12 @@ export function versionWithMails({ environment, running, newest, health }: Facts
   if (!running || !newest || newest.database === running.database) return running;
   const status = databaseStatus(running, health);
   if (status === 'has_the_mails') return running;
-  const isRolledBack = status !== 'unknown' && wasOnceDeployed(newest, running);
+  // Only `deploy` changes these variables, so a new value proves that the newest version was once deployed. Their
+  // absence proves nothing: most versions of release 0.4.0 lack them too.
+  const wasOnceDeployed = ['DEPLOYMENT_ID', 'AWAITED_BACKUP'].some(
+    (name) => newest.vars[name] && newest.vars[name] !== running.vars[name],
+  );
+  const isRolledBack = status !== 'unknown' && wasOnceDeployed;
   // A rollback does not undo the Durable Object migrations that Cloudflare has applied, so their tag is kept.
   if (isRolledBack) return { ...newest, migrationTag: running.migrationTag, isRolledBack };
   // The deployed version no longer has the mails, but its report tells the planner where they went.
@@ -160,15 +167,7 @@ function databaseStatus(
   const isThisVersion = (body.deployment ?? undefined) === vars.DEPLOYMENT_ID;
   if (!isThisVersion || !body.troubles) return 'unknown';
   if (body.troubles.includes('database_closed')) return 'closed';
-  return body.troubles.some(mayHideClosedDatabase) ? 'unknown' : 'has_the_mails';
-}
-
-/** With a failing database or invalid settings, `/health` may be unable to see that the database is closed. */
-const mayHideClosedDatabase = (trouble: string): boolean =>
-  /^(database_|setting)/.test(trouble) && !trouble.startsWith('database_full');
-
-function wasOnceDeployed(newest: WorkerVersion, { vars }: WorkerVersion): boolean {
-  // Only `deploy` changes these variables, so a new value proves that the newest version was once deployed. Their
-  // absence proves nothing: most versions of release 0.4.0 lack them too.
-  return ['DEPLOYMENT_ID', 'AWAITED_BACKUP'].some((name) => newest.vars[name] && newest.vars[name] !== vars[name]);
+  // With a failing database or invalid settings, `/health` may be unable to see that the database is closed.
+  const mayHideClosing = body.troubles.some((trouble) => /^(database_(?!full)|setting)/.test(trouble));
+  return mayHideClosing ? 'unknown' : 'has_the_mails';
 }

@@ -67,6 +67,9 @@ export async function requestJson<Body>(
   }
 }
 
+/** Asks the Worker at `url` for its `/health`. */
+export const readHealth = (url: string | undefined, token?: string) => requestJson<Health>(`${url}/health`, token);
+
 /** Sends a request with each token in turn, until one is not refused. */
 export async function requestWithTokens<Body>(
   url: string,

@@ -86,14 +86,15 @@ function readLocalApp(): Pick<AppFacts, 'local' | 'localFault'> {
     }));
     const manifest = join(folder, 'package.json');
     const { scripts } = JSON.parse(existsSync(manifest) ? readFileSync(manifest, 'utf8').replace(/^\ufeff/, '') : '{}');
-    const local = {
-      folder: relative('', folder),
-      file: relative('', configPath),
-      configs,
-      scripts: scripts ?? {},
-      hasCloudflarePlugin,
+    return {
+      local: {
+        folder: relative('', folder),
+        file: relative('', configPath),
+        configs,
+        scripts: scripts ?? {},
+        hasCloudflarePlugin,
+      },
     };
-    return { local };
   } catch (error) {
     return { localFault: (error as Error).message };
   }

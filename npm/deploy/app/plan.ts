@@ -106,7 +106,7 @@ const ENTRYPOINT = 'SealpostBinding';
 const PLAIN_SCRIPT = /^(tsc( -b)? && )?(react-router|vite) build && wrangler deploy$/;
 
 /** An app that has to be deployed, because it does not exist or lacks a binding or entrypoint. */
-export interface PendingApp {
+interface PendingApp {
   worker: string;
   env: string;
   folder: string;
@@ -131,9 +131,8 @@ export function findPendingApp(facts: Facts): PendingApp | undefined {
   const handlers = environment.handlers.filter(({ service }) => service === worker);
   // Cloudflare is asked about the app only if Sealpost is set up for bindings. `workers` then has an entry for it,
   // which is null if the app is not deployed.
-  const wasLookedUp = worker in workers;
-  if (!wasLookedUp || senders.length + handlers.length === 0) return undefined;
   const deployed = workers[worker];
+  if (deployed === undefined || senders.length + handlers.length === 0) return undefined;
   const why = deployed ? describeMissing(deployed, senders, handlers) : 'does not exist yet';
   if (!why) return undefined;
   return { worker, env, folder: local.folder, why, how: chooseHow(facts, local, config) };
@@ -227,7 +226,9 @@ function checkRemovedBindings({ environment: { config }, bindings: deployedBindi
     ...config.vars,
     ...bindingsAsSettings(newBindings),
   });
-  const removedHandlers = before.handlers.filter(({ name }) => !getsEvents(name, after));
+  // Waiting events are stored under the app's name, so a webhook of the same name can replace a handler.
+  const receivers = [...after.handlers, ...after.endpoints].map(({ name }) => name);
+  const removedHandlers = before.handlers.filter(({ name }) => !receivers.includes(name));
   for (const handler of removedHandlers) if (newBindings.includes(handler.binding)) checkKeptBinding(handler, after);
   // "The feed" is the list of events that apps can poll at /v1/events.
   return [
@@ -239,11 +240,6 @@ function checkRemovedBindings({ environment: { config }, bindings: deployedBindi
       after.boundApps.includes(name) ? [] : `BINDING_APPS no longer has ${name}, so its binding is refused`,
     ),
   ];
-}
-
-/** Waiting events are stored under the app's name, so a webhook of the same name can replace a handler. */
-function getsEvents(name: string, { handlers, endpoints: webhooks }: Parsed): boolean {
-  return [...handlers, ...webhooks].some((each) => each.name === name);
 }
 
 /**

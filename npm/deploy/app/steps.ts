@@ -15,19 +15,48 @@ import { agrees } from '../prompts.ts';
 import type { Deploying } from '../steps.ts';
 import { pollHealth, untilItWorks, uploadWithBucket } from '../upload.ts';
 import { adminTokens, requestWithTokens } from '../worker.ts';
-import { findPendingApp, howToDeploy, type PendingApp } from './plan.ts';
+import { findPendingApp, howToDeploy } from './plan.ts';
+
+const COMMAND = 'npm run deploy';
 
 /**
- * Waits until the Worker is healthy, and then deploys the user's app, if one needs it (`pendingApp`). The app can then
- * send mail, but gets its delivery events only after `bindApp`.
+ * Waits until the Worker is healthy, and then runs the deploy script of the user's app, if the plan and the user allow
+ * that. The app can then send mail, but gets its delivery events only after `bindApp`.
  */
 export async function deployPendingApp(deploying: Deploying): Promise<void> {
   await untilItWorks(deploying);
-  const { pendingApp, app, api } = deploying;
-  if (!pendingApp || !(await deployApp(deploying, pendingApp))) return;
-  // The app's deploy script may succeed without giving the app its bindings. So refresh `app.workers`, from which
-  // `findPendingApp` judges that. If the app is still pending, later steps tell the user how to deploy it.
-  app.workers[pendingApp.worker] = await api.deployed(pendingApp.worker);
+  const { environment, pendingApp, app, api, shell } = deploying;
+  if (!pendingApp) return;
+  const { worker, env, folder, why, how } = pendingApp;
+  const question = `The app ${worker} ${why}. Build and deploy it from this working copy, with \`${COMMAND}\`? That replaces whatever its addresses serve now.`;
+  if (how === 'say' || (how === 'ask' && (isCi(shell) || !(await agrees(question))))) return;
+  const again = `\`${environment.deployCommand}\` goes on from here`;
+  // The plan skips the question only for an app that does not exist. Check that again, so as not to overwrite one.
+  if (how === 'run' && (await api.deployed(worker)))
+    throw new Failure(
+      `The Worker was uploaded, but somebody has deployed ${worker} since the plan was made, so the app was left alone. ${again}.`,
+    );
+  sayPart('app', `running \`${COMMAND}\``);
+  // Sealpost's secrets are left out, because a build can put any variable into its bundle.
+  const inherited = Object.entries(process.env).filter(
+    ([name]) => !settingName(name).isSecret && !/^SEALPOST_\w*(TOKEN|SECRET)/.test(name),
+  );
+  const variables = {
+    ...Object.fromEntries(inherited),
+    // The app's .env files could name another environment or account, and a live app would be replaced.
+    CLOUDFLARE_ENV: env,
+    CLOUDFLARE_ACCOUNT_ID: app.accountId,
+    // Otherwise npm might skip a build in `predeploy`. The plan has checked that the hooks only build and deploy.
+    npm_config_ignore_scripts: 'false',
+  };
+  const { status } = spawnSync(COMMAND, { shell: true, cwd: resolve(folder), env: variables, stdio: 'inherit' });
+  if (status !== 0)
+    throw new Failure(
+      `The Worker was uploaded, but the app's \`${COMMAND}\` failed; the reason is above.\nNothing is lost: ${again}.`,
+    );
+  // The script may succeed without giving the app its bindings. So refresh `app.workers`, from which `findPendingApp`
+  // judges that. If the app is still pending, later steps tell the user how to deploy it.
+  app.workers[worker] = await api.deployed(worker);
   deploying.pendingApp = findPendingApp(deploying);
 }
 
@@ -69,47 +98,4 @@ export async function retryEvents({ environment, url, secrets }: Deploying): Pro
   });
   const byHand = `those that have waited for more than a day need \`npx sealpost retry-events --env ${environment.title}\``;
   sayPart('events', status === 200 ? 'any that have waited for the app are on their way' : byHand);
-}
-
-const COMMAND = 'npm run deploy';
-
-/**
- * Runs the app's deploy script, and returns whether it did. `worker` is the app's name at Cloudflare, `env` its
- * Wrangler environment, and `why` a reason such as "does not exist yet". `how` is the plan's choice: `run` the script,
- * `ask` first, or leave it to the user (`say`).
- */
-async function deployApp(
-  { environment, api, app, shell }: Deploying,
-  { worker, env, folder, why, how }: PendingApp,
-): Promise<boolean> {
-  const question = `The app ${worker} ${why}. Build and deploy it from this working copy, with \`${COMMAND}\`? That replaces whatever its addresses serve now.`;
-  if (how === 'say' || (how === 'ask' && (isCi(shell) || !(await agrees(question))))) return false;
-  const again = `\`${environment.deployCommand}\` goes on from here`;
-  // The plan skips the question only for an app that does not exist. Check that again, so as not to overwrite one.
-  if (how === 'run' && (await api.deployed(worker)))
-    throw new Failure(
-      `The Worker was uploaded, but somebody has deployed ${worker} since the plan was made, so the app was left alone. ${again}.`,
-    );
-  sayPart('app', `running \`${COMMAND}\``);
-  // Set the environment and account explicitly: the app's .env files could name others, and a live app would be
-  // replaced.
-  const variables = { ...withoutSecrets(process.env), CLOUDFLARE_ENV: env, CLOUDFLARE_ACCOUNT_ID: app.accountId };
-  // With `ignore-scripts`, npm would skip a build in `predeploy`. The plan has checked that the hooks only build and
-  // deploy.
-  const withHooks = { ...variables, npm_config_ignore_scripts: 'false' };
-  const { status } = spawnSync(COMMAND, { shell: true, cwd: resolve(folder), env: withHooks, stdio: 'inherit' });
-  if (status !== 0)
-    throw new Failure(
-      `The Worker was uploaded, but the app's \`${COMMAND}\` failed; the reason is above.\nNothing is lost: ${again}.`,
-    );
-  return true;
-}
-
-/** Removes Sealpost's secrets from the environment, because a build can put any variable into its bundle. */
-function withoutSecrets(variables: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
-  return Object.fromEntries(
-    Object.entries(variables).filter(
-      ([name]) => !settingName(name).isSecret && !/^SEALPOST_\w*(TOKEN|SECRET)/.test(name),
-    ),
-  );
 }

@@ -90,7 +90,11 @@ async function rulesForAppToken(
   requestedRules: string | undefined,
 ): Promise<string> {
   const existingToken = await findAppToken(store, secretNames, name, requestedRules);
-  if (requestedRules === undefined) return existingToken ? inheritedRules(existingToken) : '';
+  if (requestedRules === undefined) {
+    // Rules from PRODUCER_RULES are not copied into the token, where they would outlive that entry.
+    const inherited = existingToken?.namedIn.includes('PRODUCER_RULES') ? existingToken.ownRules : existingToken?.rules;
+    return normalizeRules(inherited ?? '');
+  }
   const { apps, boundApps } = parseSettings(store.vars);
   const knownApp = existingToken ?? apps.find((app) => app.name === name);
   const isNewApp = !knownApp && !boundApps.includes(name);
@@ -101,10 +105,6 @@ async function rulesForAppToken(
     );
   return normalizeRules(requestedRules);
 }
-
-/** Rules from PRODUCER_RULES are not copied into the token, where they would outlive that entry. */
-const inheritedRules = ({ namedIn, ownRules, rules }: Token): string =>
-  normalizeRules(namedIn.includes('PRODUCER_RULES') ? (ownRules ?? '') : rules);
 
 /**
  * Returns a token that the app has already. Listing the tokens can fail, as when this machine has no admin's token.

@@ -40,12 +40,11 @@ export interface Review extends TokenFacts {
 }
 
 export function tokenFindings({ config, title }: Environment, facts: TokenFacts) {
-  const before = parseSettings(facts.runningVars ?? {});
   const review: Review = {
     ...facts,
     title,
     isFirstDeployment: !facts.runningVars,
-    before,
+    before: parseSettings(facts.runningVars ?? {}),
     after: parseSettings(config.vars),
     refusals: [],
     warnings: [],
@@ -134,8 +133,8 @@ function checkMistypedEntry({ after, refusals }: Review, { name, role }: Entry, 
     // The token that the first deployment creates is exempt. It has no name, and so is listed under its id.
     const isInitialToken = token === firstInList && token.name === idOf(token.hash);
     if (isInitialToken || isPlaceholder(token)) continue;
-    const isNamedInDeployedSettings = token.namedIn.length > 0;
-    const hasNoRoleYet = ownRulesOf(token) === '' && !isNamedInDeployedSettings;
+    // A role comes from the token's secret, or from a deployed setting that names it.
+    const hasNoRoleYet = ownRulesOf(token) === '' && token.namedIn.length === 0;
     if (hasNoRoleYet && !operatorEntry(after, token.name))
       refusals.push(
         `the deployed OPERATOR_RULES names ${name}, which has no token. Without that rule, the token ${token.name} would be let in as admin. Write "${token.name}: role=${role}", or the role that it should have`,
@@ -151,26 +150,32 @@ function checkMistypedEntry({ after, refusals }: Review, { name, role }: Entry, 
  * the token `shop` has `per_day=100`, adding `shop: mails=own` drops that daily limit.
  */
 function checkAppRules(review: Review): void {
-  const { before, after } = review;
+  const { before, after, secretNames, warnings } = review;
   for (const name of new Set([...before.apps, ...after.apps].map((app) => app.name))) {
-    const oldEntry = before.apps.find((app) => app.name === name)?.rules;
+    const oldEntry = before.apps.find((app) => app.name === name)?.rules ?? '';
     const newEntry = after.apps.find((app) => app.name === name)?.rules;
     const tokenRules = readableTokenRules(review, name);
-    const hasUnreadableToken = tokenRules.length === 0 && hasOwnSecret(review.secretNames, 'app', name);
-    const app = { name, oldEntry, tokenRules, hasUnreadableToken };
-    review.warnings.push(...(newEntry === undefined ? warningsWithoutEntry(app) : warningsWithEntry(app, newEntry)));
+    // A secret's name shows that the app has a token, whose rules are unknown.
+    const hasUnreadableToken = tokenRules.length === 0 && hasOwnSecret(secretNames, 'app', name);
+    const warnOfEntry = (lostRules: string[], caveat = ''): void => {
+      if (lostRules.length > 0)
+        warnings.push(`the app ${name} loses ${lostRules.join(' ')} of the deployed PRODUCER_RULES${caveat}`);
+    };
+    if (newEntry === undefined) {
+      // The entry is removed, so the token's own rules apply again.
+      const lostRules = droppedRules(oldEntry, tokenRules.find(Boolean) ?? '');
+      warnOfEntry(lostRules, hasUnreadableToken ? ', unless its token has the same' : '');
+      continue;
+    }
+    // The new entry replaces both the old one and the token's own rules.
+    const lostTokenRules = [...new Set(tokenRules.flatMap((rules) => droppedRules(rules, newEntry)))];
+    if (lostTokenRules.length > 0) warnings.push(droppedRulesWarning(name, lostTokenRules));
+    warnOfEntry(droppedRules(oldEntry, newEntry).filter((rule) => !lostTokenRules.includes(rule)));
+    if (hasUnreadableToken && newEntry !== oldEntry)
+      warnings.push(
+        `the rules of the token of ${name} could not be read, and its entry in PRODUCER_RULES replaces them: any mails=, families=, senders= or per_day= that "${newEntry}" lacks is dropped. \`npx sealpost token list\` with --env names each`,
+      );
   }
-}
-
-/** The restrictions that an app has before the upload. */
-interface AppRules {
-  name: string;
-  /** Its rules in the deployed PRODUCER_RULES, if that names it. */
-  oldEntry?: string;
-  /** The rules in the secret of each of its tokens. */
-  tokenRules: string[];
-  /** Whether a secret's name shows that it has a token, whose rules are unknown. */
-  hasUnreadableToken: boolean;
 }
 
 /** Returns the own rules of each of the app's tokens, leaving out tokens for which the listing does not show them. */
@@ -186,30 +191,6 @@ function readableTokenRules({ listing, after }: Review, name: string): string[] 
     return ownRules ?? (hasEntry ? [] : rulesInForce);
   });
 }
-
-/** The entry is removed, so the token's own rules apply again. */
-function warningsWithoutEntry({ name, oldEntry = '', tokenRules, hasUnreadableToken }: AppRules): string[] {
-  const lostRules = droppedRules(oldEntry, tokenRules.find(Boolean) ?? '');
-  if (lostRules.length === 0) return [];
-  return [droppedFromEntry(name, lostRules) + (hasUnreadableToken ? ', unless its token has the same' : '')];
-}
-
-/** The new `entry` replaces both the old one and the token's own rules. */
-function warningsWithEntry({ name, oldEntry = '', tokenRules, hasUnreadableToken }: AppRules, entry: string): string[] {
-  const lostTokenRules = [...new Set(tokenRules.flatMap((rules) => droppedRules(rules, entry)))];
-  const lostEntryRules = droppedRules(oldEntry, entry).filter((rule) => !lostTokenRules.includes(rule));
-  const warnings = [];
-  if (lostTokenRules.length > 0) warnings.push(droppedRulesWarning(name, lostTokenRules));
-  if (lostEntryRules.length > 0) warnings.push(droppedFromEntry(name, lostEntryRules));
-  if (hasUnreadableToken && entry !== oldEntry)
-    warnings.push(
-      `the rules of the token of ${name} could not be read, and its entry in PRODUCER_RULES replaces them: any mails=, families=, senders= or per_day= that "${entry}" lacks is dropped. \`npx sealpost token list\` with --env names each`,
-    );
-  return warnings;
-}
-
-const droppedFromEntry = (name: string, rules: string[]): string =>
-  `the app ${name} loses ${rules.join(' ')} of the deployed PRODUCER_RULES`;
 
 /**
  * Warns of each name in `BINDING_APPS`, the list of bound apps, that may be a new name for an existing app.

@@ -20,7 +20,7 @@ import {
   trimUrl,
   writeDeployedFile,
 } from '../environment.ts';
-import { adminTokens, type Health, type JsonResponse, reasonOf, requestJson, requestWithTokens } from '../worker.ts';
+import { adminTokens, type JsonResponse, readHealth, reasonOf, requestJson, requestWithTokens } from '../worker.ts';
 import { type ErrorMessage, idOf, isList, type Listing, listingFrom, sha256, type Token } from './token.ts';
 
 /** The place where tokens are stored: a deployment, or the local stack's folder. */
@@ -117,7 +117,7 @@ async function chooseUrl(environment: Environment, savedUrl: string | undefined)
   if (!savedUrl || savedUrl === configuredUrl) return configuredUrl;
   // The two URLs differ. Tokens go to the configured one only if a Sealpost already responds there, which is recognised
   // by a list of `troubles`, even an empty one, in `/health`.
-  return (await requestJson<Health>(`${configuredUrl}/health`)).body.troubles ? configuredUrl : savedUrl;
+  return (await readHealth(configuredUrl)).body.troubles ? configuredUrl : savedUrl;
 }
 
 /**
@@ -151,11 +151,12 @@ async function deployedStore(environment: Environment): Promise<TokenStore> {
     // (`broken`). On failure it returns a message.
     async list() {
       if (!url) return `The Worker's address is not known: set PUBLIC_URL ${environment.underVars}.`;
-      const { status, body, error } = await requestWithTokens<Listing>(`${url}/v1/tokens`, possibleAdminTokens);
+      const response = await requestWithTokens<Listing>(`${url}/v1/tokens`, possibleAdminTokens);
+      const { status, body } = response;
       if (body.items) return { items: body.items, bound: body.bound ?? [], broken: body.broken ?? [] };
       if (status === 404 && body.code) return tooOld;
       if (status !== 401 && status !== 403)
-        return `The Worker does not list its tokens (${body.code ?? error ?? status}): see ${url}/health.`;
+        return `The Worker does not list its tokens (${reasonOf(response)}): see ${url}/health.`;
       return `The Worker at ${url} lists its tokens only to an admin, and neither ${deployedFilePath(environment)} nor SEALPOST_OPERATOR_TOKEN has an admin's token.
 Set that variable. Your login at Cloudflare is enough to make such a token:
   ${command('token add NAME --role admin')}`;
