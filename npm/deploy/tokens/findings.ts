@@ -2,20 +2,27 @@
 // mistyping a name can therefore give a token more rights. So before an upload, `deploy` compares the deployed settings
 // with the new ones. A finding is either a refusal, which stops the upload, or a warning.
 //
-// `listing` has the Worker's tokens, if they could be read. Otherwise only the names of its secrets show which tokens
-// exist (`hasOwnSecret`). A placeholder is what remains of a removed token, and admits nobody.
+// What `deploy` knows about the existing tokens depends on the situation:
+//
+// - Before the first deployment, there is no Worker that could have any.
+// - With an admin's token, it gets the Worker's full list of tokens (`listing`). That includes placeholders, which are
+//   what remains of removed tokens, and admit nobody.
+// - Otherwise it sees only the names of the Worker's secrets. PRODUCER_TOKEN_SHOP_1A2B3C4D reveals a token `shop`, but
+//   the tokens inside a shared secret such as PRODUCER_TOKENS stay unseen.
 
-import { droppedRules, type Parsed, parseSettings } from '../../lib/parser.mjs';
+import { droppedRules, nearestName, type Parsed, parseSettings } from '../../lib/parser.mjs';
 import type { Environment } from '../environment.ts';
-import { checkNamesHaveTokens } from './mistyped-names.ts';
 import {
   droppedRulesWarning,
   hasOwnSecret,
   idOf,
   isPlaceholder,
+  type Kind,
   type Listing,
   ownRulesOf,
+  PREFIX,
   type Token,
+  toSecretName,
 } from './token.ts';
 
 interface TokenFacts {
@@ -28,7 +35,7 @@ interface TokenFacts {
 }
 
 /** The input of every check, and the two lists to which it adds its findings. */
-export interface Review extends TokenFacts {
+interface Review extends TokenFacts {
   /** The environment's name for `--env`. */
   title: string;
   isFirstDeployment: boolean;
@@ -52,7 +59,7 @@ export function tokenFindings({ config, title }: Environment, facts: TokenFacts)
   checkOperatorRoles(review);
   checkAppRules(review);
   checkNewBoundApps(review);
-  checkNamesHaveTokens(review);
+  for (const setting of SETTINGS_WITH_NAMES) checkNames(review, setting);
   return { refusals: review.refusals, warnings: review.warnings };
 }
 
@@ -213,4 +220,106 @@ function checkNewBoundApps({ before, after, isFirstDeployment, secretNames, list
       `BINDING_APPS names ${name}, which is a new app. If it has sent under another name${possibleFormerNames.length > 0 ? ` (${possibleFormerNames.join(', ')})` : ''}, write that name here and in its binding's props: otherwise it loses its rules, and a repeated request can send a second mail`,
     );
   }
+}
+
+/** A setting that refers to tokens by name. */
+interface SettingWithNames {
+  variable: string;
+  kind: Kind;
+  namesIn(parsed: Parsed): string[];
+  /** The effect of a name that has no token. */
+  effectWithoutToken: string;
+}
+
+const SETTINGS_WITH_NAMES: SettingWithNames[] = [
+  {
+    variable: 'PRODUCER_RULES',
+    kind: 'app',
+    namesIn: ({ apps }) => apps.map(({ name }) => name),
+    effectWithoutToken: 'its rules bind nobody',
+  },
+  {
+    variable: 'APP_WEBHOOK_URL',
+    kind: 'app',
+    namesIn: ({ endpoints }) => endpoints.flatMap(({ name }) => name || []),
+    effectWithoutToken: 'its endpoint gets no events about new mails',
+  },
+  {
+    variable: 'OPERATOR_RULES',
+    kind: 'operator',
+    namesIn: ({ operators }) => operators.flatMap(({ name, isToken }) => (isToken ? name : [])),
+    effectWithoutToken: 'a token that was added by hand without a role may be refused',
+  },
+];
+
+const HOW_TO_LOOK = "With an admin's token in SEALPOST_OPERATOR_TOKEN, deploy can ask the Worker";
+
+/**
+ * If `shop: per_day=100` is mistyped as `shpo: per_day=100`, the real token becomes unrestricted. The Worker cannot
+ * distinguish that from a token that is yet to be added, but `deploy` can compare the settings with the deployed ones.
+ *
+ * Reports each name in the setting for which no token is found. The first case that applies decides:
+ *
+ * - The name is already deployed, and may have an unseen token: nothing is reported.
+ * - It is new, and another name was probably intended: the deployment is refused.
+ * - It is new, and the listing proves that it has no token: the deployment is refused.
+ * - Any other name causes a warning.
+ */
+function checkNames(review: Review, { variable, kind, namesIn, effectWithoutToken }: SettingWithNames): void {
+  const { before, after, isFirstDeployment, secretNames, listing, title, refusals, warnings } = review;
+  const names = namesIn(after);
+  const removed = namesIn(before).filter((name) => !names.includes(name));
+  const known = knownNames(review, kind);
+  // A mistyped name was probably meant to be one that has left the setting, or that of a token without an entry.
+  const candidates = [
+    ...removed,
+    ...known.filter((name) => !names.includes(name)),
+    ...namesInSecrets(secretNames, kind).filter((name) => !includesAnySpelling(names, name)),
+  ];
+  const mayHaveUnseenToken = !isFirstDeployment && !listing;
+  for (const name of names) {
+    if (known.includes(name)) continue;
+    const secretSuggestsToken = !listing && hasOwnSecret(secretNames, kind, name);
+    // The secret PRODUCER_TOKEN_MY_SHOP_… fits `my-shop`, `my_shop` and `My-Shop` alike, but the token has only one of
+    // these names. So capitals are suspect, and so is a change of the setting from `my-shop` to `my_shop`.
+    if (secretSuggestsToken && name === name.toLowerCase() && !includesAnySpelling(removed, name)) continue;
+    const isNew = !namesIn(before).includes(name);
+    if (!isNew && mayHaveUnseenToken) continue;
+
+    let problem = `${variable} names ${name}, which has no token`;
+    let remedy = `Correct the name, or run \`npx sealpost token add ${name} ${kind === 'app' ? '--app' : '--role ROLE'} --env ${title}\``;
+    if (isFirstDeployment) remedy += ' after a deployment without that entry';
+    if (mayHaveUnseenToken) {
+      problem += ' as far as the names of the secrets tell';
+      remedy += `. ${HOW_TO_LOOK}`;
+    }
+    // If nothing suggests that this token exists, and its name has replaced another, as `store` might replace `shop`,
+    // then the token probably still has the old name, however different the two are.
+    const intendedName = nearestName(name, candidates) ?? (secretSuggestsToken ? undefined : removed[0]);
+    if (isNew && intendedName) refusals.push(`${problem}, and ${intendedName} would have no entry there. ${remedy}`);
+    else if (isNew && listing) refusals.push(`${problem}. ${remedy}`);
+    else warnings.push(`${problem}. Until it has one, ${effectWithoutToken}, and /health reports it. ${remedy}`);
+  }
+}
+
+/** Ignores case, and the difference between - and _, as the name of a secret does. */
+const includesAnySpelling = (names: string[], name: string): boolean =>
+  names.map(toSecretName).includes(toSecretName(name));
+
+/** Returns the names that are known to have a token of this kind, or to need none. */
+function knownNames({ listing, after }: Review, kind: Kind): string[] {
+  // Tokens are usually in secrets, but a variable in wrangler.toml may also list their hashes (`after.tokens`).
+  const tokens = [...(listing?.items ?? []), ...((after.tokens as Listing | null)?.items ?? [])];
+  const names = tokens.flatMap((token) => (token.kind === kind ? token.name : []));
+  if (kind === 'operator') return names;
+  // The first deployment creates a token named `app`.
+  if (!listing) names.push('app');
+  // Apps that send over a service binding need no token.
+  return [...names, ...after.boundApps];
+}
+
+/** A secret such as PRODUCER_TOKEN_SHOP_1A2B3C4D reveals a token named `shop`. */
+function namesInSecrets(secretNames: string[], kind: Kind): string[] {
+  const pattern = new RegExp(`^${PREFIX[kind]}_TOKEN_(.+)_\\w{8}$`);
+  return secretNames.flatMap((secret) => pattern.exec(secret)?.[1]?.toLowerCase() ?? []);
 }
