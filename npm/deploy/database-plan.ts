@@ -21,8 +21,7 @@ import { randomBytes } from 'node:crypto';
 import { ANY_BACKUP, phaseOf } from '../backup/state.ts';
 import { Failure } from '../lib/say.mjs';
 import { isReservation } from './api.ts';
-import type { Facts } from './facts.ts';
-import type { WorkerVersion } from './worker-version.ts';
+import type { Facts, WorkerVersion } from './facts.ts';
 
 const NO_BACKUP = 'none_';
 

@@ -17,8 +17,7 @@ import { isReservation, isSealpost } from './api.ts';
 import type { Turso } from './database.ts';
 import { awaitsBackup, type DatabasePlan } from './database-plan.ts';
 import { deployedFilePath, type Environment, OBJECT_CLASS } from './environment.ts';
-import type { Facts } from './facts.ts';
-import type { WorkerVersion } from './worker-version.ts';
+import type { Facts, WorkerVersion } from './facts.ts';
 
 /** Fails unless the Worker that wrangler would replace is this environment's own, or there is none. */
 export function checkWorkerIsOurs(facts: Facts): void {

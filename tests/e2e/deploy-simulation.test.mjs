@@ -10,8 +10,8 @@
 // is a newer upload that was never deployed. A version's `described` has its variables and the name of its database.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { versionWithMails } from '../../npm/deploy/plan.ts';
 import { sha256 } from '../../npm/deploy/tokens/token.ts';
-import { versionWithMails } from '../../npm/deploy/worker-version.ts';
 import { Failure } from '../../npm/lib/say.mjs';
 import { DATABASES, newMachine, PASSED_SECRETS, planOf, World } from './deploy-world.mjs';
 

@@ -15,9 +15,9 @@
 import { RESERVATION } from '../../npm/deploy/api.ts';
 import { awaitsBackup, variablesOf } from '../../npm/deploy/database-plan.ts';
 import { Environment } from '../../npm/deploy/environment.ts';
+import { describeVersion } from '../../npm/deploy/facts.ts';
 import { makePlan } from '../../npm/deploy/plan.ts';
 import { sha256 } from '../../npm/deploy/tokens/token.ts';
-import { describeVersion } from '../../npm/deploy/worker-version.ts';
 
 const SETTINGS = { providerOf: { notice: 'resend' }, fallback: null, warnings: [] };
 const VARS = {
