@@ -12,7 +12,7 @@ import { Failure, sayPart } from '../lib/say.mjs';
 import { projectConfig, wranglerProgram } from '../lib/wrangler.mjs';
 import { usesWorkersDev } from './address.ts';
 import { Api, RESERVATION } from './api.ts';
-import type { Bucket, Environment } from './environment.ts';
+import type { Environment } from './environment.ts';
 import { BucketNotBound, changedConfig, type Upload, uploadedHosts, variableArgs } from './upload.ts';
 
 /** How much of wrangler's output a failure shows, from its end. */
@@ -112,20 +112,15 @@ export class Account {
     const login = tokenOutput?.code === 0 ? JSON.parse(printedJson(tokenOutput.stdout)) : { token };
     this.#api = new Api(login, this.environment.config.account_id ?? accountId);
     // The id is unknown if none is configured and the login reaches several accounts.
-    const { result: knownId } = await this.#api.accountId();
-    if (!knownId) this.#api = new Api(login, await this.#rememberedAccountId());
+    if (!(await this.#api.accountId()).result) {
+      // The user may once have chosen an account in wrangler. Only the URLs in its debug log show which, so this runs a
+      // harmless command and reads that log.
+      const { output } = await this.#run(['secret', 'list'], {
+        env: { WRANGLER_LOG: 'debug', WRANGLER_WRITE_LOGS: 'false' },
+      });
+      this.#api = new Api(login, /\/accounts\/(\w+)\/workers\//.exec(output)?.[1]);
+    }
     return this.#api;
-  }
-
-  /**
-   * Returns the account that the user once chose in wrangler, if any. Only the URLs in wrangler's debug log show it, so
-   * this runs a harmless command and reads that log.
-   */
-  async #rememberedAccountId(): Promise<string | undefined> {
-    const { output } = await this.#run(['secret', 'list'], {
-      env: { WRANGLER_LOG: 'debug', WRANGLER_WRITE_LOGS: 'false' },
-    });
-    return /\/accounts\/(\w+)\/workers\//.exec(output)?.[1];
   }
 
   /** The names of the secrets that the deployed Worker has. */
@@ -209,11 +204,8 @@ export class Account {
     }
   }
 
-  /**
-   * Uploads the Worker together with its secrets, so that it never runs without them. Returns its host names. The
-   * binding of `omittedBucket` is left out of this upload.
-   */
-  async upload(upload: Upload, omittedBucket?: Bucket): Promise<string[]> {
+  /** Uploads the Worker together with its secrets, so that it never runs without them. Returns its host names. */
+  async upload(upload: Upload): Promise<string[]> {
     const { secrets = {} } = upload;
     const folder = mkdtempSync(join(stackHome, 'upload-'));
     const secretsPath = join(folder, 'secrets.json');
@@ -221,7 +213,7 @@ export class Account {
     // A changed configuration goes into a temporary file beside wrangler.toml, so that relative paths still work.
     const changedConfigPath = join(project, `.wrangler-${basename(folder)}.json`);
     try {
-      const changed = changedConfig(this.environment, upload, omittedBucket);
+      const changed = changedConfig(this.environment, upload);
       if (changed) writeFileSync(changedConfigPath, JSON.stringify(changed));
       writeFileSync(secretsPath, JSON.stringify(secrets), { mode: 0o600 });
       const secretArgs = Object.keys(secrets).length > 0 ? ['--secrets-file', secretsPath] : [];

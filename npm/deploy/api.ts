@@ -193,11 +193,13 @@ export class Api {
     const { result: subscriptions, fault } = await this.#accountRequest<Subscription[]>(
       `event_subscriptions/subscriptions?queue_id=${id}`,
     );
-    const mailSubscriptions = subscriptions?.filter(
-      ({ source, destination }) => source.type === 'email.sending' && destination.queue_id === id,
-    );
     // A subscription that names no domain counts as a match.
-    const found = mailSubscriptions?.find(({ source }) => (source.domain?.toLowerCase() ?? domain) === domain);
+    const found = subscriptions?.find(
+      ({ source, destination }) =>
+        source.type === 'email.sending' &&
+        destination.queue_id === id &&
+        (source.domain?.toLowerCase() ?? domain) === domain,
+    );
     return { result: found?.id, fault };
   }
 
@@ -268,15 +270,13 @@ export class Api {
       process.env.CLOUDFLARE_API_BASE_URL ?? process.env.CF_API_BASE_URL ?? 'https://api.cloudflare.com/client/v4';
     let status = 0;
     try {
-      const method = patch ? 'PATCH' : 'GET';
-      const headers = {
-        ...this.#headers,
-        'content-type': 'application/json',
-        ...(jurisdiction && { 'cf-r2-jurisdiction': jurisdiction }),
-      };
       const response = await exchange(`${base}/${path}`, {
-        method,
-        headers,
+        method: patch ? 'PATCH' : 'GET',
+        headers: {
+          ...this.#headers,
+          'content-type': 'application/json',
+          ...(jurisdiction && { 'cf-r2-jurisdiction': jurisdiction }),
+        },
         body: JSON.stringify(patch),
         timeoutMs: TIMEOUT_MS,
       });

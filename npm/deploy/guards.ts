@@ -143,8 +143,11 @@ const HARM =
  * Fails if the secrets in `upload` do not fit the newest mail, unless the user accepts that with `--leave-mails`.
  * Returns a warning for such an accepted mismatch, or for secrets whose values cannot be tested.
  */
-export function checkHashSecrets(facts: Facts, upload: Record<string, string>, turso: Turso): string[] {
-  const { environment, abandonFlag } = facts;
+export function checkHashSecrets(
+  { environment, running, abandonFlag }: Facts,
+  upload: Record<string, string>,
+  turso: Turso,
+): string[] {
   const mismatches = describeMismatches(upload, turso);
   if (mismatches.length > 0) {
     const fault = `newest mail in ${environment.database} was recorded with ${mismatches.join(', and with ')}`;
@@ -153,7 +156,14 @@ export function checkHashSecrets(facts: Facts, upload: Record<string, string>, t
 Pass that Worker's values: this copy may be from before a rotation, or another environment's.
 If they are lost, or you have retired that secret since, \`${environment.deployCommand} --leave-mails\` gives up the keys and suppressions that depend on them. No mail is deleted.`);
   }
-  const untested = untestedSecrets(facts, upload, turso);
+  // These secrets may be wrong although no mismatch was found.
+  const untested = ['KEY_SECRETS', 'RECIPIENT_SECRET'].filter((name) => {
+    // A secret that is not uploaded cannot be read from Cloudflare. It is trusted only if a running Worker uses it.
+    if (!upload[name]) return !running;
+    // Of KEY_SECRETS, only the ids were compared, and the right id may come with a wrong value. RECIPIENT_SECRET is
+    // tested by hashing the mail's address again, which requires that the address is stored.
+    return name === 'KEY_SECRETS' || !turso.recipient;
+  });
   if (untested.length === 0) return [];
   return [`the mails in ${environment.database} cannot confirm the value of ${untested.join(' and ')}. ${HARM}`];
 }
@@ -173,18 +183,6 @@ function describeMismatches(
   if (RECIPIENT_SECRET && recipient && recipientHash(RECIPIENT_SECRET, recipient.address) !== recipient.hash)
     mismatches.push('another RECIPIENT_SECRET');
   return mismatches;
-}
-
-/** Lists the secrets that may be wrong although no mismatch was found. */
-function untestedSecrets({ running }: Facts, upload: Record<string, string>, { recipient }: Turso): string[] {
-  return ['KEY_SECRETS', 'RECIPIENT_SECRET'].filter((name) => {
-    // A secret that is not uploaded cannot be read from Cloudflare. It is trusted only if a running Worker uses it.
-    if (!upload[name]) return !running;
-    // Of KEY_SECRETS, only the ids were compared, and the right id may come with a wrong value.
-    if (name === 'KEY_SECRETS') return true;
-    // RECIPIENT_SECRET is tested by hashing the mail's address again, which requires that the address is stored.
-    return !recipient;
-  });
 }
 
 /** Computes the same hash as `recipient_hash` in src/mail/proof/keys/. It is stored, so it can never change. */

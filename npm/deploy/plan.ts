@@ -66,11 +66,14 @@ export function makePlan(found: Facts, settingsWith: SettingsParser): Plan {
   // secrets are therefore generated only if there are no earlier mails. Otherwise this throws, quoting the reason.
   secrets.addHashSecrets(describeEarlierMails(facts, databasePlan));
   const hashWarnings = turso?.hasMails ? checkHashSecrets(facts, secrets.upload, turso) : [];
-  const tokenWarnings = checkTokens(facts, secrets);
+  // The new settings may widen the rights of a token by accident.
+  const secretNames = [...facts.secretNames, ...Object.keys(secrets.upload)];
+  const tokens = tokenFindings(environment, { runningVars: running?.vars, secretNames, listing: running?.listing });
+  if (tokens.refusals.length > 0) throw new Failure(`${tokens.refusals.join('\n')}\nNothing was uploaded.`);
 
   const warnings = [
     ...settingsWith(secrets.upload).warnings,
-    ...tokenWarnings,
+    ...tokens.warnings,
     ...secrets.warnings,
     ...hashWarnings,
     ...app.warnings,
@@ -80,14 +83,6 @@ export function makePlan(found: Facts, settingsWith: SettingsParser): Plan {
   ];
   const steps = chooseSteps(facts, secrets, databasePlan, app);
   return { ...app, running, steps, warnings, secrets, databasePlan, hasFiles };
-}
-
-/** Fails, or returns warnings, if the new settings may widen the rights of a token by accident. */
-function checkTokens({ environment, running, secretNames: deployedNames }: Facts, secrets: SecretPlan): string[] {
-  const secretNames = [...deployedNames, ...Object.keys(secrets.upload)];
-  const tokens = tokenFindings(environment, { runningVars: running?.vars, secretNames, listing: running?.listing });
-  if (tokens.refusals.length > 0) throw new Failure(`${tokens.refusals.join('\n')}\nNothing was uploaded.`);
-  return tokens.warnings;
 }
 
 /** Generated secrets are saved only in a local file. Fails where CI discards it, and returns a warning where it may. */

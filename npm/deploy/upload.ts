@@ -16,7 +16,7 @@ import { addedPlacement } from './placement.ts';
 import type { Deploying } from './steps.ts';
 import { faultOf, type Health, type JsonResponse, readHealth } from './worker.ts';
 
-/** The values that an upload adds to the configuration in wrangler.toml. */
+/** How an upload differs from the configuration in wrangler.toml. */
 export interface Upload {
   secrets?: Record<string, string>;
   vars?: Record<string, string>;
@@ -25,6 +25,8 @@ export interface Upload {
    * instead. The Worker treats that as a failing event handler, and so keeps the events for a retry.
    */
   deferred?: Service[];
+  /** An R2 bucket that is unavailable, so that its binding is left out. */
+  omittedBucket?: Bucket;
 }
 
 /** An upload failed in a way that suggests its R2 bucket is the cause, so it may succeed without that binding. */
@@ -71,8 +73,7 @@ export async function uploadWithBucket(
     throw new Failure(
       `Mails in the database have files in the bucket ${name}, but ${why}. Nothing was uploaded: ${nextStep}.`,
     );
-  // The second argument is the binding to leave out.
-  const hosts = await account.upload(upload, bucket);
+  const hosts = await account.upload({ ...upload, omittedBucket: bucket });
   sayPart(
     'bucket',
     `none, since ${why}. The files of a mail may have 2 MiB instead of 20. For larger ones, ${nextStep}.`,
@@ -97,16 +98,12 @@ export function variableArgs(environment: Environment, { vars = {}, deferred = [
  * Returns the configuration adjusted for this upload, or undefined if wrangler.toml can be used as it is. The possible
  * adjustments are:
  *
- * - The bindings to `deferred` apps are left out, and so is that of `omittedBucket`, an R2 bucket that is unavailable.
+ * - The bindings to `deferred` apps are left out, and so is that of `omittedBucket`.
  * - A placement runs the Worker in its database's region.
  * - A compatibility flag lets it post to another Worker on the same workers.dev subdomain.
  * - Preview URLs are off unless configured, because an old version would still accept removed tokens there.
  */
-export function changedConfig(
-  environment: Environment,
-  { deferred = [] }: Upload,
-  omittedBucket?: Bucket,
-): object | undefined {
+export function changedConfig(environment: Environment, { deferred = [], omittedBucket }: Upload): object | undefined {
   const placement = addedPlacement(environment);
   const flags = addedFlags(environment);
   const { name, config } = environment;
