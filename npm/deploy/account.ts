@@ -1,7 +1,6 @@
 // Acts on the Cloudflare account through wrangler, for `deploy`, `check` and `token`: logs in, sets secrets, creates
 // queues and buckets, and uploads the Worker. Known errors in wrangler's output are replaced by a message with the
 // remedy.
-
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';

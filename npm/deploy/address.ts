@@ -2,7 +2,6 @@
 // which the first deployment replaces in wrangler.toml.
 //
 // The address is a custom domain or `WORKER.SUBDOMAIN.workers.dev`, where the subdomain is the Cloudflare account's.
-
 import { Failure, sayPart } from '../lib/say.mjs';
 import { PLACEHOLDER } from '../lib/settings.mjs';
 import { type Reply, throwUnreadable } from './api.ts';
@@ -42,7 +41,7 @@ export function checkSubdomain(environment: Environment, subdomain: string | und
 If it is deployed in another account, check your login and account_id. Otherwise correct it ${environment.underVars}, and ${environment.deployAgain}.`);
 }
 
-/** Replaces the placeholder in PUBLIC_URL, in memory only: with the Worker's own domain, or its address at workers.dev. */
+/** Replaces the placeholder in PUBLIC_URL with the Worker's own domain or its workers.dev address, in memory only. */
 export function fillInAddress(environment: Environment, { result: subdomain, fault }: Reply<string>): void {
   const { name, vars } = environment.config;
   const customDomain = routesOf(environment).find((route) => route.custom_domain)?.pattern;

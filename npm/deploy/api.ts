@@ -4,7 +4,6 @@
 // new one. So every `Reply` tells the two apart, and the methods for essential facts throw if the request fails.
 //
 // Each upload creates a version of a Worker. The newest one is usually the deployed one, but not after a rollback.
-
 import { exchange } from '../lib/http.mjs';
 import { Failure } from '../lib/say.mjs';
 

@@ -4,7 +4,6 @@
 //
 // A common cause is a pause: the Worker or an operator has stopped sending for some scope, such as all mail or one
 // provider (`provider:resend`), until the pause is lifted.
-
 import { join, relative } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { root } from '../lib/paths.mjs';

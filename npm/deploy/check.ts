@@ -9,7 +9,6 @@
 //
 // It needs two tokens: an app's to send the mail, and an operator's to read its status. Each comes from the file that
 // `deploy` saved on this machine, or from an environment variable.
-
 import { randomUUID } from 'node:crypto';
 import { backupAge, closedAdvice, commandsFor } from '../backup/advice.ts';
 import type { State } from '../backup/state.ts';
@@ -59,8 +58,9 @@ async function checkStages(
   { to, family: requestedFamily, wait = '0' }: Record<string, string>,
 ): Promise<void> {
   const deployedFile = readDeployedFile(environment);
-  // Both sources are tried, because a colleague may have revoked the token in this machine's file. A mail's events go to
-  // the app that sent it, so if apps have event handlers, the variable goes first and chooses whose handler is checked.
+  // Both sources are tried, because a colleague may have revoked the token in this machine's file. A mail's events go
+  // to the app that sent it, so if apps have event handlers, the variable goes first and chooses whose handler is
+  // checked.
   const appTokens = [deployedFile.producerToken, process.env.SEALPOST_PRODUCER_TOKEN].flatMap((token) => token || []);
   if (environment.handlers.length > 0) appTokens.reverse();
   const operatorTokens = adminTokens(deployedFile);

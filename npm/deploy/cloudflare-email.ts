@@ -1,7 +1,6 @@
 // Sets up Cloudflare Email Service during `deploy`: lets the sender's domain send, and subscribes a queue of the Worker
 // to its delivery events. Where the login does not allow that, the user gets instructions instead. `check` uses this
 // file to find out why no event has come.
-
 import { Failure, sayPart } from '../lib/say.mjs';
 import { Account } from './account.ts';
 import { type Reply, throwUnreadable } from './api.ts';

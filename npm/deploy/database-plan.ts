@@ -16,7 +16,6 @@
 //   bkp_…   The backup with this id must be restored.
 //   any_…   The database was lost, and any backup must be restored.
 //   none_…  Nothing: the version starts without the earlier mails.
-
 import { randomBytes } from 'node:crypto';
 import { ANY_BACKUP, phaseOf } from '../backup/state.ts';
 import { Failure } from '../lib/say.mjs';
@@ -82,8 +81,8 @@ export function planDatabase(facts: Facts): DatabasePlan {
     return { ...plan, retireCondition: canRetire(facts) ? UNCONDITIONALLY : undefined };
   }
   if (!running) {
-    // This is the first deployment, or somebody has deleted the Worker, and its Durable Object with it. But if the mails
-    // are still at Turso, nothing was lost.
+    // This is the first deployment, or somebody has deleted the Worker, and its Durable Object with it. But if the
+    // mails are still at Turso, nothing was lost.
     const sign = !isTargetInUse(facts) && findSignOfDeletion(facts);
     if (!sign) return { epoch: 0 };
     return recoverFromLoss(facts, `Cloudflare has no Worker ${environment.workerName}, although ${sign}`);
@@ -213,7 +212,8 @@ function handOver(change: DatabaseChange): DatabasePlan {
   if (!canRetire(change) || !backupOrAny) return refuse(change);
   const retirementPlan = { epoch: nextEpoch(change), retireCondition: { backup: backupOrAny } };
   if (!isTargetInUse(change)) return { ...retirementPlan, startCondition: backupOrAny };
-  return awaitsAnyBackup(backupOrAny) ? retirementPlan : refuse(change);
+  const wasDeclaredLost = awaitsAnyBackup(backupOrAny);
+  return wasDeclaredLost ? retirementPlan : refuse(change);
 }
 
 /**

@@ -1,6 +1,5 @@
 // Reads and migrates a database at Turso directly from this machine, so that `deploy` can see whether it has mails
 // before any Worker uses it.
-
 import { networkAdvice } from '../lib/network.mjs';
 import { Failure, sayPart } from '../lib/say.mjs';
 import { withVariables } from '../lib/shell.mjs';
@@ -94,7 +93,8 @@ export async function readTurso(
   const { hasMails, hasFiles, isOpen, createdAt, keyIds, recipient } = Object.fromEntries(
     names.map((name, at) => [name, results[at]?.response?.result?.rows?.[0]?.[0]?.value]),
   );
-  // Another environment may have this database, or a copy of it. Its deployments have then saved the same creation time.
+  // Another environment may have this database, or a copy of it. Its deployments have then saved the same creation
+  // time.
   const other =
     createdAt && environment.others().find((each) => readDeployedFile(each).databaseCreatedAt === createdAt);
   if (other) return { tursoFault: `${sharedDatabase(environment, other)}; a copy will not do. Nothing was uploaded.` };

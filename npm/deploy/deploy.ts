@@ -3,7 +3,6 @@
 //
 // Two flags are for a new version whose database lacks the earlier mails. `--leave-mails` gives those mails up, and
 // `--await-backup` makes the new version refuse mail until a backup of them is restored.
-
 import { randomUUID } from 'node:crypto';
 import { servedWarnings } from '../init/served.ts';
 import { Failure, say, sayPart } from '../lib/say.mjs';

@@ -1,6 +1,5 @@
 // Reads one environment of wrangler.toml, such as production or staging, and formats commands for it. For each
 // environment, this machine also has a file with the secrets of its deployment, such as `.sealpost/deployed.json`.
-
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { Unstable_Config } from 'wrangler';

@@ -1,6 +1,5 @@
 // The first stage of `deploy`: reads all that its plan depends on from Cloudflare, the running Worker and this machine,
 // and changes nothing. A fact that cannot be read stops the command or stays undefined; it never counts as absent.
-
 import type { State } from '../backup/state.ts';
 import { endpointsOf } from '../lib/webhook.mjs';
 import type { Account } from './account.ts';

@@ -10,7 +10,6 @@
 //
 // `awaitsBackup(startCondition)` says that the new version accepts mail only after a restore, as in a move between
 // databases. src/api/backup/phase.rs explains moves.
-
 import { createHmac } from 'node:crypto';
 import { Failure } from '../lib/say.mjs';
 import { isReservation, isSealpost } from './api.ts';

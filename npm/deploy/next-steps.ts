@@ -1,5 +1,4 @@
 // Prints the end of `deploy`'s output: warnings, where the tokens are, and what the user still has to do.
-
 import { parseSettings } from '../lib/parser.mjs';
 import { Failure, say, sayPart } from '../lib/say.mjs';
 import { howToDeploy } from './app/plan.ts';

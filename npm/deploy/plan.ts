@@ -5,7 +5,6 @@
 // database is a Durable Object, or hosted at Turso. A closed database accepts and sends no mail.
 //
 // Each `check…` function throws if it finds a danger. Some also return warnings about lesser risks.
-
 import { Failure } from '../lib/say.mjs';
 import { checkSubdomain } from './address.ts';
 import { isReservation } from './api.ts';

@@ -1,5 +1,4 @@
 // Asks the user questions at the terminal.
-
 import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
 import { say } from '../lib/say.mjs';

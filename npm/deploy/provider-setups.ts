@@ -1,6 +1,5 @@
 // A table of the mail providers for `deploy` and `check`: the secrets that each needs, and how its delivery events are
 // connected to the Worker.
-
 import { cloudflareSteps, connectCloudflare } from './cloudflare-email.ts';
 import { type Environment, hostOf } from './environment.ts';
 import { connectResend, moveResend, resendSteps } from './resend.ts';

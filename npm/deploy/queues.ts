@@ -1,6 +1,5 @@
 // Creates an environment's queues during `deploy`. This is also how Cloudflare's free plan is detected: it refuses the
 // paid plan's message retention. The limits in wrangler.toml are then lowered to fit.
-
 import { Failure, sayPart } from '../lib/say.mjs';
 import { Environment } from './environment.ts';
 import type { Deploying } from './steps.ts';

@@ -1,6 +1,5 @@
 // Describes for `deploy` and `check` who can get mail from a restricted environment, such as staging, and takes mail
 // addresses apart.
-
 import { parseSettings } from '../lib/parser.mjs';
 import { sayPart } from '../lib/say.mjs';
 import type { Environment } from './environment.ts';

@@ -3,7 +3,6 @@
 //
 // `secrets.upload` goes to the Worker, and `secrets.nextFile` is saved on this machine for later deployments.
 // `secrets.has` is true if the Worker has a secret already, or gets it with this upload.
-
 import { sayPart } from '../lib/say.mjs';
 import { withVariables } from '../lib/shell.mjs';
 import { type Environment, trimUrl, writeDeployedFile } from './environment.ts';
@@ -118,9 +117,12 @@ export async function moveResend({ environment, secrets, url: workerUrl }: Deplo
   const endpoint = resendEndpoint(workerUrl);
   if (!previousEndpoint || previousEndpoint === endpoint) return undefined;
   let isMoved = false;
-  for (const key of [RESEND_API_KEY, RESEND_ACCOUNT_KEY])
-    if (id && key && !isMoved)
-      isMoved = (await requestJson(`${webhooksApiUrl(environment)}/${id}`, key, { endpoint }, 'PATCH')).status === 200;
+  for (const key of [RESEND_API_KEY, RESEND_ACCOUNT_KEY]) {
+    if (!id || !key) continue;
+    const { status } = await requestJson(`${webhooksApiUrl(environment)}/${id}`, key, { endpoint }, 'PATCH');
+    isMoved = status === 200;
+    if (isMoved) break;
+  }
   secrets.nextFile.webhookEndpoint = endpoint;
   writeDeployedFile(environment, secrets.nextFile);
   if (!isMoved)

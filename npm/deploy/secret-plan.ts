@@ -4,7 +4,6 @@
 // (`saved`). Sealpost's own secrets are generated if neither has them. Cloudflare lists a Worker's secrets by name but
 // never shows their values, and the file may be outdated. So, as a rule, the file only fills in secrets that the Worker
 // lacks, and replacing one takes an environment variable.
-
 import { randomBytes } from 'node:crypto';
 import { Failure } from '../lib/say.mjs';
 import { withVariables } from '../lib/shell.mjs';
@@ -196,7 +195,8 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
       saved,
     } = this.#facts;
     const deployedWebhooks = webhooks.filter(({ name }) => running?.webhookNames.includes(name));
-    // The hash is ignored if a newer version exists, as after a rollback, because an upload inherits that one's secrets.
+    // The hash is ignored if a newer version exists, as after a rollback, because an upload inherits that one's
+    // secrets.
     const workerHash = running?.isNewest ? running.databaseReport?.appWebhookSha256 : undefined;
 
     const passedList = shell[APP_WEBHOOK];

@@ -1,6 +1,5 @@
 // Validates wrangler.toml before `deploy` uploads anything: its variables, with the Worker's own parser, its queues and
 // bindings, and an environment's separation from the others.
-
 import { bindingsAsSettings, checkSettings, type Fault, parseSettings } from '../lib/parser.mjs';
 import { compileProject } from '../lib/project.mjs';
 import { Failure } from '../lib/say.mjs';

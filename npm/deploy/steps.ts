@@ -6,7 +6,6 @@
 //
 // `running` is the version of the Worker that is being replaced. Its `databaseReport` was read before the first step.
 // During a deployment, a request may reach either version. If it names a `deployment`, the other version refuses it.
-
 import { randomUUID } from 'node:crypto';
 import { Failure, sayPart } from '../lib/say.mjs';
 import type { Account } from './account.ts';
@@ -96,9 +95,9 @@ async function uploadWorker(deploying: Deploying): Promise<void> {
   sayPart('worker', `uploaded${hosts.length > 0 ? ` to ${hosts.join(', ')}` : ''}`);
   // Wait for the new version to respond, whatever problems it reports.
   await pollHealth(deploying);
-  // After a switch to another database without a backup, as with `--leave-mails`, that database may still be closed from
-  // an earlier use, and no restore follows that would open it. The Worker agrees to open it only if it is empty. Later
-  // deployments keep the start condition, so only a new one means that this deployment made the switch.
+  // After a switch to another database without a backup, as with `--leave-mails`, that database may still be closed
+  // from an earlier use, and no restore follows that would open it. The Worker agrees to open it only if it is empty.
+  // Later deployments keep the start condition, so only a new one means that this deployment made the switch.
   const { startCondition } = databasePlan;
   if (startsEmpty(startCondition) && startCondition !== running?.vars.AWAITED_BACKUP)
     await requestWithTokens(`${deploying.url}/v1/backup/reopen`, adminTokens(secrets.nextFile), { deployment: id });
@@ -121,7 +120,7 @@ async function undoRetirement(deploying: Deploying): Promise<void> {
       'warning',
       `The Worker's database may still be closed (${reason}), so that apps get 503. \`${environment.checkCommand}\` says what to do.`,
     );
-  // An upload that reports an error may still have arrived, so the Worker must certainly be unchanged.
+  // An upload that reports an error may still have arrived, so undoing is safe only if the Worker is unchanged.
   if (!(await isUnchangedSincePlan(deploying).catch(() => false)))
     return warn('Cloudflare did not confirm that the Worker is unchanged');
   const runStep = (step: string) =>

@@ -1,5 +1,4 @@
 // Changes one line of wrangler.toml. wrangler's own editor would drop the file's comments.
-
 import { readFileSync, writeFileSync } from 'node:fs';
 import { projectConfig } from '../lib/wrangler.mjs';
 

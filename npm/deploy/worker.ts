@@ -1,5 +1,4 @@
 // JSON requests for `deploy`, `check` and `token`, and the interpretation of the deployed Worker's `/health`.
-
 import { exchange } from '../lib/http.mjs';
 import { networkAdvice } from '../lib/network.mjs';
 import type { DeployedFile } from './environment.ts';

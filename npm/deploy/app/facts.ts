@@ -1,6 +1,5 @@
 // Reads the facts about the user's app for `deploy`. A Sealpost project may be a folder inside an app, and the two
 // Workers then bind each other, so the plan needs the app's wrangler file and its deployed state.
-
 import { existsSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { readApp } from '../../init/app.ts';

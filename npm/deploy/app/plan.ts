@@ -5,7 +5,6 @@
 // binding, then the app is deployed, and then Sealpost again.
 //
 // The app's bindings to Sealpost are called senders here, and Sealpost's bindings to the app are called handlers.
-
 import { bindingsAsSettings, type Parsed, parseSettings } from '../../lib/parser.mjs';
 import { Failure } from '../../lib/say.mjs';
 import type { Deployed } from '../api.ts';

@@ -7,7 +7,6 @@
 // wrangler.toml takes precedence over the rules stored with a token: PRODUCER_RULES replaces an app's rules, and
 // OPERATOR_RULES can lower an operator's role. A token's `ownRules` are the stored ones, and its `rules` those in
 // force. A listing of tokens is an object with `items`, or else a string that says why there is none.
-
 import { randomBytes } from 'node:crypto';
 import { parseSettings } from '../../lib/parser.mjs';
 import { compileProject } from '../../lib/project.mjs';

@@ -9,7 +9,6 @@
 //   what remains of removed tokens, and admit nobody.
 // - Otherwise it sees only the names of the Worker's secrets. PRODUCER_TOKEN_SHOP_1A2B3C4D reveals a token `shop`, but
 //   the tokens inside a shared secret such as PRODUCER_TOKENS stay unseen.
-
 import { droppedRules, nearestName, type Parsed, parseSettings } from '../../lib/parser.mjs';
 import type { Environment } from '../environment.ts';
 import {

@@ -1,5 +1,4 @@
 // `sealpost token list` prints the API tokens of apps and operators, and notes on those that need attention.
-
 import { say } from '../../lib/say.mjs';
 import { listingOf, type Options, report, storeOf } from './store.ts';
 import { droppedRulesWarning, idOf, isPlaceholder, type Listing, type Token } from './token.ts';

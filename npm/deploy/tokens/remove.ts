@@ -9,7 +9,6 @@
 // rules. A token's `rules` are those in force, from either source, but only its own rules are deleted with it.
 //
 // Without `--env`, the command acts on the local development Worker.
-
 import { droppedRules } from '../../lib/parser.mjs';
 import { Failure } from '../../lib/say.mjs';
 import { reasonOf, requestWithTokens } from '../worker.ts';

@@ -1,6 +1,5 @@
 // What the commands `sealpost token add`, `list` and `remove` share: the place where tokens are stored, and the wait
 // for the Worker to apply a change.
-
 import { existsSync, mkdirSync, readFileSync, realpathSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
