@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { buildClient } from './lib/client-build.mjs';
 import { generatedScript } from '../npm/lib/generated.mjs';
 import { BUNDLES, buildDir, dist, nodeModule, pinnedNode, programDir, root } from '../npm/lib/paths.mjs';
-import { mustRun } from '../npm/lib/run.mjs';
+import { mustRun } from './lib/programs.mjs';
 import { main } from '../npm/lib/say.mjs';
 import { buildWorker, checkWorkerSize } from './lib/worker-build.mjs';
 

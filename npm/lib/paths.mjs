@@ -1,7 +1,6 @@
 // Where things are. Nothing outside these places is written, save by rustup, cargo, npm and apt themselves.
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { homedir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { findProject } from './folders.mjs';
@@ -16,14 +15,8 @@ export const installed = !existsSync(join(root, 'Cargo.toml'));
 /** The folder with `wrangler.toml`, `families.toml` and `templates/`. */
 export const project = installed ? findProject() : root;
 
-/** Tools that the project installs for itself, one folder per tool and version, shared by all clones. */
-export const toolsCache = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'sealpost', 'tools');
-
 /** What the Worker build leaves for wrangler. */
 export const buildDir = join(project, 'build');
-
-/** The Wasm build may use another compiler than the native one; sharing a folder, each would rebuild the other's work. */
-export const wasmTargetDir = join(root, 'target-wasm');
 
 /** What `npm pack` puts into the package, besides `npm/`. */
 export const dist = join(root, 'dist');
@@ -39,9 +32,6 @@ export function bundle(name) {
   return installed ? join(dist, `${name}.mjs`) : join(root, 'npm', BUNDLES[name]);
 }
 
-/** Where the native build goes. */
-export const nativeTargetDir = process.env.CARGO_TARGET_DIR ? resolve(root, process.env.CARGO_TARGET_DIR) : join(root, 'target');
-
 /** The command `sealpost`, for Node. */
 export const sealpostCommand = join(root, 'npm', 'sealpost.mjs');
 
@@ -50,9 +40,6 @@ export const pinnedNode = installed ? process.execPath : join(root, 'node_module
 
 /** State of the local stack: database file, logs, secrets. */
 export const stackHome = process.env.SEALPOST_HOME ? resolve(installed ? '' : root, process.env.SEALPOST_HOME) : homeOf(project);
-
-/** The example app. It has packages of its own. */
-export const exampleApp = join(root, 'examples', 'react-router');
 
 /** A file of an npm package. Those of an installed `sealpost` may lie beside it. */
 export function nodeModule(name, ...parts) {

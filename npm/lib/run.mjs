@@ -1,7 +1,5 @@
 // Runs other programs to their end, and shows that something happens while they run.
 import { spawn } from 'node:child_process';
-import { accessSync, constants } from 'node:fs';
-import { delimiter, join } from 'node:path';
 import { Failure, say, seconds } from './say.mjs';
 import { root } from './paths.mjs';
 
@@ -19,28 +17,13 @@ export function endRunning() {
   for (const child of running) child.kill('SIGTERM');
 }
 
-/** The path of a program on PATH, or undefined. */
-export function which(program) {
-  for (const folder of (process.env.PATH || '').split(delimiter)) {
-    if (!folder) continue;
-    const path = join(folder, program);
-    try {
-      accessSync(path, constants.X_OK);
-      return path;
-    } catch {
-      // Not here; the next folder may have it.
-    }
-  }
-  return undefined;
-}
-
 /**
  * Runs a program to its end and returns `{ code, stdout, stderr, ms }`; it does not judge the code.
  * `env` is laid over the environment; a value of undefined removes the variable. `timeoutMs` ends the program (code -1).
- * `label` turns on the heartbeat, `about` is how long the step usually takes; `input` goes to the program's input.
+ * `label` turns on the heartbeat, `formatTime` words its milliseconds so far; `input` goes to the program's input.
  */
 export function run(program, args, options = {}) {
-  const { env = {}, cwd = root, label, about, timeoutMs, input, outputCharsMax = OUTPUT_CHARS_MAX } = options;
+  const { env = {}, cwd = root, label, formatTime = seconds, timeoutMs, input, outputCharsMax = OUTPUT_CHARS_MAX } = options;
   const started = Date.now();
   return new Promise((resolve, reject) => {
     const child = spawn(program, args, {
@@ -68,7 +51,7 @@ export function run(program, args, options = {}) {
     const heartbeat = label
       ? setInterval(() => {
           const now = last.length > 70 ? `${last.slice(0, 67)}...` : last;
-          say(`  ${label}: ${progress(Date.now() - started, about)}${now ? ` (${now})` : ''}`);
+          say(`  ${label}: ${formatTime(Date.now() - started)}${now ? ` (${now})` : ''}`);
         }, HEARTBEAT_MS)
       : undefined;
     let timedOut = false;
@@ -94,26 +77,8 @@ export function run(program, args, options = {}) {
   });
 }
 
-/** Like `run`, but a code other than 0 is a `Failure` that names the step and ends with what the program said. */
-export async function mustRun(step, program, args, options = {}) {
-  const result = await run(program, args, options);
-  if (result.code !== 0) {
-    const said = withoutProgress(`${result.stdout}\n${result.stderr}`);
-    const reason = options.explain?.(said);
-    if (reason) throw new Failure(reason);
-    throw new Failure(`${step} failed (${program} ended with ${result.code}).${said ? `\n${said.slice(-4000)}` : ''}`);
-  }
-  return result;
-}
-
 /** Whether a line is one of cargo's messages for programs. */
-const isMessage = (line) => line.startsWith('{"reason":');
-
-/** Output without cargo's progress lines: what is left is what went wrong. */
-export function withoutProgress(output) {
-  const lines = output.split('\n').filter((line) => !isMessage(line) && !/^\s*(Compiling|Checking|Downloading|Downloaded|Updating|Locking|Adding|Fresh|Running) /.test(line));
-  return lines.join('\n').trim();
-}
+export const isMessage = (line) => line.startsWith('{"reason":');
 
 /** The environment with changes laid over it. */
 export function overlay(changes) {
@@ -123,19 +88,4 @@ export function overlay(changes) {
     else env[name] = String(value);
   }
   return env;
-}
-
-/** Whether a program's last words mean that a registry could not be reached. */
-export function looksOffline(said) {
-  return /Could not resolve host|ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ETIMEDOUT|ENETUNREACH|failed to connect|Connection timed out|network is unreachable|Temporary failure resolving|spurious network error|download of .* failed|error sending request/i.test(
-    said,
-  );
-}
-
-/** How long it runs, beside what is usual ('3 min', '40 s'). A machine with other work takes longer, and nothing hangs. */
-export function progress(ms, about) {
-  if (!about) return seconds(ms);
-  const [, number, unit] = about.match(/^(\d+) (min|s)$/) ?? [];
-  const usual = Number(number) * (unit === 'min' ? 60_000 : 1_000);
-  return ms <= usual ? `${seconds(ms)} of about ${about}` : `${seconds(ms)}, usually ${about}: still at work`;
 }

@@ -41,11 +41,6 @@ export function minutes(ms) {
   return `${Math.floor(whole / 60)} min ${whole % 60} s`;
 }
 
-/** A size for people, from bytes. The unit is 1000 bytes, as in the platform's limits. */
-export function kilobytes(bytes) {
-  return `${(bytes / 1000).toFixed(1)} kB`;
-}
-
 /** Runs a script's main function: a `Failure` is one sentence and its code, anything else shows where it came from. */
 export async function main(run) {
   try {

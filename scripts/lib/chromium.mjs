@@ -1,6 +1,6 @@
 // The browser of the tests: the one that is there, or Debian's.
 import { existsSync } from 'node:fs';
-import { looksOffline, run, which } from '../../npm/lib/run.mjs';
+import { looksOffline, run, which } from './programs.mjs';
 import { sayPart, seconds } from '../../npm/lib/say.mjs';
 
 /** Chromium without its own windows, which takes less than half of the CPU time. It is Debian's name of the package, too. */

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { mustRun } from '../../npm/lib/run.mjs';
+import { mustRun } from './programs.mjs';
 import { nodeModule, pinnedNode, root } from '../../npm/lib/paths.mjs';
 import { sayPart, seconds } from '../../npm/lib/say.mjs';
 

@@ -1,9 +1,9 @@
 // Runs the stages of the gate in lanes, with a line each, and adds up what passed, what failed and how long it took.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { run, withoutProgress } from '../../npm/lib/run.mjs';
+import { run, withoutProgress } from './programs.mjs';
 import { Failure, minutes, say, seconds } from '../../npm/lib/say.mjs';
-import { nativeTargetDir } from '../../npm/lib/paths.mjs';
+import { nativeTargetDir } from './folders.mjs';
 
 /** How much of a failed stage's output is shown; all that was kept of it is in its log. */
 const SHOWN_CHARS = 12_000;

@@ -4,7 +4,7 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { piece } from './gate.mjs';
 import { root } from '../../npm/lib/paths.mjs';
-import { looksOffline, mustRun, run, which } from '../../npm/lib/run.mjs';
+import { looksOffline, mustRun, run, which } from './programs.mjs';
 import { Failure } from '../../npm/lib/say.mjs';
 
 /** The longest that the advisory database may take to arrive; without it the check says so and goes on. */

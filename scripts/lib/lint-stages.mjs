@@ -1,8 +1,9 @@
 // @ts-check
 // The stages of `npm run lint`. This is JavaScript, because it is loaded before npm has installed the pinned Node.js,
 // which can run TypeScript. `piece` runs one command of a stage, and throws if the command fails.
-import { nodeModule, pinnedNode, wasmTargetDir } from '../../npm/lib/paths.mjs';
+import { nodeModule, pinnedNode } from '../../npm/lib/paths.mjs';
 import { run } from '../../npm/lib/run.mjs';
+import { wasmTargetDir } from './folders.mjs';
 import { piece } from './gate.mjs';
 import { checkLicences } from './licences.mjs';
 import { WASM_PACKAGES } from './wasm.mjs';

@@ -2,9 +2,10 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { looksOffline, mustRun, run, which } from '../../npm/lib/run.mjs';
+import { looksOffline, mustRun, run, which } from './programs.mjs';
 import { Failure, sayPart, seconds } from '../../npm/lib/say.mjs';
-import { exampleApp, pinnedNode, root } from '../../npm/lib/paths.mjs';
+import { pinnedNode, root } from '../../npm/lib/paths.mjs';
+import { exampleApp } from './folders.mjs';
 
 /** Remembers which lock a node_modules was made from. It is written last: a broken install is made again. */
 const STAMP = join('node_modules', '.sealpost-lock');

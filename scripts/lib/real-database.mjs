@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { countNode } from './gate.mjs';
 import { pinnedNode } from '../../npm/lib/paths.mjs';
-import { run, withoutProgress } from '../../npm/lib/run.mjs';
+import { run, withoutProgress } from './programs.mjs';
 import { Failure } from '../../npm/lib/say.mjs';
 
 /** How tests/clients/sqld.mjs ends where no real server can be had. */

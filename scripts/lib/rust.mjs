@@ -1,7 +1,7 @@
 // What must be on the machine before anything can be compiled, and which versions the project asks for.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { run, which } from '../../npm/lib/run.mjs';
+import { run, which } from './programs.mjs';
 import { Failure } from '../../npm/lib/say.mjs';
 import { root } from '../../npm/lib/paths.mjs';
 

@@ -1,9 +1,10 @@
 // The test stage that runs schemathesis, which generates requests from docs/openapi.json and validates the responses.
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { pinnedNode, toolsCache } from '../../npm/lib/paths.mjs';
-import { mustRun, run, which } from '../../npm/lib/run.mjs';
+import { pinnedNode } from '../../npm/lib/paths.mjs';
+import { toolsCache } from './folders.mjs';
 import { piece } from './gate.mjs';
+import { mustRun, run, which } from './programs.mjs';
 
 const VERSION = '4.32.5';
 

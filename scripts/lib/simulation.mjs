@@ -2,8 +2,9 @@
 import { spawn } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { nativeTargetDir, root } from '../../npm/lib/paths.mjs';
-import { looksOffline, mustRun } from '../../npm/lib/run.mjs';
+import { root } from '../../npm/lib/paths.mjs';
+import { nativeTargetDir } from './folders.mjs';
+import { looksOffline, mustRun } from './programs.mjs';
 import { ensureRust } from './rust.mjs';
 import { Failure, sayPart } from '../../npm/lib/say.mjs';
 

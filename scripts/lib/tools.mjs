@@ -1,9 +1,9 @@
 // Cargo tools that the project installs for itself, once per version, into the tools cache.
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { looksOffline, run, which } from '../../npm/lib/run.mjs';
+import { looksOffline, run, which } from './programs.mjs';
 import { Failure, sayPart, seconds } from '../../npm/lib/say.mjs';
-import { toolsCache } from '../../npm/lib/paths.mjs';
+import { toolsCache } from './folders.mjs';
 
 /** Installs one binary of a crate at an exact version, unless the cache has it, and returns its path. */
 export async function ensureCargoTool(crate, version, binary, about) {

@@ -3,7 +3,7 @@
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, copyFileSync, writeFileSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { looksOffline, mustRun, run, which } from '../../npm/lib/run.mjs';
+import { looksOffline, mustRun, run, which } from './programs.mjs';
 import { Failure, sayPart, seconds } from '../../npm/lib/say.mjs';
 
 /** The target of every Cloudflare Worker in Rust. */

@@ -2,8 +2,9 @@
 // Compiles Rust to two Wasm files: the Worker, and the program that the npm package runs in Node.js. This is
 // JavaScript, because it runs while npm installs the pinned Node.js, which can run TypeScript.
 import { dirname, join } from 'node:path';
-import { root, wasmTargetDir } from '../../npm/lib/paths.mjs';
-import { looksOffline, mustRun } from '../../npm/lib/run.mjs';
+import { root } from '../../npm/lib/paths.mjs';
+import { wasmTargetDir } from './folders.mjs';
+import { looksOffline, mustRun } from './programs.mjs';
 import { ensureWasmTarget, WASM_TARGET } from './wasm-target.mjs';
 
 /** Selects both Wasm files for one run of cargo, so that the core and its dependencies are compiled once. */

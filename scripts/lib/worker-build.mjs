@@ -4,12 +4,13 @@
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { buildDir, nodeModule, pinnedNode, programDir, root, wasmTargetDir } from '../../npm/lib/paths.mjs';
+import { buildDir, nodeModule, pinnedNode, programDir, root } from '../../npm/lib/paths.mjs';
 import { compileProject, writeProject } from '../../npm/lib/project.mjs';
-import { mustRun } from '../../npm/lib/run.mjs';
-import { Failure, kilobytes, sayPart, seconds } from '../../npm/lib/say.mjs';
+import { Failure, sayPart, seconds } from '../../npm/lib/say.mjs';
+import { wasmTargetDir } from './folders.mjs';
 import { hashOf } from './inputs.mjs';
 import { ensureNodeModules } from './npm.mjs';
+import { mustRun } from './programs.mjs';
 import { ensureRust } from './rust.mjs';
 import { compileBindgen, compileWasm } from './wasm.mjs';
 
@@ -201,4 +202,9 @@ export function checkWorkerSize(print = sayPart) {
       `The Worker is ${kilobytes(gzipped)} gzipped and must stay under ${kilobytes(SIZE_GZIPPED_BYTES_MAX)}: find out what was added (docs of the library, features, tables) and take it out.`,
     );
   }
+}
+
+/** The unit is 1000 bytes, as in Cloudflare's limits. @param {number} bytes */
+function kilobytes(bytes) {
+  return `${(bytes / 1000).toFixed(1)} kB`;
 }

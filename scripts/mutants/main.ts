@@ -3,9 +3,9 @@
 // tests today's shard of the other modules without IO. The last line of output is the result, as JSON.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { nativeTargetDir } from '../../npm/lib/paths.mjs';
-import { run, withoutProgress } from '../../npm/lib/run.mjs';
 import { Failure, main, say } from '../../npm/lib/say.mjs';
+import { nativeTargetDir } from '../lib/folders.mjs';
+import { run, withoutProgress } from '../lib/programs.mjs';
 import { ensureCargoTool } from '../lib/tools.mjs';
 import { writeCrates } from './crates.ts';
 import { faultsOf } from './survivors.ts';

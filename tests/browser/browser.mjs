@@ -8,7 +8,7 @@ import { after, afterEach } from 'node:test';
 import { chromium } from 'playwright-core';
 import { buildApp } from '../../scripts/lib/app.mjs';
 import { findChromium } from '../../scripts/lib/chromium.mjs';
-import { exampleApp, nativeTargetDir } from '../../npm/lib/paths.mjs';
+import { exampleApp, nativeTargetDir } from '../../scripts/lib/folders.mjs';
 import { buildUsual } from '../contract/builds.mjs';
 import { STEADY } from '../e2e/checks.mjs';
 import { startStack, until } from '../e2e/harness.mjs';

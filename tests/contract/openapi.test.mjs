@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, test } from 'node:test';
 import { nodeModule, pinnedNode } from '../../npm/lib/paths.mjs';
-import { mustRun } from '../../npm/lib/run.mjs';
+import { mustRun } from '../../scripts/lib/programs.mjs';
 import { call, settled } from './calls.mjs';
 import { DOCUMENT, misfits, resolved, routes } from './document.mjs';
 import { isObject, stack } from './stack.mjs';

@@ -3,7 +3,7 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { buildDir, pinnedNode, root, sealpostCommand } from '../../npm/lib/paths.mjs';
-import { mustRun } from '../../npm/lib/run.mjs';
+import { mustRun } from '../../scripts/lib/programs.mjs';
 import { STEADY } from '../e2e/checks.mjs';
 import { startStack } from '../e2e/harness.mjs';
 

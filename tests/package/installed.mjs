@@ -3,8 +3,9 @@
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
-import { nodeModule, pinnedNode, root, toolsCache } from '../../npm/lib/paths.mjs';
-import { mustRun } from '../../npm/lib/run.mjs';
+import { nodeModule, pinnedNode, root } from '../../npm/lib/paths.mjs';
+import { toolsCache } from '../../scripts/lib/folders.mjs';
+import { mustRun } from '../../scripts/lib/programs.mjs';
 import { pack, unpack } from './tarball.ts';
 
 /** Pin wrangler to the checkout's version. The package allows a range, but a new release must not affect the tests. */

@@ -9,7 +9,7 @@ import { after, before, test } from 'node:test';
 import { Webhook } from 'svix';
 import { groupLives } from '../../npm/lib/part.mjs';
 import { nodeModule, pinnedNode, root } from '../../npm/lib/paths.mjs';
-import { mustRun, run } from '../../npm/lib/run.mjs';
+import { mustRun, run } from '../../scripts/lib/programs.mjs';
 import { WORKER_READY_MS } from '../../npm/lib/stack.mjs';
 import { bodyOf, serve } from '../../npm/local/serve.ts';
 import { request } from '../e2e/control.mjs';

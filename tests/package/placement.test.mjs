@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { suite, test } from 'node:test';
 import { addedPlacement } from '../../npm/deploy/placement.ts';
 import { pinnedNode, programDir, root } from '../../npm/lib/paths.mjs';
-import { mustRun } from '../../npm/lib/run.mjs';
 import { wranglerEnv } from '../../npm/lib/wrangler.mjs';
+import { mustRun } from '../../scripts/lib/programs.mjs';
 import { API_TOKEN, startAccount } from './cloudflare-api.mjs';
 import { pooled } from './quick/pool.ts';
 

@@ -5,7 +5,7 @@ import { cpSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { pinnedNode } from '../../npm/lib/paths.mjs';
-import { mustRun } from '../../npm/lib/run.mjs';
+import { mustRun } from '../../scripts/lib/programs.mjs';
 import { command, env, folder } from './installed.mjs';
 
 /** Sends each family's sample in both languages, as an app would, and prints the mails. */

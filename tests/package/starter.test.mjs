@@ -5,7 +5,7 @@ import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { pinnedNode } from '../../npm/lib/paths.mjs';
-import { mustRun, run } from '../../npm/lib/run.mjs';
+import { mustRun, run } from '../../scripts/lib/programs.mjs';
 import { command, env, folder } from './installed.mjs';
 
 /** A script that sends the sample of each family (kind of mail) in both languages, as an app would, and prints them. */

@@ -1,7 +1,7 @@
 // Packs and unpacks the npm package, for tests that must run the files that are published.
 import { chmodSync, copyFileSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { mustRun } from '../../npm/lib/run.mjs';
+import { mustRun } from '../../scripts/lib/programs.mjs';
 
 /** Puts the tarball into a folder, and returns its path. Reuses the one that `npm test` has packed, if any. */
 export async function pack(folder: string): Promise<string> {

@@ -5,7 +5,7 @@ import { existsSync, globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import { mustRun } from '../../npm/lib/run.mjs';
+import { mustRun } from '../../scripts/lib/programs.mjs';
 import { DECISIONS, PURE, writeCrates } from '../../scripts/mutants/crates.ts';
 import { faultsOf } from '../../scripts/mutants/survivors.ts';
 

@@ -1,7 +1,7 @@
 // Tests when the build scripts may reuse an existing Worker build, and which features of serde_json it gets.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { mustRun } from '../../npm/lib/run.mjs';
+import { mustRun } from '../../scripts/lib/programs.mjs';
 import { WASM_PACKAGES } from '../../scripts/lib/wasm.mjs';
 import { serves } from '../../scripts/lib/worker-build.mjs';
 

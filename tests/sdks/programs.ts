@@ -7,8 +7,9 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { TestContext } from 'node:test';
-import { toolsCache } from '../../npm/lib/paths.mjs';
-import { mustRun, overlay, run, which } from '../../npm/lib/run.mjs';
+import { overlay } from '../../npm/lib/run.mjs';
+import { toolsCache } from '../../scripts/lib/folders.mjs';
+import { mustRun, run, which } from '../../scripts/lib/programs.mjs';
 import { Unavailable } from '../clients/sqld-server.mjs';
 
 /**

@@ -6,6 +6,7 @@ import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { gzipSync } from 'node:zlib';
+import { mustRun } from '../../scripts/lib/programs.mjs';
 import { BACKUP_SETTINGS } from './backup.ts';
 import { LIMITS } from './guards.ts';
 import { SETTINGS, makeStages } from './stages.mjs';
@@ -84,7 +85,6 @@ async function record(folder) {
   const { startStack, until } = await from('tests/e2e/harness.mjs');
   const { compileProject, writeProject } = await from('npm/lib/project.mjs');
   const { bodyOf, serve } = await from('npm/local/serve.ts');
-  const { mustRun } = await from('npm/lib/run.mjs');
   const stack = await startStack();
   // The endpoint of the app `blog` is broken.
   const posted = new Set();

@@ -3,7 +3,8 @@
 import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { exampleApp, nodeModule } from '../../npm/lib/paths.mjs';
+import { nodeModule } from '../../npm/lib/paths.mjs';
+import { exampleApp } from '../../scripts/lib/folders.mjs';
 import { pack, unpack } from '../package/tarball.ts';
 
 /** `SEALPOST_TEST_APP` names a folder with other versions of Vite and of Cloudflare's plugin. */

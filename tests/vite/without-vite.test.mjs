@@ -7,9 +7,9 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { Part } from '../../npm/lib/part.mjs';
 import { pinnedNode } from '../../npm/lib/paths.mjs';
-import { mustRun } from '../../npm/lib/run.mjs';
 import { wranglerEnv, wranglerProgram } from '../../npm/lib/wrangler.mjs';
 import { RegistryLink } from '../../npm/link/registry.ts';
+import { mustRun } from '../../scripts/lib/programs.mjs';
 import { freePort } from '../e2e/ports.mjs';
 import { newApp } from './app.mjs';
 

@@ -4,8 +4,8 @@ import assert from 'node:assert/strict';
 import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Part } from '../../../npm/lib/part.mjs';
-import { nativeTargetDir } from '../../../npm/lib/paths.mjs';
 import { run } from '../../../npm/lib/run.mjs';
+import { nativeTargetDir } from '../../../scripts/lib/folders.mjs';
 import { ensureModulesOf } from '../../../scripts/lib/npm.mjs';
 
 /** How long a program may take to print what is expected of it. */
