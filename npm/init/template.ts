@@ -73,15 +73,8 @@ ALLOWED_RECIPIENTS = "@nobody.invalid"
 PACE_PER_SECOND = "1"
 CALLS_AT_ONCE = "5"`;
 
-const CONSUMER_DEFAULTS = { max_batch_size: 100, max_batch_timeout: 2, max_concurrency: 2, retry_delay: 60 };
-
-const outboxQueue = (worker: string) => `"${worker}-outbox"`;
-const deadLetterQueue = (worker: string) => `"${worker}-outbox-dead"`;
-
-type Line = string | false | undefined;
-
 /** Joins lines, and skips the falsy ones, so that `condition && line` is an optional line. */
-const lines = (...all: Line[]): string => all.filter(Boolean).join('\n');
+const lines = (...all: (string | false | undefined)[]): string => all.filter(Boolean).join('\n');
 
 /**
  * Formats a TOML string. JSON leaves three characters unescaped that need escaping here: TOML forbids U+007F, and
@@ -102,13 +95,23 @@ export function wranglerToml(
 
 /** Generates one environment's tables. `declaresObject` adds the Durable Object's migration, if none is inherited. */
 export function environmentToml(choices: Choices, names: Names, declaresObject: boolean): string {
-  return lines(
-    varsTable(choices, names),
-    bindingTables(choices, names),
-    queueTables(names),
-    choices.provider === 'cloudflare' && emailServiceTables(names),
-    choices.database === 'cloudflare' && durableObjectTables(names, declaresObject),
+  const usesDurableObject = choices.database === 'cloudflare';
+  const tables = lines(
+    names.appWorker && eventsTable(names.appWorker),
+    commonTables(names.worker, choices.jurisdiction),
+    choices.provider === 'cloudflare' && emailServiceTables(names.worker),
+    usesDurableObject && DURABLE_OBJECT,
+    usesDurableObject && declaresObject && MIGRATION,
   );
+  return lines(varsTable(choices, names), forEnvironment(names.env, tables));
+}
+
+/**
+ * Adapts TOML that is written for the top level. In the environment `staging`, `[vars]` becomes `[env.staging.vars]`,
+ * and the comments are dropped, because the top level has them already.
+ */
+function forEnvironment(env: string | undefined, toml: string): string {
+  return env ? toml.replace(/^#.*\n/gm, '').replace(/^\[+/gm, `$&env.${env}.`) : toml;
 }
 
 function varsTable(
@@ -117,132 +120,103 @@ function varsTable(
 ): string {
   const placeholder = `"https://change-me${env ? `-${env}` : ''}.invalid"`;
   const usesDurableObject = database === 'cloudflare';
-  return lines(
-    env &&
-      `# \`npx sealpost deploy ${env}\`. It inherits no variables or bindings, and needs a database and queues of its own.`,
-    `[${prefixOf(env)}vars]`,
-    `ENVIRONMENT = "${environmentLabel}"`,
+  const beginning = lines(
+    `[vars]\nENVIRONMENT = "${environmentLabel}"`,
     !usesDurableObject && `DATABASE_URL = ${placeholder}`,
     usesDurableObject &&
       jurisdiction &&
-      withComment(
-        env,
-        'Changing this selects another database, so the mails would have to move.',
-        `DATABASE_JURISDICTION = ${quoted(jurisdiction)}`,
-      ),
+      `# Changing this selects another database, so the mails would have to move.
+DATABASE_JURISDICTION = ${quoted(jurisdiction)}`,
+  );
+  const common = `# This Worker's address, which goes into the links of mails. \`sealpost deploy\` replaces the placeholder.
+PUBLIC_URL = ${placeholder}
+MAIL_FROM = ${quoted(from || 'Sealpost <mail@change-me.invalid>')}
+QUEUE_NAME = "${worker}-outbox"
+DEAD_LETTER_QUEUE_NAME = "${worker}-outbox-dead"
+# Mails that an app sends with Resend's SDK get UUIDs, as Resend's do.
+RESEND_IDS = "uuid"
+# The dashboard shows recipients and subjects to those who may read them, and logs that. "on_request" asks first.
+PERSONAL_DATA = "shown"`;
+  return lines(
+    env &&
+      `# \`npx sealpost deploy ${env}\`. It inherits no variables or bindings, and needs a database and queues of its own.`,
+    forEnvironment(env, beginning),
     providerVariables(worker, region)[provider],
-    withComment(
-      env,
-      "This Worker's address, which goes into the links of mails. `sealpost deploy` replaces the placeholder.",
-      `PUBLIC_URL = ${placeholder}`,
-    ),
-    `MAIL_FROM = ${quoted(from || 'Sealpost <mail@change-me.invalid>')}`,
-    `QUEUE_NAME = ${outboxQueue(worker)}`,
-    `DEAD_LETTER_QUEUE_NAME = ${deadLetterQueue(worker)}`,
-    withComment(env, "Mails that an app sends with Resend's SDK get UUIDs, as Resend's do.", 'RESEND_IDS = "uuid"'),
-    withComment(
-      env,
-      'The dashboard shows recipients and subjects to those who may read them, and logs that. "on_request" asks first.',
-      'PERSONAL_DATA = "shown"',
-    ),
+    forEnvironment(env, common),
     env && env !== 'production' ? STAGING : 'CALLS_AT_ONCE = "6"',
     apps &&
-      withComment(env, 'These apps send through a service binding, without a token.', `BINDING_APPS = ${quoted(apps)}`),
-  );
-}
-
-function bindingTables({ jurisdiction }: Choices, { env, worker, appWorker }: Names): string {
-  return lines(
-    appWorker &&
-      table(
+      forEnvironment(
         env,
-        'services',
-        'Tells the app what became of its mails.',
-        'binding = "APP_EVENTS"',
-        `service = ${quoted(appWorker)}`,
-        `entrypoint = "${HANDLER_CLASS}"`,
+        `# These apps send through a service binding, without a token.\nBINDING_APPS = ${quoted(apps)}`,
       ),
-    table(
-      env,
-      'ratelimits',
-      'Limits how often a visitor can submit a public form.',
-      'name = "FORM_LIMITER"',
-      `namespace_id = "${limiterOf(worker)}"`,
-      'simple = { limit = 10, period = 60 }',
-    ),
-    table(
-      env,
-      'r2_buckets',
-      'Holds large attachments. Without it, the files of a mail may have 2 MiB instead of 20.',
-      'binding = "FILES"',
-      `bucket_name = "${worker}-files"`,
-      jurisdiction && `jurisdiction = ${quoted(jurisdiction)}`,
-    ),
   );
 }
 
-function queueTables({ env, worker }: Names): string {
-  return lines(
-    table(env, 'queues.producers', '', 'binding = "OUTBOX_QUEUE"', `queue = ${outboxQueue(worker)}`),
-    consumer(env, 'Sends the mails. Keep every key of the consumers: Sealpost counts on them. Times are in seconds.', {
-      queue: outboxQueue(worker),
-      dead_letter_queue: deadLetterQueue(worker),
-      ...CONSUMER_DEFAULTS,
-      max_batch_timeout: 1,
-      retry_delay: 30,
-    }),
-    consumer(env, 'Receives the messages that have used up their retries in the first queue.', {
-      queue: deadLetterQueue(worker),
-      ...CONSUMER_DEFAULTS,
-    }),
-  );
-}
+const eventsTable = (appWorker: string): string => `
+# Tells the app what became of its mails.
+[[services]]
+binding = "APP_EVENTS"
+service = ${quoted(appWorker)}
+entrypoint = "${HANDLER_CLASS}"`;
 
-function emailServiceTables({ env, worker }: Names): string {
-  return lines(
-    table(env, 'send_email', 'Cloudflare Email Service.', 'name = "EMAIL"'),
-    consumer(env, 'Receives the events of Email Service, such as deliveries and bounces.', {
-      queue: `"${worker}-email-events"`,
-      ...CONSUMER_DEFAULTS,
-      max_batch_size: 10,
-      max_concurrency: 1,
-    }),
-  );
-}
+const commonTables = (worker: string, jurisdiction?: string): string => `
+# Limits how often a visitor can submit a public form.
+[[ratelimits]]
+name = "FORM_LIMITER"
+namespace_id = "${limiterOf(worker)}"
+simple = { limit = 10, period = 60 }
+
+# Holds large attachments. Without it, the files of a mail may have 2 MiB instead of 20.
+[[r2_buckets]]
+binding = "FILES"
+bucket_name = "${worker}-files"${jurisdiction ? `\njurisdiction = ${quoted(jurisdiction)}` : ''}
+
+[[queues.producers]]
+binding = "OUTBOX_QUEUE"
+queue = "${worker}-outbox"
+
+# Sends the mails. Keep every key of the consumers: Sealpost counts on them. Times are in seconds.
+[[queues.consumers]]
+queue = "${worker}-outbox"
+dead_letter_queue = "${worker}-outbox-dead"
+max_batch_size = 100
+max_batch_timeout = 1
+max_concurrency = 2
+retry_delay = 30
+max_retries = 100
+
+# Receives the messages that have used up their retries in the first queue.
+[[queues.consumers]]
+queue = "${worker}-outbox-dead"
+max_batch_size = 100
+max_batch_timeout = 2
+max_concurrency = 2
+retry_delay = 60
+max_retries = 100`;
+
+const emailServiceTables = (worker: string): string => `
+# Cloudflare Email Service.
+[[send_email]]
+name = "EMAIL"
+
+# Receives the events of Email Service, such as deliveries and bounces.
+[[queues.consumers]]
+queue = "${worker}-email-events"
+max_batch_size = 10
+max_batch_timeout = 2
+max_concurrency = 1
+retry_delay = 60
+max_retries = 100`;
 
 /** A Durable Object's data is tied to its Worker and class, so renaming either would leave the mails behind. */
-function durableObjectTables({ env }: Names, declaresObject: boolean): string {
-  return lines(
-    table(
-      env,
-      'durable_objects.bindings',
-      "The database. Leave the Worker's name and this table as they are: the mails belong to both.",
-      'name = "DATABASE"',
-      'class_name = "SealpostDatabase"',
-    ),
-    declaresObject &&
-      table(
-        env,
-        'migrations',
-        'Creates the Durable Object. Sealpost migrates the schema within it.',
-        'tag = "v1"',
-        'new_sqlite_classes = ["SealpostDatabase"]',
-      ),
-  );
-}
+const DURABLE_OBJECT = `
+# The database. Leave the Worker's name and this table as they are: the mails belong to both.
+[[durable_objects.bindings]]
+name = "DATABASE"
+class_name = "SealpostDatabase"`;
 
-function consumer(env: string | undefined, comment: string, keys: object): string {
-  const pairs = Object.entries({ ...keys, max_retries: 100 }).map(([key, value]) => `${key} = ${value}`);
-  return table(env, 'queues.consumers', comment, ...pairs);
-}
-
-function table(env: string | undefined, name: string, comment: string, ...keys: Line[]): string {
-  return `\n${withComment(env, comment, `[[${prefixOf(env)}${name}]]`, ...keys)}`;
-}
-
-/** Only the top level has the comments. */
-function withComment(env: string | undefined, comment: string, ...rest: Line[]): string {
-  return lines(!env && comment && `# ${comment}`, ...rest);
-}
-
-const prefixOf = (env?: string) => (env ? `env.${env}.` : '');
+const MIGRATION = `
+# Creates the Durable Object. Sealpost migrates the schema within it.
+[[migrations]]
+tag = "v1"
+new_sqlite_classes = ["SealpostDatabase"]`;
