@@ -2,60 +2,60 @@
 //
 // A project's "home" is the folder with its secrets: normally its .sealpost/, unless SEALPOST_HOME names another. If an
 // app's dev server would serve that folder, the project gets an "outer home" under ~/.local/state/sealpost/.
-import { appendFileSync, cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
+import { MAIL_FOLDER } from '../lib/folders.mjs';
 import { giveOuterHome, hasOuterHome, homeOf } from '../lib/home.mjs';
-import { dist, sealpostCommand, stackHome } from '../lib/paths.mjs';
+import { dist, project, sealpostCommand, stackHome } from '../lib/paths.mjs';
 import { run } from '../lib/run.mjs';
-import { say, sayPart } from '../lib/say.mjs';
+import { Failure, say, sayPart } from '../lib/say.mjs';
 import { loadSecrets } from '../lib/secrets.mjs';
 import { readSettings, SES_EVENTS, workerVariables } from '../lib/settings.mjs';
+import { withVariables } from '../lib/shell.mjs';
 import { writeEnvFile } from '../lib/wrangler.mjs';
 import { appName, type WorkerApp } from './app.ts';
-import type { Changes } from './changes.ts';
-import { checkApp, checkFolder } from './checks.ts';
-import { parseConfig, type RawConfig } from './config.ts';
+import { Changes } from './changes.ts';
+import { bindingIn, environmentsOf, parseConfig, type RawConfig, workerOf } from './config.ts';
 import { connect } from './connect.ts';
-import { withEnvironment } from './environment.ts';
+import { writeAndFormat } from './format.ts';
 import { whyNoHandler } from './handler.ts';
-import { devEnvironment } from './next-steps.ts';
+import { addSetupSteps, devEnvironment, firstMailInstructions } from './next-steps.ts';
 import { workspaceAround } from './packages.ts';
 import { promptForChoices } from './questions.ts';
-import { type Choices, type Names, wranglerToml } from './template.ts';
+import { type Choices, wranglerToml } from './template.ts';
 import { textOf } from './text.ts';
 
 /** The project's .gitignore: generated files, secrets, and backups with the files that SQLite keeps beside them. */
 const IGNORED = ['/build', '/.sealpost', '/.wrangler', '/node_modules', '/.dev.vars', '.env*', '*.db', '*.db-*'];
 
+/** The files in which an app keeps its variables. */
+const SETTINGS_FILE = /^(\.dev\.vars|\.env|wrangler\.)/;
+
 /** `env` is the environment that `--env` asks for. `flagChoices` has the questions that flags have answered. */
-export async function createStandalone(folder: string, env: string | undefined, flagChoices: Choices): Promise<void> {
+export async function createStandalone(env: string | undefined, flagChoices: Choices): Promise<void> {
+  const folder = process.cwd();
   checkFolder(folder);
   const choices = await promptForChoices(flagChoices);
-  writeProject(folder, projectToml(choices, { worker: 'sealpost' }, env === undefined ? [] : [env]), choices);
-  say('wrote wrangler.toml, families.toml and templates/.');
+  writeProject(folder, wranglerToml(choices, [env]), choices);
+  say('wrote wrangler.toml, families.toml and templates/.\nNext: npx sealpost dev');
 }
 
-/** Writes the project into `folder`. Edits of the app's files are only planned, in `changes`. */
-export async function createInApp(
-  folder: string,
-  env: string | undefined,
-  flagChoices: Choices,
-  app: WorkerApp,
-  changes: Changes,
-): Promise<void> {
+/** Writes the project into a subfolder of the app, and connects the two. */
+export async function createInApp(env: string | undefined, flagChoices: Choices, app: WorkerApp): Promise<void> {
+  // `project` is the current folder, which is the app's, unless SEALPOST_PROJECT or an existing project gives another.
+  const folder = project === app.folder ? join(app.folder, MAIL_FOLDER) : project;
+  const changes = new Changes();
   const name = appName(app.config.name);
   const worker = `${name}-mail`;
   checkApp(app, folder, worker);
   const choices = await promptForChoices({ database: 'cloudflare', ...flagChoices });
 
   // Mirror the app's env.production and the environment of its dev script.
-  const environments = [app.config.env?.production && 'production', devEnvironment(app), env].filter(
-    (each) => each !== undefined,
-  );
+  const environments = [app.config.env?.production && 'production', devEnvironment(app), env];
   // The handler is the app's entrypoint for mail events. If none can be added, Sealpost gets no binding to the app.
   const noHandlerReason = whyNoHandler(app);
   const appWorker = noHandlerReason ? undefined : app.config.name;
-  const text = projectToml(choices, { worker, apps: name, appWorker }, environments, app);
+  const text = wranglerToml(choices, environments, { worker, apps: name, appWorker }, app);
   const path = join(folder, 'wrangler.toml');
   mkdirSync(folder, { recursive: true });
   connect(app, { folder, config: parseConfig(path, text) as RawConfig }, changes);
@@ -79,6 +79,57 @@ export async function createInApp(
     );
   const { code } = await run(process.execPath, [sealpostCommand, 'build'], { cwd: folder });
   if (code !== 0) changes.addManualStep("Write your families' types:", 'npx sealpost build');
+  addSetupSteps(app, changes);
+  await writeAndFormat(app.folder, folder, changes);
+  changes.printManualSteps();
+  say(firstMailInstructions(app));
+}
+
+/** Throws if the folder has files that a new project would overwrite, or that wrangler would read instead. */
+function checkFolder(folder: string): void {
+  const exists = (name: string) => existsSync(join(folder, name));
+  const jsonConfig = ['wrangler.json', 'wrangler.jsonc'].find(exists);
+  const inApp = 'In an app, run `npx sealpost init --in-app`.';
+  if (jsonConfig) {
+    throw new Failure(
+      `${jsonConfig} is there, and wrangler would read it instead of wrangler.toml. Nothing was written. ${inApp} Otherwise use a folder of its own: mkdir mail && cd mail && npx sealpost init`,
+    );
+  }
+  const existingNames = ['wrangler.toml', 'families.toml', 'templates'].filter(exists);
+  if (existingNames.length > 0)
+    throw new Failure(
+      `${existingNames.join(', ')}: there already. Nothing was written; move them away, or run \`npx sealpost dev\` with what is there. ${inApp}`,
+    );
+}
+
+/** Throws if the project's folder is in use, or if the app seems to use another Sealpost already. */
+function checkApp(app: WorkerApp, folder: string, worker: string): void {
+  const isFree =
+    !existsSync(folder) ||
+    (statSync(folder).isDirectory() && readdirSync(folder).every((name) => name.startsWith('.')));
+  if (!isFree) {
+    throw new Failure(
+      `${relative('', folder)} exists, and is not a Sealpost project. Nothing was written. Move it away, or choose another folder: ${withVariables({ SEALPOST_PROJECT: 'outbox' }, 'npx sealpost init --in-app')}`,
+    );
+  }
+  const settings = readdirSync(app.folder, { withFileTypes: true }).filter(
+    (entry) => entry.isFile() && SETTINGS_FILE.test(entry.name),
+  );
+  const fileWithSetting = settings.find(({ name }) =>
+    /\b(SEALPOST_URL|SEALPOST_TOKEN|RESEND_BASE_URL)\b/.test(textOf(join(app.folder, name))),
+  );
+  if (fileWithSetting) {
+    throw new Failure(
+      `${fileWithSetting.name} has SEALPOST_URL, SEALPOST_TOKEN or RESEND_BASE_URL. If that leads to a Sealpost, a new project would not know its mails and suppressions. Nothing was written. Move its project to ${relative('', folder)}/, or else take the setting out while you run this command.`,
+    );
+  }
+  for (const [env, table] of environmentsOf(app.config)) {
+    const binding = bindingIn(table, 'SEALPOST');
+    if (!binding || binding.service === workerOf({ name: worker }, env)) continue;
+    throw new Failure(
+      `The app's binding SEALPOST leads to ${binding.service}, and a new project would not know that Worker's mails and suppressions. Nothing was written. Move its project to ${relative('', folder)}/, or remove the binding.`,
+    );
+  }
 }
 
 /**
@@ -88,19 +139,6 @@ export async function createInApp(
 function hidesSecrets(app: WorkerApp, changes: Changes): boolean {
   const willHavePlugin = app.hasSealpostPlugin || changes.files.has(app.viteConfig ?? '');
   return app.hasCloudflarePlugin && willHavePlugin && !workspaceAround(app.folder);
-}
-
-/** Generates wrangler.toml. Its top level is for production, unless that is one of the `environments`. */
-function projectToml(
-  choices: Choices,
-  names: Omit<Names, 'environmentLabel'>,
-  environments: string[],
-  app?: WorkerApp,
-): string {
-  const environmentLabel = environments.includes('production') ? 'development' : 'production';
-  let text = wranglerToml(choices, { ...names, environmentLabel });
-  for (const env of environments) text = withEnvironment(text, env, {}, app);
-  return text;
 }
 
 function writeProject(folder: string, toml: string, choices: Choices): void {

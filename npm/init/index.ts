@@ -7,9 +7,9 @@
 //
 // All checks run before the first write, so a refused command changes nothing.
 import { existsSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { dirname, relative } from 'node:path';
 import { senderFault } from '../deploy/settings.ts';
-import { appAround, isProject, MAIL_FOLDER } from '../lib/folders.mjs';
+import { appAround, isProject } from '../lib/folders.mjs';
 import { project } from '../lib/paths.mjs';
 import { Failure, say, sayPart } from '../lib/say.mjs';
 import { projectConfig } from '../lib/wrangler.mjs';
@@ -18,10 +18,9 @@ import { Changes } from './changes.ts';
 import { parseConfig, type RawConfig, readLeniently, readWrangler } from './config.ts';
 import { connect } from './connect.ts';
 import { createInApp, createStandalone, writeDevVariables } from './create.ts';
-import { withEnvironment } from './environment.ts';
 import { writeAndFormat } from './format.ts';
 import { addSetupSteps, firstMailInstructions } from './next-steps.ts';
-import type { Choices } from './template.ts';
+import { type Choices, withEnvironment } from './template.ts';
 import { textOf } from './text.ts';
 
 export { linkStack } from '../link/index.ts';
@@ -33,32 +32,18 @@ export async function init({
   ...flagChoices
 }: Choices & { 'in-app'?: string; env?: string }): Promise<void> {
   const inApp = inAppFlag === 'true';
-  if ((inApp || env) && isProject(project) && existsSync(projectConfig))
-    await initExisting(env, flagChoices, appToUpdate(inApp));
-  else if (inApp) await initInApp(env, flagChoices, openApp(process.cwd()));
-  else await initStandalone(env, flagChoices);
-}
-
-async function initStandalone(env: string | undefined, flagChoices: Choices): Promise<void> {
-  checkSender(flagChoices);
-  await createStandalone(process.cwd(), env, flagChoices);
-  say('Next: npx sealpost dev');
-}
-
-async function initInApp(env: string | undefined, flagChoices: Choices, app: WorkerApp): Promise<void> {
-  checkSender(flagChoices);
-  // `project` is the current folder, which is the app's, unless SEALPOST_PROJECT or an existing project gives another.
-  const folder = project === app.folder ? join(app.folder, MAIL_FOLDER) : project;
-  const changes = new Changes();
-  await createInApp(folder, env, flagChoices, app, changes);
-  addSetupSteps(app, changes);
-  await writeAndFormat(app.folder, folder, changes);
-  changes.printManualSteps();
-  say(firstMailInstructions(app));
+  const isExisting = (inApp || env) && isProject(project) && existsSync(projectConfig);
+  let app: WorkerApp | undefined;
+  if (isExisting) app = appToUpdate(inApp);
+  else if (inApp) app = openApp(process.cwd());
+  const fault = flagChoices.from && senderFault(flagChoices.from);
+  if (fault) throw new Failure(`--from ${fault}. Nothing was written.`);
+  if (isExisting) await initExisting(env, flagChoices, app);
+  else if (app) await createInApp(env, flagChoices, app);
+  else await createStandalone(env, flagChoices);
 }
 
 async function initExisting(env: string | undefined, flagChoices: Choices, app?: WorkerApp): Promise<void> {
-  checkSender(flagChoices);
   const changes = planExtension(env, flagChoices, app);
   if (app) {
     addSetupSteps(app, changes);
@@ -79,11 +64,6 @@ function appToUpdate(inApp: boolean): WorkerApp | undefined {
   const acceptsBindings = readWrangler(projectConfig).vars?.BINDING_APPS;
   if (inApp) return openApp(appFolder ?? process.cwd());
   return appFolder && acceptsBindings ? openApp(appFolder) : undefined;
-}
-
-function checkSender({ from }: Choices): void {
-  const fault = from && senderFault(from);
-  if (fault) throw new Failure(`--from ${fault}. Nothing was written.`);
 }
 
 /**

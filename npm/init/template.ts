@@ -1,12 +1,16 @@
 // Generates the wrangler.toml that `sealpost init` writes, from the user's choices of database and provider.
 // tests/e2e/init.test.mjs compares the result with the repository's own wrangler.toml.
 import { crc32 } from 'node:zlib';
+import { Failure } from '../lib/say.mjs';
+import type { WorkerApp } from './app.ts';
+import { bindingIn, parseConfig, type RawConfig, workerOf } from './config.ts';
+import { append } from './text.ts';
 
 /** `from` is the mails' sender, `jurisdiction` restricts where Cloudflare stores the data, and `region` is for SES. */
 export type Choices = Partial<Record<'database' | 'provider' | 'from' | 'jurisdiction' | 'region', string>>;
 
 /** The names in one environment. */
-export interface Names {
+interface Names {
   /** The NAME of `[env.NAME]`; undefined for the top level. */
   env?: string;
   /** The value of the variable `ENVIRONMENT`. */
@@ -19,6 +23,9 @@ export interface Names {
 }
 
 export const HANDLER_CLASS = 'MailEvents';
+
+/** A queue's name may have 63 characters, and the longest one is the Worker's name plus `-email-events`. */
+const WORKER_CHARS_MAX = 50;
 
 /**
  * Derives a rate limiter's `namespace_id` from the Worker's name, because Workers of one account would share their
@@ -86,15 +93,61 @@ const quoted = (text: string): string =>
     (found) => `\\u${found.charCodeAt(0).toString(16).padStart(4, '0')}`,
   );
 
+/**
+ * Generates the file with these `environments`, of which undefined ones are skipped. Its top level is for production,
+ * unless that is one of them.
+ */
 export function wranglerToml(
   choices: Choices,
-  names: Names = { environmentLabel: 'production', worker: 'sealpost' },
+  environments: (string | undefined)[] = [],
+  names: Omit<Names, 'environmentLabel'> = { worker: 'sealpost' },
+  app?: WorkerApp,
 ): string {
-  return `${head(names.worker)}\n${environmentToml(choices, names, true)}\n`;
+  const environmentLabel = environments.includes('production') ? 'development' : 'production';
+  let text = `${head(names.worker)}\n${environmentToml(choices, { ...names, environmentLabel }, true)}\n`;
+  for (const env of environments) if (env !== undefined) text = withEnvironment(text, env, {}, app);
+  return text;
+}
+
+/**
+ * Appends an environment, such as staging, to the file's text. Choices that are not `given` are copied from its top
+ * level. An existing environment is left unchanged.
+ */
+export function withEnvironment(text: string, env: string, given: Choices, app?: WorkerApp): string {
+  const topLevel = parseConfig('wrangler.toml', text) as RawConfig;
+  if (topLevel.env?.[env]) return text;
+  const worker = workerOf(topLevel, env);
+  const { vars = {} } = topLevel;
+  const refusal = (why: string): Failure => new Failure(`--env ${env}: ${why}. Nothing was written.`);
+  if (!/^[a-z0-9]+(-[a-z0-9]+)*$/.test(env) || worker.length > WORKER_CHARS_MAX)
+    throw refusal(
+      `queues are named after the Worker ${worker}, which therefore may have up to ${WORKER_CHARS_MAX} small letters, digits and hyphens`,
+    );
+  if (env === vars.ENVIRONMENT) throw refusal("that is the top level of Sealpost's wrangler.toml");
+  if (app?.wranglerConfig && !app.config.env?.[env])
+    throw refusal(`the app has no such environment, so add env.${env} to its wrangler file first`);
+  const choices = {
+    database: vars.DATABASE_URL ? 'turso' : 'cloudflare',
+    provider: vars.PROVIDER,
+    from: vars.MAIL_FROM,
+    jurisdiction:
+      vars.DATABASE_JURISDICTION ?? topLevel.r2_buckets?.find(({ binding }) => binding === 'FILES')?.jurisdiction,
+    region: vars.SES_REGION,
+    ...given,
+  };
+  // If the top level sends events to the app, the new environment sends them to the app's matching environment.
+  const appWorker = app && bindingIn(topLevel, 'APP_EVENTS') && workerOf(app.config, env);
+  const names = { env, environmentLabel: env, worker, apps: vars.BINDING_APPS, appWorker };
+  const inheritsDurableObject = 'migrations' in topLevel || 'exports' in topLevel;
+  const changed = append(text, environmentToml(choices, names, !inheritsDurableObject));
+  // A string is a syntax error. TOML does not allow adding sections to an inline table.
+  if (typeof parseConfig('wrangler.toml', changed) === 'string')
+    throw refusal('wrangler.toml has `env` as an inline table, so write that as sections first');
+  return changed;
 }
 
 /** Generates one environment's tables. `declaresObject` adds the Durable Object's migration, if none is inherited. */
-export function environmentToml(choices: Choices, names: Names, declaresObject: boolean): string {
+function environmentToml(choices: Choices, names: Names, declaresObject: boolean): string {
   const usesDurableObject = choices.database === 'cloudflare';
   const tables = lines(
     names.appWorker && eventsTable(names.appWorker),

@@ -4,8 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import { withEnvironment } from '../../npm/init/environment.ts';
-import { wranglerToml } from '../../npm/init/template.ts';
+import { withEnvironment, wranglerToml } from '../../npm/init/template.ts';
 import { loadWrangler, projectConfig, usesObject } from '../../npm/lib/wrangler.mjs';
 
 const { unstable_readConfig: readConfig, experimental_readRawConfig: readRawConfig } = loadWrangler();
