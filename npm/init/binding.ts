@@ -5,7 +5,7 @@ import { join, relative } from 'node:path';
 import type { WorkerApp } from './app.ts';
 import type { Changes } from './changes.ts';
 import { bindingIn, type RawConfig, workerOf } from './config.ts';
-import { formatList, withItem } from './config-edit.ts';
+import { formatList } from './config-edit.ts';
 
 /** The Sealpost project inside the app. */
 export interface Project {
@@ -17,7 +17,6 @@ export interface Project {
 // `env` names an environment of a wrangler file, or is '' for the file's top level.
 const tableOf = (config: RawConfig, env: string) => (env ? config.env?.[env] : config);
 const keysOf = (env: string, key: string) => (env ? ['env', env, key] : [key]);
-const inEnv = (env: string) => (env ? ` in env.${env}` : '');
 
 /**
  * Plans the binding for one environment of the app. The first case that applies decides:
@@ -47,23 +46,25 @@ export function addBinding(app: WorkerApp, env: string, project: Project, change
     return;
   }
 
-  const allowedApps = bindingAppsOf(project.config, projectEnv);
-  const binding = bindingTo(existingBinding?.service ?? workerOf(project.config, projectEnv), allowedApps);
+  const allowedApps = String(tableOf(project.config, projectEnv)?.vars?.BINDING_APPS ?? '').match(/[\w-]+/g) ?? [];
+  // Unless exactly one app is allowed, the app's name is a placeholder for the user.
+  const name = allowedApps.length > 1 ? `one of ${allowedApps.join(', ')}` : (allowedApps[0] ?? 'app');
+  const service = existingBinding?.service ?? workerOf(project.config, projectEnv);
+  const binding = { binding: 'SEALPOST', service, entrypoint: 'SealpostBinding', props: { app: name } };
+  const inEnv = env && ` in env.${env}`;
   const path = app.wranglerConfig;
   const keys = keysOf(env, 'services');
-  const lines = formatList(path, keys, binding);
   const isUnambiguous = !existingBinding && projectEnv === env && allowedApps.length === 1;
   if (path && isUnambiguous) {
-    changes.add(path, `the binding SEALPOST${inEnv(env)} to ${binding.service}`, lines, (text) =>
-      withItem(path, text, keys, binding),
-    );
+    changes.addItem(path, `the binding SEALPOST${inEnv} to ${service}`, keys, binding);
     return;
   }
 
+  const lines = formatList(path, keys, binding);
   const file = path ? relative('', path) : "the app's wrangler file";
   if (allowedApps.length > 0) {
     changes.addManualStep(
-      `To send through ${binding.service} without a token, ${file} needs this binding${inEnv(env)}${existingBinding ? ', in place of its SEALPOST' : ''}:`,
+      `To send through ${service} without a token, ${file} needs this binding${inEnv}${existingBinding ? ', in place of its SEALPOST' : ''}:`,
       lines,
     );
     return;
@@ -71,21 +72,11 @@ export function addBinding(app: WorkerApp, env: string, project: Project, change
 
   // Without BINDING_APPS, Sealpost accepts only tokens, so it has to change before the app does.
   changes.addManualStep(
-    `The app${inEnv(env)} needs its token, as before. To do without, add this to ${relative('', join(project.folder, 'wrangler.toml'))}. "app" must be the token's name in \`npx sealpost token list --env ${env || 'production'}\`, or a repeated request could be a second mail:`,
+    `The app${inEnv} needs its token, as before. To do without, add this to ${relative('', join(project.folder, 'wrangler.toml'))}. "app" must be the token's name in \`npx sealpost token list --env ${env || 'production'}\`, or a repeated request could be a second mail:`,
     `# under [${keysOf(projectEnv, 'vars').join('.')}]\nBINDING_APPS = "app"`,
   );
   changes.addManualStep(
-    `Deploy Sealpost. Then give ${file} this binding${inEnv(env)}${existingBinding ? ' in place of its SEALPOST' : ''}, and use createClient({ fetcher: env.SEALPOST }). A webhook keeps working:`,
+    `Deploy Sealpost. Then give ${file} this binding${inEnv}${existingBinding ? ' in place of its SEALPOST' : ''}, and use createClient({ fetcher: env.SEALPOST }). A webhook keeps working:`,
     lines,
   );
-}
-
-function bindingAppsOf(config: RawConfig, env: string): string[] {
-  return String(tableOf(config, env)?.vars?.BINDING_APPS ?? '').match(/[\w-]+/g) ?? [];
-}
-
-/** Unless exactly one app is allowed, the app's name is a placeholder for the user. */
-function bindingTo(service: string, allowedApps: string[]) {
-  const app = allowedApps.length > 1 ? `one of ${allowedApps.join(', ')}` : (allowedApps[0] ?? 'app');
-  return { binding: 'SEALPOST', service, entrypoint: 'SealpostBinding', props: { app } };
 }

@@ -4,6 +4,7 @@ import { isUtf8 } from 'node:buffer';
 import { accessSync, constants, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, relative } from 'node:path';
 import { say, sayPart } from '../lib/say.mjs';
+import { formatList, type Item, withItem } from './config-edit.ts';
 import { append, pathFrom, textOf } from './text.ts';
 
 function canRewrite(path: string): boolean {
@@ -30,6 +31,11 @@ export class Changes {
     if (text === undefined) this.addManualStep(`${relative('', path)} cannot be edited safely. Add ${what}:`, lines);
     else this.files.set(path, { text, added: [...before.added, what] });
     return text !== undefined;
+  }
+
+  /** Plans one more item for the list at `keys` of a JSON or TOML file. */
+  addItem(path: string, what: string, keys: string[], item: Item, lines = formatList(path, keys, item)): void {
+    this.add(path, what, lines, (text) => withItem(path, text, keys, item));
   }
 
   /** Adds a folder to a file that has the syntax of .gitignore. */

@@ -5,7 +5,7 @@ import { findNodeAtLocation, type Node, parseTree, stripComments } from 'jsonc-p
 import { isToml, parseConfig, withoutBom } from './config.ts';
 import { append, indentAt, insert } from './text.ts';
 
-type Item = object | string;
+export type Item = object | string;
 
 /**
  * Returns the file's text with the item, creating the list if necessary. The result is parsed again, and undefined is

@@ -4,11 +4,10 @@ import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { WorkerApp } from './app.ts';
 import type { Changes } from './changes.ts';
-import { dependsOn, scriptsIn } from './packages.ts';
+import { dependsOn, poolConfigsIn, scriptsIn } from './packages.ts';
 import { hasExport, withExport } from './source.ts';
 import { inStyleOf } from './syntax.ts';
 import { HANDLER_CLASS } from './template.ts';
-import { poolConfigsIn } from './test-pool.ts';
 import { textOf } from './text.ts';
 
 const HANDLER = `import { WorkerEntrypoint } from 'cloudflare:workers';
@@ -68,20 +67,17 @@ function hasTestsInNode(folder: string): boolean {
 /** Plans the handler's file beside the main module, and its export. */
 export function addHandler(app: string, main: string, changes: Changes): void {
   if (hasExport(textOf(main), HANDLER_CLASS)) return;
-  const willHaveFile = addHandlerFile(main, changes);
+  const [name, sample] = isTypeScript(main) ? ['mail-events.ts', HANDLER] : ['mail-events.js', UNTYPED_HANDLER];
+  const path = join(dirname(main), name);
+  const code = inStyleOf(textOf(main), sample);
+  // An edit that returns undefined is left to the user, as when another file has the handler's name.
+  const willHaveFile =
+    hasExport(textOf(path), HANDLER_CLASS) ||
+    changes.add(path, "the handler of your mails' events", code, () => (existsSync(path) ? undefined : code));
   const extension = NODE_RESOLUTION.test(textOf(join(app, 'tsconfig.json'))) ? '.js' : '';
   const manualLine = `export { ${HANDLER_CLASS} } from './mail-events${extension}';`;
-  // An edit that returns undefined is left to the user. Without the file, the export would break the app.
+  // Without the file, the export would break the app.
   const exportIfSafe = (text: string) =>
     willHaveFile ? withExport(text, HANDLER_CLASS, './mail-events', extension) : undefined;
   changes.add(main, `the export ${HANDLER_CLASS}`, manualLine, exportIfSafe);
-}
-
-/** Returns false if the user has to add the handler, as when another file has its name. */
-function addHandlerFile(main: string, changes: Changes): boolean {
-  const path = join(dirname(main), isTypeScript(main) ? 'mail-events.ts' : 'mail-events.js');
-  if (hasExport(textOf(path), HANDLER_CLASS)) return true;
-  const code = inStyleOf(textOf(main), isTypeScript(main) ? HANDLER : UNTYPED_HANDLER);
-  const createUnlessTaken = () => (existsSync(path) ? undefined : code);
-  return changes.add(path, "the handler of your mails' events", code, createUnlessTaken);
 }

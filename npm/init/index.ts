@@ -18,7 +18,7 @@ import { Changes } from './changes.ts';
 import { parseConfig, type RawConfig, readLeniently, readWrangler } from './config.ts';
 import { connect } from './connect.ts';
 import { createInApp, createStandalone, writeDevVariables } from './create.ts';
-import { writeAndFormat } from './format.ts';
+import { writeAndFormat } from './linters.ts';
 import { addSetupSteps, firstMailInstructions } from './next-steps.ts';
 import { type Choices, withEnvironment } from './template.ts';
 import { textOf } from './text.ts';

@@ -5,7 +5,7 @@ import { readSettings } from '../lib/settings.mjs';
 import { readApp, type WorkerApp } from './app.ts';
 import type { Changes } from './changes.ts';
 import { devScriptOf } from './dev-script.ts';
-import { formatCommands } from './format.ts';
+import { formatCommands } from './linters.ts';
 import { dependenciesIn, installedFor, packageManager, scriptsIn } from './packages.ts';
 import { upgradesFor } from './runtimes.ts';
 import { textOf } from './text.ts';

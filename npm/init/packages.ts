@@ -4,6 +4,7 @@ import { existsSync, globSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { firstIn, foldersAbove, isProject } from '../lib/folders.mjs';
 import { readLeniently } from './config.ts';
+import { textOf } from './text.ts';
 
 interface Manifest {
   version?: string;
@@ -27,6 +28,12 @@ const LOCK_FILES = {
  * come with the lock file of another package manager.
  */
 const INSTALL_RECORDS = { pnpm: ['node_modules/.modules.yaml'], npm: ['node_modules/.package-lock.json'] };
+
+/** The old and the new package name of Cloudflare's Vitest integration. */
+export const TEST_POOLS = ['@cloudflare/vitest-pool-workers', '@cloudflare/vitest-plugin'];
+
+/** Vite and Vitest configurations in the app's folder, one level below it, or two levels below in a test folder. */
+const TEST_CONFIGS = '{,!(node_modules)/,test*/*/}vite*.{js,mjs,ts,mts}';
 
 /** Reads a folder's package.json. All fields are undefined if the file is missing or invalid. */
 export function manifestIn(folder: string): Manifest {
@@ -72,6 +79,11 @@ export const globIn = (cwd: string, pattern: string) => globSync(pattern, { cwd 
 export function appsBelow(folder: string): string[] {
   const configs = globIn(folder, '{!(node_modules),!(node_modules)/*}/wrangler.{toml,json,jsonc}');
   return [...new Set(configs.map(dirname))].filter((each) => !isProject(each)).sort();
+}
+
+/** The app's configurations that run tests in workerd. */
+export function poolConfigsIn(app: string): string[] {
+  return globIn(app, TEST_CONFIGS).filter((path) => TEST_POOLS.some((name) => textOf(path).includes(name)));
 }
 
 export function packageManager(folder: string): string {

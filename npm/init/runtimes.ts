@@ -2,9 +2,8 @@
 // local Sealpost through a service binding, the user gets instructions for upgrading it.
 import { createRequire } from 'node:module';
 import { join, relative } from 'node:path';
-import { dependenciesIn, installedFor, manifestIn, packageManager, workspaceAround } from './packages.ts';
+import { dependenciesIn, installedFor, manifestIn, packageManager, TEST_POOLS, workspaceAround } from './packages.ts';
 import { CLOUDFLARE_PLUGIN } from './source.ts';
-import { TEST_POOLS } from './test-pool.ts';
 
 /**
  * The oldest versions with which a service binding with `props` was seen to reach the local Sealpost. The plugin comes
