@@ -4,10 +4,9 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { copyFileSync, existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { secretsLeftBehind } from './lib/home.mjs';
 import { Machine, sealpost } from './lib/machine.mjs';
-import { buildDir, bundle, dist, installed, pinnedNode, programDir, project, root } from './lib/paths.mjs';
+import { buildDir, dist, importBundle, installed, pinnedNode, programDir, project, root } from './lib/paths.mjs';
 import { compileProject, writeProject } from './lib/project.mjs';
 import { Failure, main, say } from './lib/say.mjs';
 
@@ -53,7 +52,7 @@ await main(() => {
 process.stdout.write('', () => process.exit());
 
 function verbOf(part, name) {
-  return async (options) => (await import(pathToFileURL(bundle(part)).href))[name](options);
+  return async (options) => (await importBundle(part))[name](options);
 }
 
 async function carryOut(verb, options) {

@@ -3,13 +3,12 @@ import { randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, unwatchFile, watchFile } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { pathToFileURL } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 import { withExample } from './example.mjs';
 import { exchange } from './http.mjs';
 import { parseSettings } from './parser.mjs';
 import { delay, ensureFreePort } from './part.mjs';
-import { bundle, installed, project, stackHome } from './paths.mjs';
+import { importBundle, installed, project, stackHome } from './paths.mjs';
 import { projectFamilies, projectModule, projectStamp, QUIET_MS, watchProject } from './project.mjs';
 import { clearStaleRecord, forgetStack, recordStack } from './record.mjs';
 import { Failure, say, sayPart, seconds } from './say.mjs';
@@ -162,7 +161,7 @@ export async function runStack({ build, example }) {
 
 /** Connects the stack with the dev server of a project's app. Returns whether it is ready, in words. */
 async function linkOwnApp() {
-  const { linkStack, servedWarnings } = await import(pathToFileURL(bundle('init')).href);
+  const { linkStack, servedWarnings } = await importBundle('init');
   for (const warning of servedWarnings()) sayPart('warning', `${warning}\n`);
   return linkStack(project, stackHome);
 }

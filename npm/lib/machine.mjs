@@ -1,12 +1,11 @@
 // What the command asks of this machine; `crates/command/src/host.rs` says what each method means.
 import { readFileSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
-import { join, relative } from 'node:path';
+import { relative } from 'node:path';
 import { createInterface } from 'node:readline';
 import { findProject } from './folders.mjs';
 import { homeOf } from './home.mjs';
 import { exchange } from './http.mjs';
-import { programDir } from './paths.mjs';
+import { program } from './parser.mjs';
 
 /** The line that a person answers; nothing without a terminal. @param {string} question */
 export async function ask(question) {
@@ -81,5 +80,5 @@ export class Machine {
  * @param {Machine} machine @param {string[]} words @returns {Promise<number>}
  */
 export function sealpost(machine, words) {
-  return createRequire(import.meta.url)(join(programDir, 'index.js')).sealpost(machine, words);
+  return program().sealpost(machine, words);
 }

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join, resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import { findProject } from './folders.mjs';
 import { homeOf } from './home.mjs';
 
@@ -27,9 +27,9 @@ export const programDir = installed ? join(dist, 'wasm') : join(root, 'npm', 'wa
 /** The parts of the command that are written in TypeScript, with their sources. Node strips no types below node_modules. */
 export const BUNDLES = { backup: 'backup/index.ts', deploy: 'deploy/index.ts', init: 'init/index.ts', local: 'local/main.ts', mime: 'local/mime/index.ts', suppress: 'suppress/index.ts' };
 
-/** The first module of one of them. */
-export function bundle(name) {
-  return installed ? join(dist, `${name}.mjs`) : join(root, 'npm', BUNDLES[name]);
+/** Loads one of them. */
+export function importBundle(name) {
+  return import(pathToFileURL(installed ? join(dist, `${name}.mjs`) : join(root, 'npm', BUNDLES[name])).href);
 }
 
 /** The command `sealpost`, for Node. */

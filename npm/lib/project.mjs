@@ -2,11 +2,11 @@
 // is needed for it: the compiler is Wasm.
 import { hash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { join, relative, resolve, sep } from 'node:path';
 import { runInNewContext } from 'node:vm';
 import { generatedScript, generatedTypes } from './generated.mjs';
-import { buildDir, installed, programDir, project } from './paths.mjs';
+import { program } from './parser.mjs';
+import { buildDir, installed, project } from './paths.mjs';
 import { Failure, say } from './say.mjs';
 
 /** How long a folder must be quiet before it is compiled: editors write a file in several steps. */
@@ -28,7 +28,6 @@ export class SealpostDatabase extends DurableObject {}
 
 /** Compiles a folder: `{ families, templates, types, previews, warnings }`. Its mistakes are one `Failure` that names file, line and cure of each. */
 export function compileProject(folder = project) {
-  const { compileProject: compile } = createRequire(import.meta.url)(join(programDir, 'index.js'));
   const read = (path) => {
     try {
       return readFileSync(join(folder, path));
@@ -38,7 +37,7 @@ export function compileProject(folder = project) {
   };
   let compiled;
   try {
-    compiled = JSON.parse(compile(read, filesIn(join(folder, 'templates'))));
+    compiled = JSON.parse(program().compileProject(read, filesIn(join(folder, 'templates'))));
   } catch (error) {
     if (typeof error === 'string') throw new Failure(error);
     throw error;

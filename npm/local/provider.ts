@@ -1,13 +1,30 @@
 // The provider model behind a port. Its rules are the ones that the simulation runs, compiled to Wasm.
-import { pathToFileURL } from 'node:url';
-import { bundle } from '../lib/paths.mjs';
+import { program } from '../lib/parser.mjs';
+import { importBundle } from '../lib/paths.mjs';
 import { bodyOf, serve, type Running } from './serve.ts';
 import { Inbox } from './inbox/index.ts';
 import type { Change } from './inbox/store.ts';
 import type { MimeProviders } from './mime/index.ts';
 import { Preview } from './preview.ts';
-import { type Ask, program } from './program.ts';
 import { answerSite, isForSite } from './site.ts';
+
+interface Answer {
+  /** Nothing where the connection is to be closed without an answer. */
+  status: number | undefined;
+  /** Names and values in turn. */
+  headers: string[];
+  /** The next piece of the body; nothing at its end. */
+  piece(): Promise<Uint8Array | undefined>;
+  free(): void;
+}
+
+/** One request to the provider model. There is no `status` where the answer broke off, and no `json` where it is none. */
+export type Ask = (method: string, path: string, headers?: string[], body?: string) => Promise<{ status?: number; json?: unknown }>;
+
+interface Provider {
+  respond(method: string, url: string, headers: string[], body: Uint8Array): Promise<Answer>;
+  takeChange(): string | undefined;
+}
 
 export interface Options {
   listen: string;
@@ -30,7 +47,7 @@ export interface RunningProvider extends Running {
 
 /** Starts it. */
 export async function startProvider({ listen, ratePerSecond, latencyMs, exampleDomains, file, project }: Options): Promise<RunningProvider> {
-  const provider = new (program().Provider)(ratePerSecond, latencyMs, exampleDomains);
+  const provider: Provider = new (program().Provider)(ratePerSecond, latencyMs, exampleDomains);
   const ask: Ask = async (method, path, headers = [], body = '') => {
     const answer = await provider.respond(method, path, headers, Buffer.from(body));
     if (method === 'POST') inbox.keepUp();
@@ -48,7 +65,7 @@ export async function startProvider({ listen, ratePerSecond, latencyMs, exampleD
   };
   let mime: MimeProviders | undefined;
   const loadMime = async (): Promise<MimeProviders> => {
-    const loaded = (await import(pathToFileURL(bundle('mime')).href)) as { MimeProviders: typeof MimeProviders };
+    const loaded = (await importBundle('mime')) as { MimeProviders: typeof MimeProviders };
     mime ??= new loaded.MimeProviders(ask);
     return mime;
   };

@@ -6,7 +6,7 @@
 import { randomUUID } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Change } from '../inbox/store.ts';
-import type { Ask } from '../program.ts';
+import type { Ask } from '../provider.ts';
 import type { Running } from '../serve.ts';
 import { type Outcome, type Recipients, requestOf } from './request.ts';
 import { respondAsSes, type SesCall } from './ses.ts';
