@@ -1,8 +1,10 @@
 // A part of the local stack: a program with children of its own, started in its own process group, watched, and ended
 // with everything it started.
+import { once } from 'node:events';
 import { createWriteStream, mkdirSync, readFileSync, readdirSync, statSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { dirname } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import { lastError, markedErrors } from './cause.mjs';
 import { isWindows, sendSignal, spawnGroup } from './processes.mjs';
 import { Failure } from './say.mjs';
@@ -52,7 +54,8 @@ export class Part {
     this.logPath = logPath;
     this.tail = '';
     mkdirSync(dirname(logPath), { recursive: true });
-    const log = createWriteStream(logPath, { flags: tooLong(logPath) ? 'w' : 'a' });
+    const isTooLong = statSync(logPath, { throwIfNoEntry: false })?.size > LOG_BYTES_MAX;
+    const log = createWriteStream(logPath, { flags: isTooLong ? 'w' : 'a' });
     /** Resolves with a sentence once the program has ended, for whatever reason but `restart`. */
     this.ended = new Promise((resolve) => {
       this.#start = () => {
@@ -91,7 +94,7 @@ export class Part {
   async ready(check, timeoutMs) {
     const deadline = Date.now() + timeoutMs;
     for (;;) {
-      if (this.how) throw new Failure(`${this.obituary()}`);
+      if (this.how) throw new Failure(this.obituary());
       if (await check()) {
         this.starting = false;
         return this;
@@ -156,21 +159,11 @@ export function groupLives(pid) {
   });
 }
 
-function tooLong(path) {
-  return (statSync(path, { throwIfNoEntry: false })?.size ?? 0) > LOG_BYTES_MAX;
-}
-
 /** Fails unless a port of 127.0.0.1 can be listened on. `variable` is the setting that chooses another. */
 export async function ensureFreePort(port, what, variable) {
-  const busy = await new Promise((resolve) => {
-    const server = createServer();
-    server.once('error', (error) => resolve(error.code));
-    server.listen(port, '127.0.0.1', () => server.close(() => resolve(undefined)));
+  const server = createServer().listen(port, '127.0.0.1');
+  await once(server, 'listening').catch(({ code }) => {
+    throw new Failure(`Port ${port} for the ${what} is taken (${code}): end what uses it, or choose another with ${variable}=PORT.`);
   });
-  if (busy) throw new Failure(`Port ${port} for the ${what} is taken (${busy}): end what uses it, or choose another with ${variable}=PORT.`);
-}
-
-/** Resolves after `ms` milliseconds. */
-export function delay(ms) {
-  return new Promise((resolve) => setTimeout(resolve, ms));
+  await once(server.close(), 'close');
 }

@@ -1,5 +1,5 @@
 // `.sealpost/dev.json`: the face that other programs read, there exactly while the stack is up.
-import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { sendSignal } from './processes.mjs';
 import { Failure } from './say.mjs';
@@ -50,10 +50,8 @@ export async function isUp(home) {
 
 /** What dev.json has; nothing where no stack is up. */
 export function readRecord(home) {
-  const path = join(home, 'dev.json');
-  if (!existsSync(path)) return undefined;
   try {
-    return JSON.parse(readFileSync(path, 'utf8'));
+    return JSON.parse(readFileSync(join(home, 'dev.json'), 'utf8'));
   } catch {
     return undefined;
   }

@@ -1,5 +1,5 @@
 // The secrets of a local stack: random on its first start, kept beside its database, never in the tree.
-import { createHash, randomBytes } from 'node:crypto';
+import { hash, randomBytes } from 'node:crypto';
 import { chmodSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Failure } from './say.mjs';
@@ -37,20 +37,20 @@ export function loadTokens(home) {
 
 /** A secret that signs the requests of a webhook. */
 export function newSigningSecret() {
-  return `whsec_${randomBytes(SECRET_BYTES).toString('base64')}`;
+  return `whsec_${random('base64')}`;
 }
 
 /** All secrets of a stack, made anew. */
 export function newSecrets() {
   return {
-    producerToken: `producer_${randomBytes(SECRET_BYTES).toString('base64url')}`,
-    operatorToken: `operator_${randomBytes(SECRET_BYTES).toString('base64url')}`,
+    producerToken: `producer_${random('base64url')}`,
+    operatorToken: `operator_${random('base64url')}`,
     webhookSecret: newSigningSecret(),
     appWebhookSecret: newSigningSecret(),
-    keySecret: randomBytes(SECRET_BYTES).toString('base64'),
-    recipientSecret: randomBytes(SECRET_BYTES).toString('base64'),
-    databaseToken: `database_${randomBytes(SECRET_BYTES).toString('base64url')}`,
-    providerKey: `re_${randomBytes(SECRET_BYTES).toString('hex')}`,
+    keySecret: random('base64'),
+    recipientSecret: random('base64'),
+    databaseToken: `database_${random('base64url')}`,
+    providerKey: `re_${random('hex')}`,
   };
 }
 
@@ -61,14 +61,14 @@ export function secretBindings(secrets) {
     RESEND_API_KEY: secrets.providerKey,
     // The provider model lets the same key read.
     RESEND_READ_KEY: secrets.providerKey,
-    PRODUCER_TOKENS: sha256Hex(secrets.producerToken),
-    OPERATOR_TOKENS: sha256Hex(secrets.operatorToken),
+    PRODUCER_TOKENS: hash('sha256', secrets.producerToken),
+    OPERATOR_TOKENS: hash('sha256', secrets.operatorToken),
     KEY_SECRETS: `k1:${secrets.keySecret}`,
     RECIPIENT_SECRET: secrets.recipientSecret,
     WEBHOOK_SECRETS: secrets.webhookSecret,
   };
 }
 
-function sha256Hex(text) {
-  return createHash('sha256').update(text).digest('hex');
+function random(encoding) {
+  return randomBytes(SECRET_BYTES).toString(encoding);
 }

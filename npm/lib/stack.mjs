@@ -1,4 +1,5 @@
 // The parts of a local stack, for `npm start` and for the end-to-end tests alike.
+import { once } from 'node:events';
 import { rmSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
@@ -98,7 +99,7 @@ export function forgetWorker(home) {
 
 /** Waits until a Worker that is starting answers. */
 export function workerReady(part) {
-  return readyOrStopped(part, () => answers(`${part.url}/health`), WORKER_READY_MS);
+  return readyOrStopped(part, () => succeeds(exchange(`${part.url}/health`, { timeoutMs: ANSWER_MS })), WORKER_READY_MS);
 }
 
 /** Resolves with whether the running Worker comes to have the settings of this stamp, and the project as it was last compiled. */
@@ -158,21 +159,10 @@ async function readyOrStopped(part, check, timeoutMs) {
 
 /** Whether something takes connections at a port. */
 export function listens(port) {
-  return new Promise((resolve) => {
-    const socket = connect(port, '127.0.0.1');
-    socket.once('connect', () => {
-      socket.destroy();
-      resolve(true);
-    });
-    socket.once('error', () => resolve(false));
-  });
+  const socket = connect(port, '127.0.0.1');
+  return succeeds(once(socket, 'connect').then(() => socket.destroy()));
 }
 
-async function answers(url) {
-  try {
-    await exchange(url, { timeoutMs: ANSWER_MS });
-    return true;
-  } catch {
-    return false;
-  }
+function succeeds(promise) {
+  return promise.then(() => true, () => false);
 }

@@ -3,7 +3,7 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { delay } from '../../npm/lib/part.mjs';
+import { setTimeout as delay } from 'node:timers/promises';
 import { buildDir, root } from '../../npm/lib/paths.mjs';
 import { loadSecrets } from '../../npm/lib/secrets.mjs';
 import { readSettings, workerVariables } from '../../npm/lib/settings.mjs';
