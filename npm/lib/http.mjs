@@ -3,7 +3,7 @@
 // ever, past every deadline of their own. `wrangler dev` compresses what it answers to `fetch`.
 import { request as http } from 'node:http';
 import { request as https } from 'node:https';
-import { BOT_CHALLENGE, withAgent } from './network.mjs';
+import { BOT_CHALLENGE, codedError, withAgent } from './network.mjs';
 
 /**
  * Sends one request on a connection of its own, and returns `{ status, headers, bytes, text }` when the whole answer is there;
@@ -14,13 +14,13 @@ export function exchange(url, { method = 'GET', headers = {}, body, timeoutMs, b
   const request = url.startsWith('https:') ? https : http;
   return withAgent(url, (agent) => new Promise((resolve, reject) => {
     const sent = request(url, { method, headers, agent }, (answer) => {
-      if (answer.headers['cf-mitigated'] === 'challenge') return fail(Object.assign(new Error(BOT_CHALLENGE), { code: BOT_CHALLENGE }));
+      if (answer.headers['cf-mitigated'] === 'challenge') return fail(codedError(BOT_CHALLENGE));
       const parts = [];
       let length = 0;
       answer.on('data', (part) => {
         parts.push(part);
         length += part.length;
-        if (length > bytesMax) fail(Object.assign(new Error(`an answer of more than ${bytesMax} bytes`), { code: 'TOO_LONG' }));
+        if (length > bytesMax) fail(codedError('TOO_LONG', `an answer of more than ${bytesMax} bytes`));
       });
       answer.on('error', fail);
       answer.on('end', () => {
@@ -30,10 +30,7 @@ export function exchange(url, { method = 'GET', headers = {}, body, timeoutMs, b
         resolve({ status: answer.statusCode, headers: new Headers(told), bytes, text: bytes.toString('utf8') });
       });
     });
-    const timer = setTimeout(() => {
-      const error = new Error(`no whole answer within ${timeoutMs / 1000} s`);
-      fail(Object.assign(error, { code: 'TIMED_OUT' }));
-    }, timeoutMs);
+    const timer = setTimeout(() => fail(codedError('TIMED_OUT', `no whole answer within ${timeoutMs / 1000} s`)), timeoutMs);
     function fail(error) {
       clearTimeout(timer);
       sent.destroy();

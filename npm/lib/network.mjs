@@ -11,6 +11,9 @@ const THROUGH_PROXY = ' through the proxy in ';
 
 const THIS_MACHINE = /^(127(\.\d+){3}|0\.0\.0\.0|\[::1?\]|(.+\.)?localhost\.?)$/;
 
+/** An error with a `code`, as Node's own network errors have. @param {string} code */
+export const codedError = (code, message = code) => Object.assign(new Error(message), { code });
+
 /**
  * Returns the name of the environment variable that holds the proxy for this URL, if any. The rules are wrangler's, so
  * that both programs use the same route. Node's own rules differ: they send requests for this machine to the proxy, and
@@ -47,8 +50,7 @@ export async function withAgent(url, send) {
     const { code, statusCode } = /** @type {{ code?: string, statusCode?: number }} */ (error);
     // A challenge or an oversized response has come through the proxy, so the proxy is not at fault.
     if (code === BOT_CHALLENGE || code === 'TOO_LONG') throw error;
-    const description = `${statusCode ? `status ${statusCode}` : (code ?? 'no response')}${THROUGH_PROXY}${variable}`;
-    throw Object.assign(new Error(description), { code: description });
+    throw codedError(`${statusCode ? `status ${statusCode}` : (code ?? 'no response')}${THROUGH_PROXY}${variable}`);
   }
 }
 

@@ -60,10 +60,12 @@ export function filesIn(folder, depth = 0) {
  */
 export function writeProject({ families, templates, types }, folder = buildDir) {
   mkdirSync(folder, { recursive: true });
-  if (installed) writeChanged(join(project, 'sealpost.d.ts'), generatedTypes(declarations(types)));
-  if (installed) writeChanged(join(folder, 'index.d.ts'), generatedTypes(WORKER_TYPES));
-  // A bundler follows the nearest package.json. With the app's `"sideEffects": false`, it would drop project.js.
-  if (installed) writeChanged(join(folder, 'package.json'), '{}\n');
+  if (installed) {
+    writeChanged(join(project, 'sealpost.d.ts'), generatedTypes(declarations(types)));
+    writeChanged(join(folder, 'index.d.ts'), generatedTypes(WORKER_TYPES));
+    // A bundler follows the nearest package.json. With the app's `"sideEffects": false`, it would drop project.js.
+    writeChanged(join(folder, 'package.json'), '{}\n');
+  }
   const wasm = join(folder, 'index_bg.wasm');
   const stamp = hash('sha256', JSON.stringify([existsSync(wasm) && hash('sha256', readFileSync(wasm)), families, templates]));
   return writeChanged(join(folder, 'project.js'), generatedScript(`globalThis.sealpost = ${JSON.stringify({ families, templates, stamp })};\n`));

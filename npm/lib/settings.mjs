@@ -37,6 +37,7 @@ export function readSettings(env = process.env) {
   if ([workerPort, providerPort].includes(appPort)) {
     throw new Failure(`SEALPOST_APP_PORT must be a port of its own: the app has ${appPort}, so choose another ${appPort === workerPort ? 'SEALPOST_PORT' : 'SEALPOST_PROVIDER_PORT'}.`);
   }
+  const urlOf = (port) => `http://127.0.0.1:${port}`;
   return {
     workerPort,
     databasePort,
@@ -45,14 +46,14 @@ export function readSettings(env = process.env) {
     smtpPort: smtpPort(env) ?? 0,
     tickMs: number(env, 'SEALPOST_TICK_MS', TICK_MS_DEFAULT, 100, 3_600_000),
     databaseLatencyMs: number(env, 'SEALPOST_DB_LATENCY_MS', 0, 0, 10_000),
-    workerUrl: `http://127.0.0.1:${workerPort}`,
-    receiptsUrl: `http://127.0.0.1:${workerPort}/v1/receipts/resend`,
-    databaseUrl: `http://127.0.0.1:${databasePort}`,
-    providerUrl: `http://127.0.0.1:${providerPort}`,
-    inboxUrl: `http://127.0.0.1:${providerPort}/`,
-    appUrl: `http://127.0.0.1:${appPort}/`,
+    workerUrl: urlOf(workerPort),
+    receiptsUrl: `${urlOf(workerPort)}/v1/receipts/resend`,
+    databaseUrl: urlOf(databasePort),
+    providerUrl: urlOf(providerPort),
+    inboxUrl: `${urlOf(providerPort)}/`,
+    appUrl: `${urlOf(appPort)}/`,
     // Pages of a server on the example app's port may send forms by themselves.
-    formOrigins: env.SEALPOST_FORM_ORIGINS || `http://127.0.0.1:${appPort},http://localhost:${appPort}`,
+    formOrigins: env.SEALPOST_FORM_ORIGINS || `${urlOf(appPort)},http://localhost:${appPort}`,
     webhookUrl: env.SEALPOST_WEBHOOK_URL,
   };
 }
@@ -137,7 +138,7 @@ export function holdersOf(settings) {
 
 function number(env, name, standard, least, most) {
   const text = env[name];
-  if (text === undefined || text === '') return standard;
+  if (!text) return standard;
   const value = Number(text);
   if (!Number.isInteger(value) || value < least || value > most) {
     throw new Failure(`${name} must be a whole number from ${least} to ${most}, not "${text}".`);

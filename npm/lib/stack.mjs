@@ -12,7 +12,7 @@ import { Machine, sealpost } from './machine.mjs';
 import { pinnedNode, sealpostCommand } from './paths.mjs';
 import { projectStamp } from './project.mjs';
 import { Failure } from './say.mjs';
-import { prepareLocalConfig, registryOf, writeEnvFile, wranglerDevArguments, wranglerEnv } from './wrangler.mjs';
+import { prepareLocalConfig, registryOf, writeEnvFile, wranglerEnv, wranglerProgram } from './wrangler.mjs';
 
 /** A server listens within a second; a loaded machine may take many. */
 const SERVER_READY_MS = 20_000;
@@ -28,11 +28,11 @@ const RELOAD_POLL_MS = 100;
 const ANSWER_MS = 5_000;
 
 /** The path on which the local runtime, Miniflare, fires the schedule. */
-export const SCHEDULE_PATH = '/cdn-cgi/local/scheduled?cron=*+*+*+*+*&format=json';
+const SCHEDULE_PATH = '/cdn-cgi/local/scheduled?cron=*+*+*+*+*&format=json';
 
 /** Starts the development database on a file, and resolves with it when it listens at its `url`. Port 0 takes a free one. */
-export async function startDatabase({ home, port = 0, latencyMs = 0, file = join(home, 'outbox.db') }) {
-  return startServer('database', { home, port }, ['--file', file, '--latency-ms', String(latencyMs)]);
+export async function startDatabase({ home, port = 0, latencyMs = 0 }) {
+  return startServer('database', { home, port }, ['--file', join(home, 'outbox.db'), '--latency-ms', String(latencyMs)]);
 }
 
 /** Brings a database up to date, and says what was done. Its address may be a `libsql://` one; a local one needs no token. */
@@ -82,7 +82,20 @@ export async function startWorker({ home, port, variables, tables }) {
   const part = new Part({
     name: 'worker',
     program: pinnedNode,
-    args: wranglerDevArguments({ configPath, envPath, home, port }),
+    args: [
+      wranglerProgram,
+      'dev',
+      // Whichever binding says `remote = true`.
+      '--local',
+      ...['--config', configPath],
+      ...['--env-file', envPath],
+      ...['--persist-to', join(home, 'wrangler-state')],
+      ...['--ip', '127.0.0.1'],
+      ...['--port', String(port)],
+      ...['--inspector-port', '0'],
+      ...['--show-interactive-dev-session', 'false'],
+      ...['--env', ''],
+    ],
     // With its explorer, that of the app's dev server would show this Worker's database. With other values of the last two,
     // wrangler would let the shell's variables win, or ignore the env file.
     env: { ...wranglerEnv(home), X_LOCAL_EXPLORER: 'false', CLOUDFLARE_INCLUDE_PROCESS_ENV: 'false', CLOUDFLARE_LOAD_DEV_VARS_FROM_DOT_ENV: 'true' },

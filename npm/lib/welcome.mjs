@@ -25,28 +25,28 @@ export function printWelcome(settings, secrets) {
       },
     ],
   };
-  say('');
-  for (const line of addressLines(settings, secrets)) say(line);
-  say('Send a mail:');
-  say('');
-  say(`curl -sS ${settings.workerUrl}/v1/intents \\`);
-  say(`  -H 'authorization: Bearer ${secrets.producerToken}' \\`);
-  say("  -H 'content-type: application/json' \\");
-  say(`  -d '${JSON.stringify(intent)}'`);
-  say('');
-  say(`A moment later \`${installed ? 'npx sealpost' : 'node scripts/sealpost.mjs'} intent ID\` says ${settings.smtpUrl ? 'what became of it' : 'that it was delivered'}.`);
-  say("Or give these two settings to an app that uses Resend's SDK:");
-  say('');
-  say(`RESEND_BASE_URL=${settings.workerUrl}`);
-  say(`RESEND_API_KEY=${secrets.producerToken}`);
-  say('');
+  say(`
+${addressLines(settings, secrets).join('\n')}
+Send a mail:
+
+curl -sS ${settings.workerUrl}/v1/intents \\
+  -H 'authorization: Bearer ${secrets.producerToken}' \\
+  -H 'content-type: application/json' \\
+  -d '${JSON.stringify(intent)}'
+
+A moment later \`${installed ? 'npx sealpost' : 'node scripts/sealpost.mjs'} intent ID\` says ${settings.smtpUrl ? 'what became of it' : 'that it was delivered'}.
+Or give these two settings to an app that uses Resend's SDK:
+
+RESEND_BASE_URL=${settings.workerUrl}
+RESEND_API_KEY=${secrets.producerToken}
+`);
 }
 
 /** Prints where events are posted, and their secret. */
 export function printEndpoints(endpoints, secrets) {
   if (endpoints.length === 0) return;
-  say(`Events go to ${[...new Set(endpoints.map(({ url }) => url))].join(' and ')} (SEALPOST_WEBHOOK_URL changes that). The app verifies them with:`);
-  say('');
-  say(`SEALPOST_WEBHOOK_SECRET=${secrets.appWebhookSecret}`);
-  say('');
+  say(`Events go to ${[...new Set(endpoints.map(({ url }) => url))].join(' and ')} (SEALPOST_WEBHOOK_URL changes that). The app verifies them with:
+
+SEALPOST_WEBHOOK_SECRET=${secrets.appWebhookSecret}
+`);
 }

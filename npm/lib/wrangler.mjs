@@ -122,24 +122,6 @@ export function wranglerEnv(home) {
   };
 }
 
-/** The arguments of `wrangler dev` for one Worker part. */
-export function wranglerDevArguments({ configPath, envPath, home, port }) {
-  return [
-    wranglerProgram,
-    'dev',
-    // Whichever binding says `remote = true`.
-    '--local',
-    ...['--config', configPath],
-    ...['--env-file', envPath],
-    ...['--persist-to', join(home, 'wrangler-state')],
-    ...['--ip', '127.0.0.1'],
-    ...['--port', String(port)],
-    ...['--inspector-port', '0'],
-    ...['--show-interactive-dev-session', 'false'],
-    ...['--env', ''],
-  ];
-}
-
 /**
  * Returns the configuration of a local stack: wrangler.toml without the build command, because the stack built already, and with a
  * first module of its own, which this writes into `home`.
