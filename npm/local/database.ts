@@ -33,12 +33,14 @@ interface Counters {
   recent: { n: number; statements: number; firstSql: string | null }[];
 }
 
+const newCounters = (): Counters => ({ requests: 0, cursorRequests: 0, statements: 0, recent: [] });
+
 /** Starts it. */
 export async function startDatabase({ listen, file, latencyMs, token, engine }: Options): Promise<Running> {
   const faults = new Faults();
   let hrana = engine ?? new Hrana(file);
   let latency = latencyMs;
-  let counters: Counters = { requests: 0, cursorRequests: 0, statements: 0, recent: [] };
+  let counters = newCounters();
 
   const count = (texts: string[]): void => {
     counters.requests += 1;
@@ -84,8 +86,7 @@ export async function startDatabase({ listen, file, latencyMs, token, engine }: 
   const endpoints: Record<string, (order: any) => unknown> = {
     'GET /_/faults': () => faults.state(),
     'POST /_/faults': (order) => {
-      const error = faults.add(order);
-      if (error) throw new ProtocolError(error);
+      faults.add(order);
       return faults.state();
     },
     'DELETE /_/faults': () => {
@@ -94,7 +95,7 @@ export async function startDatabase({ listen, file, latencyMs, token, engine }: 
     },
     'POST /_/release': (order) => ({ released: faults.release(!order?.discard) }),
     'GET /_/counters': () => counters,
-    'POST /_/counters/reset': () => (counters = { requests: 0, cursorRequests: 0, statements: 0, recent: [] }),
+    'POST /_/counters/reset': () => (counters = newCounters()),
     'POST /_/latency': (order) => {
       if (!Number.isInteger(order?.ms) || order.ms < 0) throw new ProtocolError('expected {ms}');
       latency = order.ms;
@@ -103,7 +104,7 @@ export async function startDatabase({ listen, file, latencyMs, token, engine }: 
     'POST /_/reset': (order) => {
       faults.clear();
       faults.release(false);
-      counters = { requests: 0, cursorRequests: 0, statements: 0, recent: [] };
+      counters = newCounters();
       if (order?.data) {
         hrana.close({ empty: true });
         hrana = new Hrana(file);
@@ -122,7 +123,7 @@ export async function startDatabase({ listen, file, latencyMs, token, engine }: 
       return send(response, 401, 'application/json', '{"error":"Unauthorized: `The JWT is invalid`"}');
     }
     try {
-      if (/^POST \/v[23]\/pipeline$/.test(route)) return await pipeline(JSON.parse(body) as Pipeline, response);
+      if (isProtocol && route.endsWith('pipeline')) return await pipeline(JSON.parse(body) as Pipeline, response);
       if (route === 'POST /v3/cursor') {
         counters.cursorRequests += 1;
         const lines = await hrana.cursor(JSON.parse(body) as Cursor);

@@ -41,9 +41,10 @@ export class SqlError extends Error {
 export const BUSY = new SqlError('SQLITE_BUSY', 'SQLite error: database is locked');
 
 type Native = null | bigint | number | string | Buffer;
+type Arguments = Native[] | Record<string, Native>;
 
 interface Compiled {
-  statement: Database.Statement<[Native[] | Record<string, Native>]>;
+  statement: Database.Statement<[Arguments]>;
   cols: Result['cols'];
   /** Positions from 1, and names without their sign. */
   parameters: (number | string)[];
@@ -112,7 +113,7 @@ export class Connection {
     if (/;\s*[^\s;]/.test(code) && !/^\s*create\s+trigger\b/i.test(code)) {
       throw new SqlError('SQL_MANY_STATEMENTS', 'SQL string contains more than one statement');
     }
-    const statement = this.#engine.prepare<Native[] | Record<string, Native>>(sql) as Compiled['statement'];
+    const statement = this.#engine.prepare<[Arguments]>(sql);
     if (statement.reader) statement.raw().safeIntegers();
     const compiled = {
       statement,
@@ -148,7 +149,7 @@ function parametersOf(code: string): (number | string)[] {
 }
 
 /** The arguments as the engine takes them. It would take NULL for a missing one and pass over one too many. */
-function bound(parameters: (number | string)[], args: Value[], named: { name: string; value: Value }[]): Native[] | Record<string, Native> {
+function bound(parameters: (number | string)[], args: Value[], named: { name: string; value: Value }[]): Arguments {
   const byName = Object.fromEntries(named.map(({ name, value }) => [name.replace(/^[:@$]/, ''), toNative(value)]));
   const missing = parameters.find((parameter) => (typeof parameter === 'number' ? parameter > args.length : !(parameter in byName)));
   if (missing !== undefined) throw mismatch(`value for parameter ${missing} not found`);

@@ -1,5 +1,5 @@
 // Faults of the database on request: which pipelines they hit, and the place where held ones wait.
-import { beginsTransaction } from './hrana.ts';
+import { ProtocolError, beginsTransaction } from './hrana.ts';
 
 /** How many rules may stand at once. */
 const RULES_MAX = 100;
@@ -30,13 +30,11 @@ export class Faults {
     return { rules: this.#rules, held: this.#held.size };
   }
 
-  /** Adds one rule or a list of them, or returns what is wrong. */
-  add(order: unknown): string | undefined {
+  /** Adds one rule or a list of them. */
+  add(order: unknown): void {
     const rules = [order].flat().map(toRule);
-    if (rules.includes(undefined)) return 'expected one fault rule or an array of them: {kind, count, skip, match, ms}';
-    if (this.#rules.length + rules.length > RULES_MAX) return 'fault_rules_too_many';
-    this.#rules.push(...(rules as Rule[]));
-    return undefined;
+    if (this.#rules.length + rules.length > RULES_MAX) throw new ProtocolError('fault_rules_too_many');
+    this.#rules.push(...rules);
   }
 
   /** Forgets the rules. What is held stays held. */
@@ -80,10 +78,11 @@ export class Faults {
   }
 }
 
-function toRule(order: unknown): Rule | undefined {
-  if (typeof order !== 'object' || order === null) return undefined;
-  const { kind, count = 1, skip = 0, match, ms, ...unknown } = order as Partial<Rule>;
+function toRule(order: unknown): Rule {
+  const { kind, count = 1, skip = 0, match, ms, ...unknown } = (order ?? {}) as Partial<Rule>;
   const numbers = [count, skip, ms ?? 0].every(Number.isInteger) && count >= -1 && skip >= 0 && (ms ?? 0) >= 0;
-  if (!kind || !KINDS.includes(kind) || !numbers || !['string', 'undefined'].includes(typeof match) || Object.keys(unknown).length > 0) return undefined;
-  return { kind, count, skip, ...(match !== undefined && { match }), ...(ms !== undefined && { ms }), passed: 0, hits: 0, remaining: count };
+  if (!kind || !KINDS.includes(kind) || !numbers || !['string', 'undefined'].includes(typeof match) || Object.keys(unknown).length > 0) {
+    throw new ProtocolError('expected one fault rule or an array of them: {kind, count, skip, match, ms}');
+  }
+  return { kind, count, skip, match, ms, passed: 0, hits: 0, remaining: count };
 }

@@ -190,29 +190,24 @@ export class Hrana {
   }
 
   async #batch(stream: Stream, steps: Step[], busy: boolean): Promise<BatchResult> {
-    const results: (Result | null)[] = [];
-    const errors: (object | null)[] = [];
-    for (const { condition, stmt } of steps) {
-      let result: Result | null = null;
-      let error: object | null = null;
-      if (!condition || holds(condition, results, !stream.connection.inTransaction)) {
-        try {
-          result = await this.#execute(stream, stmt, busy);
-        } catch (caught) {
-          error = toBody(caught);
-        }
+    const results: (Result | null)[] = steps.map(() => null);
+    const errors: (object | null)[] = steps.map(() => null);
+    for (const [index, { condition, stmt }] of steps.entries()) {
+      if (condition && !holds(condition, results, !stream.connection.inTransaction)) continue;
+      try {
+        results[index] = await this.#execute(stream, stmt, busy);
+      } catch (error) {
+        errors[index] = toBody(error);
       }
-      results.push(result);
-      errors.push(error);
     }
     return { step_results: results, step_errors: errors, replication_index: null };
   }
 
-  #execute(stream: Stream, { args, named_args, ...text }: Stmt, busy: boolean): Promise<Result> {
-    const sql = textOf(text, stream.texts);
+  #execute(stream: Stream, stmt: Stmt, busy: boolean): Promise<Result> {
+    const sql = textOf(stmt, stream.texts);
     return this.#inTurn(stream, () => {
       if (busy && beginsTransaction(sql)) throw BUSY;
-      return stream.connection.run({ sql, args, named_args });
+      return stream.connection.run({ ...stmt, sql });
     }, !busy);
   }
 

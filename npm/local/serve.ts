@@ -1,4 +1,5 @@
 // A server over HTTP.
+import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
@@ -12,7 +13,7 @@ export interface Running {
 }
 
 /** Serves requests at an address such as 127.0.0.1:0, until it is closed. A handler that fails closes the connection. */
-export function serve(listen: string, handle: (request: IncomingMessage, response: ServerResponse) => Promise<unknown>): Promise<Running> {
+export async function serve(listen: string, handle: (request: IncomingMessage, response: ServerResponse) => Promise<unknown>): Promise<Running> {
   const server = createServer({ keepAliveTimeout: KEEP_ALIVE_MS }, (request, response) => {
     handle(request, response).catch((error: unknown) => {
       // A client that left while it was still asking is no news.
@@ -20,20 +21,15 @@ export function serve(listen: string, handle: (request: IncomingMessage, respons
       response.destroy();
     });
   });
-  return new Promise((resolve, reject) => {
-    server.once('error', reject);
-    const { hostname, port } = new URL(`tcp://${listen}`);
-    server.listen(Number(port), hostname.replace(/[[\]]/g, ''), () =>
-      resolve({
-        url: `http://${hostname}:${(server.address() as AddressInfo).port}`,
-        close: () =>
-          new Promise((closed) => {
-            server.close(() => closed());
-            server.closeAllConnections();
-          }),
-      }),
-    );
-  });
+  const { hostname, port } = new URL(`tcp://${listen}`);
+  await once(server.listen(Number(port), hostname.replace(/[[\]]/g, '')), 'listening');
+  return {
+    url: `http://${hostname}:${(server.address() as AddressInfo).port}`,
+    close: async () => {
+      server.close().closeAllConnections();
+      await once(server, 'close');
+    },
+  };
 }
 
 /** The whole body of a request. */
