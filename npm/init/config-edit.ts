@@ -17,20 +17,15 @@ export function withItem(path: string, text: string, keys: string[], item: Item)
   const expected = parseConfig(path, text);
   // `parseConfig` returns a string if the file cannot be parsed.
   if (changed === text || typeof expected === 'string') return undefined;
-  pushAt(expected, keys, item);
-  return isDeepStrictEqual(parseConfig(path, changed), expected) ? changed : undefined;
-}
-
-/** Adds the item to a parsed file, creating the missing tables and the list. */
-function pushAt(parsed: unknown, [key = '', ...innerKeys]: string[], item: Item): void {
-  const table = Object(parsed);
-  if (innerKeys.length > 0) {
-    table[key] ??= {};
-    pushAt(table[key], innerKeys, item);
-  } else {
-    table[key] ??= [];
-    if (Array.isArray(table[key])) table[key].push(item);
+  // Make the same edit in the parsed file, creating the missing tables and the list.
+  let value: unknown = expected;
+  for (const [depth, key] of keys.entries()) {
+    const table = Object(value);
+    table[key] ??= depth < keys.length - 1 ? {} : [];
+    value = table[key];
   }
+  if (Array.isArray(value)) value.push(item);
+  return isDeepStrictEqual(parseConfig(path, changed), expected) ? changed : undefined;
 }
 
 /**

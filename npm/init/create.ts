@@ -1,4 +1,5 @@
-// Creates the folder of a new Sealpost project for `sealpost init`, either on its own or inside an app.
+// Creates the folder of a new Sealpost project for `sealpost init`, either on its own or inside an app. It refuses to
+// write over existing files, or beside a Sealpost that the app already uses.
 //
 // A project's "home" is the folder with its secrets: normally its .sealpost/, unless SEALPOST_HOME names another. If an
 // app's dev server would serve that folder, the project gets an "outer home" under ~/.local/state/sealpost/.

@@ -1,5 +1,5 @@
-// Finds out an app's dependencies, installed packages and package manager, for `sealpost init` and the local stack. In
-// a monorepo, the folders above the app are searched too.
+// Finds out an app's dependencies, installed packages, package manager and test setup, for `sealpost init` and the
+// local stack. In a monorepo, the folders above the app are searched too.
 import { existsSync, globSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { firstIn, foldersAbove, isProject } from '../lib/folders.mjs';

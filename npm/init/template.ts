@@ -1,4 +1,5 @@
-// Generates the wrangler.toml that `sealpost init` writes, from the user's choices of database and provider.
+// Generates the wrangler.toml that `sealpost init` writes, from the user's choices of database and provider, and adds
+// environments to it for `sealpost init --env`.
 // tests/e2e/init.test.mjs compares the result with the repository's own wrangler.toml.
 import { crc32 } from 'node:zlib';
 import { Failure } from '../lib/say.mjs';
@@ -204,6 +205,8 @@ PERSONAL_DATA = "shown"`;
       ),
   );
 }
+
+// Each of the following texts begins with a line break, which leaves an empty line above its first table.
 
 const eventsTable = (appWorker: string): string => `
 # Tells the app what became of its mails.

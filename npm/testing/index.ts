@@ -13,7 +13,7 @@ import { findProject } from '../lib/folders.mjs';
 import { parseSettings } from '../lib/parser.mjs';
 import { serveClients } from './binding.ts';
 import { linksOf } from './links.ts';
-import { type AcceptedMail, oneAtATime, openMemory } from './memory.ts';
+import { type AcceptedMail, type Core, oneAtATime, openMemory } from './memory.ts';
 
 export interface TestSettings {
   /** The folder with wrangler.toml, families.toml and templates/; by default the current one, or its mail/. */
@@ -184,8 +184,6 @@ export function testBinding(settings: TestSettings = {}): TestBinding {
   if (process.env.VITEST) createTestClient(settings).catch(() => {});
   return serveClients(() => createTestClient(settings)) as TestBinding;
 }
-
-type Core = Awaited<ReturnType<typeof openMemory>>['core'];
 
 /** Passes a request to the core. `app` is the caller's name if it comes through a service binding. */
 async function respond(core: Core, request: Request, app: string | undefined): Promise<Response> {

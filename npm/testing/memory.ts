@@ -26,7 +26,7 @@ export interface AcceptedMail {
 }
 
 /** The running Worker, as the Wasm exports it. */
-interface Core {
+export interface Core {
   /**
    * Handles an HTTP request, and returns JSON with `status`, `headers` and `body`. The parameter `headers` alternates
    * names and values, and `boundApp` names an app that calls through a service binding.
@@ -66,7 +66,7 @@ const IN_MEMORY = {
 let installedProject: string | undefined;
 
 /** The functions that the Wasm calls in place of Cloudflare's platform. */
-export class Host {
+class Host {
   readonly secrets = newSecrets();
   /** The mails that the fake provider has accepted, each with the message id that it returned. */
   readonly accepted: (AcceptedMail & { messageId: string })[] = [];

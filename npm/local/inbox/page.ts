@@ -102,8 +102,10 @@ function mailboxes(list: string[]): Content {
 }
 
 function mailView(store: Store, url: URL, mail: Mail): Markup {
-  const { html: body, text } = store.body(mail);
-  const links = linksOf(body ?? '', text ?? '');
+  const stored = store.body(mail);
+  const body = stored.html ?? '';
+  const text = stored.text ?? '';
+  const links = linksOf(body, text);
   // The tabs that this mail has. `parts` renders each one, and `?part=` selects one.
   const labels = {
     ...(body && { html: 'HTML' }),
@@ -113,8 +115,8 @@ function mailView(store: Store, url: URL, mail: Mail): Markup {
     details: 'Details',
   };
   const parts = {
-    html: () => frame(url, mail, body ?? ''),
-    text: () => textWithLinks(text ?? ''),
+    html: () => frame(url, mail, body),
+    text: () => textWithLinks(text),
     source: () => html`<pre class="sheet">${body}</pre>`,
     links: () => html`<ol class="sheet links">${links.map((address) => html`<li>${externalLink(address)}</li>`)}</ol>`,
     details: () => details(mail, body, text),
@@ -129,7 +131,7 @@ ${definitionList(Object.entries(people).map(([name, list]) => [name, mailboxes(l
 ${mail.attachments && html`<ul class="files" aria-label="Files">${mail.attachments.map((file, index) => html`<li>${attachment(file, filesPath(mail) + index)}</li>`)}</ul>`}
 </div>
 <div class="tools">${selectorLinks(url, 'part', Object.entries(labels), 'tabs')}
-${part === 'html' && [viewSwitches(url, body ?? '', mail.id), selectorLinks(url, 'width', Object.entries({ desktop: 'Desktop', phone: 'Phone' }), 'choice wide')]}</div>
+${part === 'html' && [viewSwitches(url, body, mail.id), selectorLinks(url, 'width', Object.entries({ desktop: 'Desktop', phone: 'Phone' }), 'choice wide')]}</div>
 ${parts[part]()}`;
 }
 
@@ -150,7 +152,7 @@ function attachment(file: Attachment, path: string): Markup {
 ${isDisplayable && html`<a href="${path}?download" aria-label="Save ${file.filename}">Save</a>`}`;
 }
 
-function details(mail: Mail, body: string | null, text: string | null): Markup {
+function details(mail: Mail, body: string, text: string): Markup {
   const at = new Date(mail.acceptedAt);
   const kind = ({ contentType, contentId }: Attachment) =>
     [contentType ?? 'no type', contentId && `cid:${contentId}`].filter(Boolean).join(', ');
