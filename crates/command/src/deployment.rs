@@ -7,8 +7,8 @@ use anyhow::{Context as _, ensure};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::client::RESPONSE_BYTES_MAX;
 use super::host::{Host, Request};
+use super::invocation::RESPONSE_BYTES_MAX;
 use super::settings::Settings;
 use sealpost::api::secret_proof;
 use sealpost::mail::proof::keys::{KeyRing, Secret};

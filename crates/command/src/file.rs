@@ -26,7 +26,7 @@ pub(super) fn output() -> Arg {
 /// large one that response has only the size, and a second request fetches the bytes.
 pub(super) async fn download(invocation: &Invocation<'_, impl Host>, call: &Call) -> anyhow::Result<u8> {
     let path = invocation.matches.get_one::<String>(OUTPUT);
-    let mut response = invocation.client.request(call).await?;
+    let mut response = invocation.call(call).await?;
     let is_printable = path.is_none() && response.body.get(CONTENT).is_some_and(Value::is_string);
     if response.is_refused() || is_printable {
         return Ok(invocation.print_response(&response));
@@ -55,7 +55,6 @@ pub(super) async fn download(invocation: &Invocation<'_, impl Host>, call: &Call
 
 async fn fetch_large_file(invocation: &Invocation<'_, impl Host>, call: &Call, size: u64) -> anyhow::Result<Vec<u8>> {
     let reply = invocation
-        .client
         .exchange(call, "application/octet-stream", size.try_into()?)
         .await?;
     anyhow::ensure!(

@@ -3,7 +3,6 @@
 
 mod args;
 mod audit;
-mod client;
 mod command_line;
 mod deployment;
 mod exit;
@@ -12,11 +11,10 @@ mod groups;
 mod host;
 mod invocation;
 mod layout;
-mod members;
 mod migrate;
 mod operate;
+mod response;
 mod restored;
-mod send;
 mod settings;
 mod show;
 mod tools;

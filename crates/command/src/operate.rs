@@ -8,13 +8,11 @@ use core::time::Duration;
 use clap::ArgMatches;
 use serde_json::{Map, Value};
 
-use super::client::{Client, Response};
 use super::command_line::{DRY, JSON, WATCH, YES};
 use super::exit::{DONE, NO_EFFECT, NOT_CONFIRMED};
 use super::host::{Host, Stream};
-use super::invocation::Invocation;
-use super::members::list;
-use super::send::{Outcome, send};
+use super::invocation::{Invocation, Outcome};
+use super::response::{Response, list};
 use super::tools::URL;
 use super::{audit, command_line, file, restored, settings, undo};
 use sealpost::operate::catalogue::{DRY_RUN, Effect, Operation};
@@ -27,13 +25,9 @@ const CLEAR_SCREEN: &str = "\x1b[H\x1b[2J";
 /// # Errors
 /// The Worker cannot be reached, or the response does not come from Sealpost.
 pub(super) async fn run(host: &impl Host, operation: &Operation, matches: &ArgMatches) -> anyhow::Result<u8> {
-    let client = Client {
-        host,
-        settings: settings::read(host, matches).await?,
-    };
     let invocation = &Invocation {
         host,
-        client,
+        settings: settings::read(host, matches).await?,
         operation,
         matches,
     };
@@ -96,7 +90,7 @@ async fn change(invocation: &Invocation<'_, impl Host>, arguments: &Map<String, 
             return Ok(NOT_CONFIRMED);
         }
     }
-    let Outcome::Responded(mut response) = send(invocation, arguments).await? else {
+    let Outcome::Responded(mut response) = invocation.send_change(arguments).await? else {
         host.print_status("it was carried out; the response to it was lost. `sealpost audit` shows what it did.");
         return Ok(DONE);
     };

@@ -14,9 +14,8 @@ use super::args::{flag, option};
 use super::command_line::{DRY, YES};
 use super::exit::{DONE, NO_EFFECT, NOT_CONFIRMED};
 use super::host::Host;
-use super::invocation::Invocation;
-use super::members::{list, text};
-use super::send::{Outcome, send};
+use super::invocation::{Invocation, Outcome};
+use super::response::{list, text};
 use sealpost::operate::catalogue::Operation;
 
 /// Both the name of the flag and the `cause` of the mails that it selects.
@@ -59,7 +58,7 @@ pub(super) async fn resolve(
     let (mut ids, mut families) = (Vec::new(), BTreeMap::<String, usize>::new());
     let mut query = Map::from_iter([("limit".to_owned(), PAGE_MAILS.into())]);
     loop {
-        let page = invocation.client.request(&list_unknown.call(&query)?).await?;
+        let page = invocation.call(&list_unknown.call(&query)?).await?;
         if page.is_refused() {
             return Ok(invocation.print_response(&page));
         }
@@ -102,10 +101,10 @@ async fn resolve_each(
             invocation.host.print_status(&format!("{index} of {} mails", ids.len()));
         }
         arguments.insert(ID.to_owned(), id.as_str().into());
-        match send(invocation, &arguments).await? {
-            // A conflict concerns only this mail, so continue. Any other refusal would apply to the remaining mails
-            // too.
-            Outcome::Responded(response) if response.is_conflict() => {
+        match invocation.send_change(&arguments).await? {
+            // A conflict with the mail's state concerns only this mail, so continue. Any other refusal would apply to
+            // the remaining mails too.
+            Outcome::Responded(response) if response.status == 409 => {
                 refused.push(json!({ "id": id, "refused": response.body.get("code") }));
             }
             Outcome::Responded(response) if response.is_refused() => {

@@ -9,13 +9,11 @@ use std::collections::BTreeMap;
 use anyhow::Context as _;
 use serde_json::{Map, Value, json};
 
-use super::client::Response;
 use super::command_line::{DRY, YES};
 use super::exit::{DONE, NO_EFFECT, NOT_CONFIRMED};
 use super::host::Host;
-use super::invocation::Invocation;
-use super::members::{list, text};
-use super::send::{Outcome, send};
+use super::invocation::{Invocation, Outcome};
+use super::response::{Response, list, text};
 use sealpost::operate::catalogue::DRY_RUN;
 
 /// Progress is printed each time this many mails are done.
@@ -61,7 +59,8 @@ async fn all_pages(
     arguments.insert(DRY_RUN.to_owned(), is_dry_run.into());
     let (mut mails, mut reasons) = (0_usize, BTreeMap::<String, usize>::new());
     loop {
-        let sent = send(invocation, &arguments)
+        let sent = invocation
+            .send_change(&arguments)
             .await
             .context("it is safe to run this command again")?;
         let Outcome::Responded(mut page) = sent else {

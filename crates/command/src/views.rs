@@ -3,7 +3,7 @@
 
 use serde_json::{Map, Value, json};
 
-use super::members::list;
+use super::response::list;
 use sealpost::operate::catalogue::Operation;
 
 /// Returns the part of an operation's response that is printed.

@@ -1,0 +1,31 @@
+//! The Worker's JSON responses, and functions to read their members.
+
+use serde_json::Value;
+
+/// The Worker's JSON response, with a status below 500.
+pub(super) struct Response {
+    pub(super) status: u16,
+    pub(super) body: Value,
+}
+
+impl Response {
+    /// Whether the Worker refused the request, so that nothing was changed.
+    pub(super) fn is_refused(&self) -> bool {
+        (400..500).contains(&self.status)
+    }
+
+    /// The value to send as `after` for a list's next page; `None` on the last page.
+    pub(super) fn next_cursor(&self) -> Option<Value> {
+        self.body.get("next").filter(|next| !next.is_null()).cloned()
+    }
+}
+
+/// Returns a member's text. It is empty if the member is missing or has another type.
+pub(super) fn text<'a>(object: &'a Value, name: &str) -> &'a str {
+    object.get(name).and_then(Value::as_str).unwrap_or_default()
+}
+
+/// Returns a member's entries. There are none if the member is missing or has another type.
+pub(super) fn list<'a>(object: &'a Value, name: &str) -> impl Iterator<Item = &'a Value> {
+    object.get(name).and_then(Value::as_array).into_iter().flatten()
+}
