@@ -128,16 +128,12 @@ fn with_special_arguments(command: Command) -> Command {
 fn kebab_case(name: &str) -> String {
     let mut kebab_case = String::new();
     for letter in name.chars() {
-        match letter {
-            '_' => kebab_case.push('-'),
-            'A'..='Z' => {
-                kebab_case.push('-');
-                kebab_case.push(letter.to_ascii_lowercase());
-            }
-            _ => kebab_case.push(letter),
+        if letter.is_ascii_uppercase() {
+            kebab_case.push('-');
         }
+        kebab_case.push(letter.to_ascii_lowercase());
     }
-    kebab_case
+    kebab_case.replace('_', "-")
 }
 
 fn arg(operation: &'static Operation, argument: &'static Argument) -> Arg {

@@ -8,6 +8,7 @@ use serde_json::Value;
 
 use super::args::option;
 use super::command_line::JSON;
+use super::exit::DONE;
 use super::host::Host;
 use super::invocation::Invocation;
 use sealpost::operate::catalogue::Call;
@@ -36,31 +37,25 @@ pub(super) async fn download(invocation: &Invocation<'_, impl Host>, call: &Call
         STANDARD.decode(content).ok().context(UNEXPECTED_FORMAT)?
     } else {
         let size = members.get("bytes").and_then(Value::as_u64).unwrap_or_default();
-        fetch_large_file(invocation, call, size).await?
+        let reply = invocation
+            .exchange(call, "application/octet-stream", size.try_into()?)
+            .await?;
+        anyhow::ensure!(
+            reply.status == 200 && u64::try_from(reply.body.len()) == Ok(size),
+            "the Worker did not give the file ({}): R2 has lost it or failed, or the Worker is older than this command",
+            reply.status
+        );
+        reply.body
     };
     if let Some(path) = path {
         invocation.host.save(path, &bytes).map_err(anyhow::Error::msg)?;
-        return Ok(invocation.print_response(&response));
+    } else if invocation.has_flag(JSON) {
+        members.insert(CONTENT.to_owned(), STANDARD.encode(&bytes).into());
+    } else {
+        // The content is printed separately, because it is too long for the table of fields.
+        invocation.print_body(&response.body);
+        invocation.host.print_line(&STANDARD.encode(&bytes));
+        return Ok(DONE);
     }
-    let base64 = STANDARD.encode(&bytes);
-    if invocation.has_flag(JSON) {
-        members.insert(CONTENT.to_owned(), base64.into());
-        return Ok(invocation.print_response(&response));
-    }
-    // The content is printed separately, because it is too long for the table of fields.
-    let code = invocation.print_response(&response);
-    invocation.host.print_line(&base64);
-    Ok(code)
-}
-
-async fn fetch_large_file(invocation: &Invocation<'_, impl Host>, call: &Call, size: u64) -> anyhow::Result<Vec<u8>> {
-    let reply = invocation
-        .exchange(call, "application/octet-stream", size.try_into()?)
-        .await?;
-    anyhow::ensure!(
-        reply.status == 200 && u64::try_from(reply.body.len()) == Ok(size),
-        "the Worker did not give the file ({}): R2 has lost it or failed, or the Worker is older than this command",
-        reply.status
-    );
-    Ok(reply.body)
+    Ok(invocation.print_response(&response))
 }

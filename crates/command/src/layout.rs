@@ -1,8 +1,6 @@
 //! Lays out the fields of a response for the terminal, as a table or as `label  value` lines. Only prose is wrapped, so
 //! that ids and hashes can be copied in one piece.
 
-use std::collections::HashSet;
-
 use comfy_table::presets::NOTHING;
 use comfy_table::{ContentArrangement, Table};
 
@@ -45,10 +43,9 @@ pub(super) fn label(name: &str) -> String {
 }
 
 fn table(entries: &[Vec<Field>]) -> Table {
-    let mut seen = HashSet::new();
-    let all = entries.iter().flatten().map(|(name, _)| name.as_str());
-    let mut names: Vec<&str> = all.filter(|name| seen.insert(*name)).collect();
+    let mut names: Vec<&str> = entries.iter().flatten().map(|(name, _)| name.as_str()).collect();
     names.sort_unstable_by_key(|name| sort_key(name));
+    names.dedup();
     let mut table = Table::new();
     table
         .load_style(NOTHING)
@@ -89,20 +86,14 @@ fn lines(lines: impl Iterator<Item = String>) -> String {
 
 /// Wraps a sentence between its words.
 fn wrapped(sentence: &str, text_width: usize) -> String {
-    let (mut text, mut used) = (String::new(), 0);
+    let mut lines: Vec<String> = Vec::new();
     for word in sentence.split_whitespace() {
-        let word_width = word.chars().count();
-        if used > 0 && used + 1 + word_width > text_width {
-            text.push('\n');
-            used = 0;
-        } else if used > 0 {
-            text.push(' ');
-            used += 1;
+        match lines.last_mut() {
+            Some(line) if line.chars().count() + 1 + word.chars().count() <= text_width => line.extend([" ", word]),
+            _ => lines.push(word.to_owned()),
         }
-        text.push_str(word);
-        used += word_width;
     }
-    text
+    lines.join("\n")
 }
 
 #[cfg(test)]

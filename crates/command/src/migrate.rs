@@ -67,19 +67,17 @@ pub(super) async fn run(host: &impl Host, matches: &ArgMatches) -> anyhow::Resul
 /// Adds advice to an error. `default_advice` is for errors that need nothing more specific.
 fn with_advice(error: MigrateError, default_advice: &'static str) -> anyhow::Error {
     let cause = match &error {
-        MigrateError::Database(cause) | MigrateError::Failed { error: cause, .. } => cause,
+        MigrateError::Database(cause) | MigrateError::Failed { error: cause, .. } => Some(cause),
         MigrateError::OtherEngine => return error.into(),
-        MigrateError::Newer { .. } | MigrateError::OtherHistory { .. } => {
-            return anyhow::Error::from(error).context(default_advice);
-        }
+        MigrateError::Newer { .. } | MigrateError::OtherHistory { .. } => None,
     };
     // `Ambiguous` means that no usable response arrived.
-    if *cause == DatabaseError::Ambiguous {
+    if cause == Some(&DatabaseError::Ambiguous) {
         return anyhow::anyhow!(
             "the database does not respond: check DATABASE_URL and the network; running the command again is safe: {error}"
         );
     }
-    let DatabaseError::Refused { status } = cause else {
+    let Some(DatabaseError::Refused { status }) = cause else {
         return anyhow::anyhow!("{default_advice}: {error}");
     };
     let advice = match status {

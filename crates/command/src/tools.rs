@@ -4,7 +4,7 @@
 
 use std::net::SocketAddr;
 
-use clap::{Arg, ArgAction, Command, value_parser};
+use clap::{Arg, Command, value_parser};
 use clap_complete::Shell;
 
 use super::args::{flag, option};
@@ -253,7 +253,6 @@ fn provider() -> Command {
             option("allow-example-domains", "BOOL")
                 .default_value("true")
                 .value_parser(value_parser!(bool))
-                .action(ArgAction::Set)
                 .help("Whether recipients at example.com and test.com are accepted; the real provider refuses them"),
         )
 }
