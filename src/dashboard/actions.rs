@@ -93,78 +93,78 @@ const LIFT: &str = "New mails to this recipient go out again. Mails that were su
 /// - `form` lists the fields that the operator fills in.
 #[rustfmt::skip]
 pub(super) const ACTIONS: [OperationPage; 29] = [
-    page("send_again", "/mails", "Send the mail to another address",
+    page("send_again", "mails", "Send the mail to another address",
         "Sealpost records a new mail with the same content. It goes to this address only.")
         .when("elsewhere", "*").form(&[MAIL, required("to", "Corrected email address", Input::Typed("text"))]),
-    page("send_again", "/mails", "Send the mail again",
+    page("send_again", "mails", "Send the mail again",
         "Sealpost records a new mail with the same content.")
         .form(&[MAIL]),
-    page("cancel", "/mails", "Cancel the mail", "Sealpost makes no further attempt.")
+    page("cancel", "mails", "Cancel the mail", "Sealpost makes no further attempt.")
         .form(&[MAIL]),
-    page("try_now", "/mails", "Try the mail now",
+    page("try_now", "mails", "Try the mail now",
         "Use this when the cause of its failure is over.")
         .when("ids", "*"),
-    page("try_now", "/mails", "Try failed mails now",
+    page("try_now", "mails", "Try failed mails now",
         "Mails that failed wait longer before each new attempt. Use this when an outage is over.")
         .form(&[FAMILY]),
-    page("purge", "/dead_letters", "Cancel dead letters", PURGE)
+    page("purge", "dead_letters", "Cancel dead letters", PURGE)
         .when("scope", "dead").form(&[FAMILY, APP, FROM, UNTIL]),
-    page("purge", "/mails", "Cancel waiting mails and dead letters", PURGE)
+    page("purge", "mails", "Cancel waiting mails and dead letters", PURGE)
         .when("scope", "all").form(&[FAMILY, APP, FROM, UNTIL]),
-    page("purge", "/mails", "Cancel waiting mails", PURGE)
+    page("purge", "mails", "Cancel waiting mails", PURGE)
         .form(&[FAMILY, APP, FROM, UNTIL]),
-    page("retry_dead", "/dead_letters", "Retry the mail",
+    page("retry_dead", "dead_letters", "Retry the mail",
         "Its attempts start over. Fix its cause first, or it ends as a dead letter again.")
         .when("ids", "*"),
-    page("retry_dead", "/dead_letters", "Retry dead letters",
+    page("retry_dead", "dead_letters", "Retry dead letters",
         "Their attempts start over. Fix their cause first, or they end as dead letters again.")
         .form(&[FAMILY]),
-    page("look_up", "/unknown", "Ask the provider",
+    page("look_up", "unknown", "Ask the provider",
         "If the provider has the mail, Sealpost marks it as sent. If not, that proves nothing, and the mail stays unknown.")
         .form(&[MAIL]),
-    page("resolve", "/unknown", "Mark the mail as sent",
+    page("resolve", "unknown", "Mark the mail as sent",
         "Use this if you have found the mail in the provider's dashboard.")
         .when("verdict", "sent").form(&[MAIL, required("messageId", "The provider's id of the mail", Input::Typed("text"))]),
-    page("resolve", "/unknown", "Mark the mail as not sent",
+    page("resolve", "unknown", "Mark the mail as not sent",
         "Use this if you are sure that it did not go out, and it need not go out any more.")
         .when("verdict", "not_sent").form(&[MAIL]),
-    page("resolve", "/unknown", "Send the mail again",
+    page("resolve", "unknown", "Send the mail again",
         "If the first mail did go out, the recipient gets it twice.")
         .when("verdict", "send_again").form(&[MAIL]),
-    page("resolve", "/unknown", "Decide about an unknown mail", "Record what you have found out.")
+    page("resolve", "unknown", "Decide about an unknown mail", "Record what you have found out.")
         .form(&[MAIL, required("verdict", "Decision", Input::Choice(&VERDICTS))]),
-    page("suppress", "/suppressions", "Suppress the recipient", SUPPRESS)
+    page("suppress", "suppressions", "Suppress the recipient", SUPPRESS)
         .when("recipientHash", "*").form(&[FAMILY, SUPPRESSION_REASON, SUPPRESSION_END]),
-    page("suppress", "/suppressions", "Suppress the address", SUPPRESS)
+    page("suppress", "suppressions", "Suppress the address", SUPPRESS)
         .form(&[ADDRESS, FAMILY, SUPPRESSION_REASON, SUPPRESSION_END]),
-    page("import_suppressions", "/suppressions", "Import suppressions",
+    page("import_suppressions", "suppressions", "Import suppressions",
         "Paste a few addresses from a former provider's list. For a whole export, use the command sealpost suppress --file.")
         .form(&[required("addresses", "Email addresses, separated by commas or spaces", Input::Typed("text")), SUPPRESSION_REASON]),
-    page("lift_suppression", "/suppressions", "Lift the suppression", LIFT)
+    page("lift_suppression", "suppressions", "Lift the suppression", LIFT)
         .when("recipientHash", "*"),
-    page("lift_suppression", "/suppressions", "Lift the suppression", LIFT)
+    page("lift_suppression", "suppressions", "Lift the suppression", LIFT)
         .form(&[ADDRESS, FAMILY]),
-    page("forget", "/mails", "Erase the person's data", FORGET)
+    page("forget", "mails", "Erase the person's data", FORGET)
         .when("recipientHash", "*").form(&[CANCEL_WAITING, ERASE_ELSEWHERE]),
-    page("forget", "/suppressions", "Erase the person's data", FORGET)
+    page("forget", "suppressions", "Erase the person's data", FORGET)
         .form(&[ADDRESS, CANCEL_WAITING, ERASE_ELSEWHERE]),
-    page("replay_parked", "/parking", "Read the input again",
+    page("replay_parked", "parking", "Read the input again",
         "This helps once the input is corrected, or a version runs that understands it.")
         .form(&[INPUT]),
-    page("discard_parked", "/parking", "Discard the input", "This cannot be undone.")
+    page("discard_parked", "parking", "Discard the input", "This cannot be undone.")
         .form(&[INPUT]),
-    page("discard_many", "/parking", "Discard unreadable input",
+    page("discard_many", "parking", "Discard unreadable input",
         "This cannot be undone. Discarding a dead letter cancels its mail.")
         .form(&[required("source", "Kind of input", Input::Choice(&SOURCES))]),
-    page("pause", "/pauses", "Pause sending",
+    page("pause", "pauses", "Pause sending",
         "Mails are still recorded, and wait until the pause ends or is lifted.")
         .form(&[SCOPE, required("until", "Duration", Input::End("Choose")), required("reason", "Cause", Input::Choice(&PAUSE_REASONS))]),
-    page("lift_pause", "/pauses", "Lift the pause",
+    page("lift_pause", "pauses", "Lift the pause",
         "If Sealpost set the pause and its cause is still there, it pauses again.")
         .form(&[SCOPE]),
-    page("retry_events", "/undelivered_events", "Retry events for the app",
+    page("retry_events", "undelivered_events", "Retry events for the app",
         "Use this when the app's endpoint works again. Each event is tried for another day."),
-    page("accept_missing", "/reconciliation", "Accept the loss",
+    page("accept_missing", "reconciliation", "Accept the loss",
         "This ends the alarm about missing mails. It restores nothing.")
         .form(&[required("day", "Day", Input::Reference)]),
 ];

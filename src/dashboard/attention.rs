@@ -96,7 +96,7 @@ pub(super) fn unknown(list: &ListContext<'_>, items: &[UnknownMail]) -> Markup {
         is_repeat: mail.resend_of.is_some(),
         buttons: list.visit.button(
             &mail_url(&mail.id),
-            if list.visit.may_open("/dashboard/resolve") {
+            if list.visit.may_open("resolve") {
                 "Open and decide"
             } else {
                 "Open"

@@ -139,7 +139,7 @@ fn remedy_button(visit: &Visit<'_>, remedy: Remedy, group: &[Holdup]) -> Option<
             )
     };
     let (target_url, text) = match remedy {
-        Remedy::Resolve if is_single_mail && visit.may_open("/dashboard/resolve") => {
+        Remedy::Resolve if is_single_mail && visit.may_open("resolve") => {
             (mail_url(or_empty(&first.example)), "Open and decide")
         }
         Remedy::Resolve => (url("unknown", &[]), "See the mails"),

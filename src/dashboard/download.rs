@@ -23,7 +23,7 @@ pub(super) async fn respond<W: World>(context: &PageContext<'_, W>) -> Response 
         Ok(file) => download(file),
         Err(refused) => visit.page(
             refused.status,
-            "/mails",
+            "mails",
             &"This file cannot be downloaded",
             &refusal_alert(&refused),
         ),

@@ -30,7 +30,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     let arguments = params.with("q", words).with("note", visit.note());
     let found: WordSearchResults = match context.read(&arguments).await {
         Ok(found) => found,
-        Err(refused) => return visit.page(refused.status, "/mails", &title, &refusal_alert(&refused)),
+        Err(refused) => return visit.page(refused.status, "mails", &title, &refusal_alert(&refused)),
     };
     // The mails' recipients and subjects; empty while personal data is hidden.
     let revealed = Revealed::of(context, &Vec::from_iter(found.items.iter().map(|mail| &*mail.id))).await;
@@ -55,5 +55,5 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
         } }
         (buttons(next_page_button.as_slice()))
     };
-    visit.page(200, "/mails", &title, &body)
+    visit.page(200, "mails", &title, &body)
 }

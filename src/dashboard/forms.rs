@@ -16,7 +16,7 @@
 use maud::{Markup, html};
 
 use super::controls::address_of;
-use super::fields::Fields;
+use super::fields::{Fields, url};
 use super::format::refusal;
 use super::frame::{PageContext, Visit};
 use super::mails::{MailRow, mail_table};
@@ -217,7 +217,7 @@ impl Form<'_> {
         match (self.mail_id(), self.recipient_to_erase()) {
             (Some(id), _) => mail_url(id),
             (None, Some(hash)) => search_url(hash),
-            (None, None) => format!("/dashboard{}", self.action.tab),
+            (None, None) => url(self.action.tab, &[]),
         }
     }
 

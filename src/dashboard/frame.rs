@@ -7,10 +7,10 @@ use maud::{DOCTYPE, Markup, Render, html};
 use serde_json::Value;
 
 use super::access::SIGN_OUT;
-use super::fields::Fields;
+use super::fields::{Fields, url};
 use super::format::relative_time;
 use super::forms::DRY_RUN_NOTE;
-use super::menu::{MENU, SET_UP, SET_UP_TAB, role_for_url};
+use super::menu::{MENU, SET_UP, SET_UP_TAB, role_for};
 use super::outcomes::has_effect;
 use super::parts::{hidden, link};
 use super::session::Session;
@@ -108,9 +108,10 @@ impl Visit<'_> {
         time.is_some_and(|Time(at)| at > self.now)
     }
 
-    /// Whether the operator's role allows the page with this URL.
-    pub(super) fn may_open(&self, url: &str) -> bool {
-        self.session.operator.role >= role_for_url(url)
+    /// Whether the operator's role allows a page. `target` is its URL, in which `/dashboard/` may be left out.
+    pub(super) fn may_open(&self, target: &str) -> bool {
+        let (path, query) = target.split_once('?').unwrap_or((target, ""));
+        self.session.operator.role >= role_for(path.trim_start_matches("/dashboard/"), &Fields::parse(query.as_bytes()))
     }
 
     /// A link that looks like a button. It is left out if the operator's role does not allow its page.
@@ -139,7 +140,7 @@ impl Visit<'_> {
     /// Wraps `body` in a whole page. `menu_path` is the page's path in the menu, or that of the list it belongs to.
     pub(super) fn page(&self, status: u16, menu_path: &str, title: &dyn Render, body: &Markup) -> Response {
         // `MENU` lists sections as (name, tabs), and each tab as (path, name). The tab "Check the set-up" alone has
-        // several pages, `SET_UP`, which get a third row of links. For example, `/parking` is shown under Attention >
+        // several pages, `SET_UP`, which get a third row of links. For example, `parking` is shown under Attention >
         // Check the set-up > Unreadable input.
         let is_in_set_up_tab = SET_UP.iter().any(|(path, _)| *path == menu_path);
         let current_tab = if is_in_set_up_tab { SET_UP_TAB } else { menu_path };
@@ -150,7 +151,7 @@ impl Visit<'_> {
         let main = html! {
             @if tabs.len() > 1 {
                 nav.tabs aria-label=(section) {
-                    @for (path, name) in tabs.iter().filter(|(path, _)| self.may_open_tab(path)) {
+                    @for (path, name) in tabs.iter().filter(|(path, _)| self.may_open(path)) {
                         (menu_link(path, name, (*path == current_tab).then_some("page")))
                     }
                 }
@@ -181,14 +182,10 @@ impl Visit<'_> {
         )
     }
 
-    fn may_open_tab(&self, path: &str) -> bool {
-        self.may_open(&format!("/dashboard{path}"))
-    }
-
     fn header(&self, current_section: &str) -> Markup {
         let operator = &self.session.operator;
         html! {
-            @if self.may_open("/dashboard/search") { (self.search_box()) }
+            @if self.may_open("search") { (self.search_box()) }
             div.out {
                 small { span title=(operator.name) { (operator.name) } " " span { (operator.role.as_str()) } }
                 @if self.session.uses_cloudflare_access() {
@@ -199,7 +196,7 @@ impl Visit<'_> {
             }
             nav aria-label="Main" {
                 @for (section, tabs) in MENU {
-                    @let first_allowed = tabs.iter().map(|(path, _)| *path).find(|path| self.may_open_tab(path));
+                    @let first_allowed = tabs.iter().map(|(path, _)| *path).find(|path| self.may_open(path));
                     (menu_link(first_allowed.unwrap_or(""), section, (section == current_section).then_some("true")))
                 }
             }
@@ -236,7 +233,7 @@ impl Visit<'_> {
 }
 
 fn menu_link(path: &str, label: &str, aria_current: Option<&str>) -> Markup {
-    html! { a href={ "/dashboard" (path) } aria-current=[aria_current] { (label) } }
+    html! { a href=(url(path, &[])) aria-current=[aria_current] { (label) } }
 }
 
 /// A page with a single message and no menu.

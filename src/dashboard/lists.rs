@@ -9,7 +9,7 @@ use core::cell::RefCell;
 
 use maud::{Markup, html};
 
-use super::fields::Fields;
+use super::fields::{Fields, url};
 use super::frame::{PageContext, Visit};
 use super::operation_page::{OperationPage, page};
 use super::parts::{paging, refusal_with_link, switch};
@@ -49,48 +49,48 @@ impl ListContext<'_> {
 /// is a table into which apps write requests for mail.
 #[rustfmt::skip]
 const LISTS: [OperationPage; 20] = [
-    page("mails", "/mails?which=unreached", "Mails that did not arrive",
+    page("mails", "mails?which=unreached", "Mails that did not arrive",
         "These mails bounced, failed, expired or were suppressed, for at least one recipient. Open one to see why, and to send it again.")
         .when("which", "unreached"),
-    page("mails", "/mails", "Sent mails",
+    page("mails", "mails", "Sent mails",
         "The provider has accepted these mails.")
         .when("which", "sent"),
-    page("mails", "/mails", "Waiting mails",
+    page("mails", "mails", "Waiting mails",
         "These mails wait for their first attempt, or a retry. Those whose turn comes first are at the top."),
-    page("unknown", "/unknown", "Mails with an unknown outcome",
+    page("unknown", "unknown", "Mails with an unknown outcome",
         "The provider may have accepted these mails, but its response was lost. Sealpost does not risk sending them twice. Open each one and decide."),
-    page("dead_letters", "/dead_letters", "Declined mails",
+    page("dead_letters", "dead_letters", "Declined mails",
         "The provider declined these mails until no attempts were left. None of them went out.")
         .when("class", "recipient"),
-    page("dead_letters", "/dead_letters", "Mails that are stuck",
+    page("dead_letters", "dead_letters", "Mails that are stuck",
         "These dead letters did not go out, and cannot go on by themselves. Fix the cause and retry them, or cancel them."),
-    page("undelivered", "/undelivered", "Mails without a delivery report",
+    page("undelivered", "undelivered", "Mails without a delivery report",
         "The provider accepted these mails, and has reported neither a delivery nor a bounce. If every mail is here, check the provider's webhook."),
-    page("parking", "/parking", "Unreadable input",
+    page("parking", "parking", "Unreadable input",
         "Sealpost keeps every queue message, provider event and letterbox row that it cannot understand. Once its cause is fixed, you can have it read again. Otherwise, discard it."),
-    page("parked", "/parking", "One unreadable input",
+    page("parked", "parking", "One unreadable input",
         "This is the input as it arrived."),
-    page("undelivered_events", "/undelivered_events", "Events that the app has not accepted",
+    page("undelivered_events", "undelivered_events", "Events that the app has not accepted",
         "The app's webhook endpoint refused these events, or did not respond. The mails are not affected. Each event is tried for about a day."),
-    page("rates", "/rates", "Rates",
+    page("rates", "rates", "Rates",
         "A mail counts on the day (UTC) on which the provider accepted it. Bounces and complaints can still arrive for the last days."),
-    page("suppressions", "/suppressions", "Suppressions",
+    page("suppressions", "suppressions", "Suppressions",
         "Sealpost sends nothing to these recipients. It stores a hash in place of each address. To check one person, search for their address."),
-    page("pauses", "/pauses", "Pauses",
+    page("pauses", "pauses", "Pauses",
         "During a pause, mails are recorded and wait. Sealpost also pauses by itself when the provider refuses every call."),
-    page("queues", "/queues", "Families",
+    page("queues", "queues", "Families",
         "A family is a kind of mail. To change one, edit families.toml and deploy."),
-    page("tokens", "/tokens", "Tokens",
+    page("tokens", "tokens", "Tokens",
         "Apps and operators are known by these tokens. The command sealpost token adds and removes them."),
-    page("audit", "/audit", "Operator log",
+    page("audit", "audit", "Operator log",
         "Every change by an operator, and every view of personal data."),
-    page("reconciliation", "/reconciliation", "Daily check",
+    page("reconciliation", "reconciliation", "Daily check",
         "Once a day, Sealpost checks that every recorded mail is still in the database, and that the provider has reported on every mail that it accepted."),
-    page("differences", "/reconciliation", "What did not add up",
+    page("differences", "reconciliation", "What did not add up",
         "These are the findings of one daily check."),
-    page("replays", "/replays", "Replays",
+    page("replays", "replays", "Replays",
         "In a replay, an app hands over a backlog of mails once more. Sealpost records only those that it does not know."),
-    page("replay", "/replays", "One replay",
+    page("replay", "replays", "One replay",
         "These are the totals of one replay."),
 ];
 
@@ -117,7 +117,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>, page: &Operatio
     let response = match result {
         Ok(response) => response,
         Err(refused) => {
-            let problem = refusal_with_link(&refused, &format!("/dashboard{}", page.tab), "Show the whole list");
+            let problem = refusal_with_link(&refused, &url(page.tab, &[]), "Show the whole list");
             let body = html! { p.lead { (page.about) } (problem) };
             return visit.page(refused.status, page.tab, &page.title, &body);
         }
@@ -151,7 +151,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>, page: &Operatio
         .with("settledFrom", "")
         .with("settledUntil", "");
     let kinds = [("waiting", "Waiting"), ("sent", "Sent")];
-    let has_switch = page.tab == "/mails" && !visit.may_open("/dashboard/search");
+    let has_switch = page.tab == "mails" && !visit.may_open("search");
     let body = html! {
         p.lead { (page.about) }
         @if has_switch { (switch("mails", &switch_params, "which", &kinds)) }

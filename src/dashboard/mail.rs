@@ -65,7 +65,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
         (Ok(explained), Ok(record), Ok(response)) => (explained, record, response),
         (Err(refused), _, _) | (_, Err(refused), _) | (_, _, Err(refused)) => {
             let body = refusal_with_link(refused, "/dashboard/mails", "See all mails");
-            return visit.page(refused.status, "/mails", &"This mail cannot be shown", &body);
+            return visit.page(refused.status, "mails", &"This mail cannot be shown", &body);
         }
     };
     let (history, message) = if let OperationResponse::Message(message) = message_or_timeline {
@@ -93,7 +93,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
             let embedded = with_embedded_images(context, message, &fields).await;
             html! { div.card { (message::show(message, &embedded)) } }
         }
-        None if visit.may_open("/dashboard/message") => personal::reveal_form(
+        None if visit.may_open("message") => personal::reveal_form(
             visit,
             "The recipient, the content and the words of any refusal are hidden.",
             "Show the mail",
@@ -120,7 +120,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
             section { h2 { "Details" } div.card { (details(visit, explained, record, history)) } }
         }
     };
-    visit.page(200, "/mails", &title, &body)
+    visit.page(200, "mails", &title, &body)
 }
 
 /// Checks whether `send_again` would accept the mail. A dry run would also show that, but would copy the mail's files.
@@ -322,7 +322,7 @@ fn details(visit: &Visit<'_>, explained: &Explained, record: &MailRecord, histor
         ("App", plain(or_empty(&record.app))),
         (
             "Recipient",
-            html! { @if has_one_recipient && visit.may_open("/dashboard/search") {
+            html! { @if has_one_recipient && visit.may_open("search") {
                 (link(&search_url(&explained.recipient_hash), "All mails to this recipient"))
             } },
         ),

@@ -4,50 +4,50 @@ use super::fields::Fields;
 use crate::config::Role;
 use crate::operate::catalogue::Operation;
 
-/// Pages as (path below `/dashboard`, label).
+/// Pages as (path below `/dashboard/`, label).
 pub(super) type Pages = &'static [(&'static str, &'static str)];
 
 /// The menu's sections with their pages. A section with several pages shows them as tabs. The tabs of "Attention" are
 /// named after the operator's next task.
 pub(super) const MENU: [(&str, Pages); 6] = [
     ("Overview", &[("", "")]),
-    ("Mails", &[("/mails", "")]),
+    ("Mails", &[("mails", "")]),
     (
         "Attention",
         &[
-            ("/attention", "Summary"),
-            ("/unknown", "Decide"),
-            ("/dead_letters", "Retry or cancel"),
-            ("/mails?which=unreached", "Check the address"),
+            ("attention", "Summary"),
+            ("unknown", "Decide"),
+            ("dead_letters", "Retry or cancel"),
+            ("mails?which=unreached", "Check the address"),
             (SET_UP_TAB, "Check the set-up"),
         ],
     ),
-    ("Rates", &[("/rates", "")]),
+    ("Rates", &[("rates", "")]),
     (
         "Controls",
         &[
-            ("/suppressions", "Suppressions"),
-            ("/pauses", "Pauses"),
-            ("/queues", "Families"),
-            ("/tokens", "Tokens"),
+            ("suppressions", "Suppressions"),
+            ("pauses", "Pauses"),
+            ("queues", "Families"),
+            ("tokens", "Tokens"),
         ],
     ),
     (
         "Logs",
         &[
-            ("/audit", "Operator log"),
-            ("/reconciliation", "Daily check"),
-            ("/replays", "Replays"),
+            ("audit", "Operator log"),
+            ("reconciliation", "Daily check"),
+            ("replays", "Replays"),
         ],
     ),
 ];
 
-pub(super) const SET_UP_TAB: &str = "/undelivered";
+pub(super) const SET_UP_TAB: &str = "undelivered";
 /// The pages that share the tab "Check the set-up", which links to the first of them.
 pub(super) const SET_UP: Pages = &[
     (SET_UP_TAB, "No delivery report"),
-    ("/parking", "Unreadable input"),
-    ("/undelivered_events", "Events for the app"),
+    ("parking", "Unreadable input"),
+    ("undelivered_events", "Events for the app"),
 ];
 
 /// Returns the lowest role that may open a page, which is the role required by the operation behind it.
@@ -60,14 +60,4 @@ pub(super) fn role_for(page: &str, params: &Fields) -> Role {
         other => other,
     };
     Operation::named(operation).map_or(Role::Viewer, |operation| operation.role)
-}
-
-/// Returns the lowest role that may open a URL of the dashboard.
-pub(super) fn role_for_url(url: &str) -> Role {
-    let (path, query) = url.split_once('?').unwrap_or((url, ""));
-    role_for(
-        // The page's name follows `/dashboard/`.
-        path.split('/').nth(2).unwrap_or_default(),
-        &Fields::parse(query.as_bytes()),
-    )
 }

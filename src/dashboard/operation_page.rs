@@ -15,7 +15,7 @@ pub(super) struct OperationPage {
     /// The operation, whose name is the page's path.
     pub(super) name: &'static str,
     selector: Option<(&'static str, &'static str)>,
-    /// The menu tab to highlight, as its path below `/dashboard`.
+    /// The menu tab to highlight, as its path below `/dashboard/`.
     pub(super) tab: &'static str,
     /// The heading. For an action, it is also the text of the button that carries it out.
     pub(super) title: &'static str,

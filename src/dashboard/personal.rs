@@ -21,7 +21,7 @@ const NOTE_CHARS_MAX: usize = 200;
 /// Renders the form that reveals personal data, unless the data is already visible or the role is too low. `what`
 /// describes the hidden data.
 pub(super) fn reveal_form(visit: &Visit<'_>, what: &str, button: &str) -> Markup {
-    if visit.reveal_note.is_some() || !visit.may_open("/dashboard/show") {
+    if visit.reveal_note.is_some() || !visit.may_open("show") {
         return html! {};
     }
     let content = html! {
@@ -43,7 +43,7 @@ pub(super) fn show(visit: &Visit<'_>) -> Response {
     // Validate the reason. It must not contain an email address, because the log is kept for ever.
     if let Err(problem) = note(Some(reason.clone())) {
         let body = refusal_with_link(&problem, visit.params.back(), "Go back");
-        return visit.page(422, "/mails", &"Show personal data", &body);
+        return visit.page(422, "mails", &"Show personal data", &body);
     }
     redirect(visit.params.back()).with_header("set-cookie", visit.session.reveal(&reason, visit.now))
 }

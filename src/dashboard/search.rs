@@ -35,7 +35,7 @@ const SEND_AGAIN_ROWS_MAX: usize = 10;
 /// Lists the mails that the URL selects.
 pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     // This list uses the search. An operator whose role may not search gets the list of sent mails instead.
-    if !context.visit.may_open("/dashboard/search") {
+    if !context.visit.may_open("search") {
         return redirect(&url(
             "mails",
             &[("which", "sent"), ("family", context.visit.params.get("family"))],
@@ -80,7 +80,7 @@ pub(super) async fn show_all<W: World>(context: &PageContext<'_, W>) -> Response
     // Erasing a person's data needs their address. The hash can stand for it only while a stored mail has the address.
     // Without a hash, the erasure form asks for it.
     let can_erase_by_hash = is_recipient_page
-        && visit.may_open("/dashboard/forget")
+        && visit.may_open("forget")
         && matches!(stored_address_of(context.world, visit.config, hash).await, Ok(Some(_)));
     let hash_to_erase = if can_erase_by_hash { hash } else { "" };
 
@@ -121,7 +121,7 @@ pub(super) async fn show_all<W: World>(context: &PageContext<'_, W>) -> Response
             )]))
         }
     };
-    visit.page(search_error.map_or(200, |error| error.status), "/mails", &title, &body)
+    visit.page(search_error.map_or(200, |error| error.status), "mails", &title, &body)
 }
 
 /// Adds a "Send again" button to those of a recipient's newest sent mails that allow it, while their address is shown.

@@ -47,7 +47,7 @@ pub(super) async fn redirect_to_result<W: World>(context: &PageContext<'_, W>) -
         Err(refused) => {
             let body = refusal_with_link(&refused, "/dashboard/mails", "See all mails");
             let status = if refused.status >= 500 { 503 } else { 200 };
-            return visit.page(status, "/mails", &"No mail found", &body);
+            return visit.page(status, "mails", &"No mail found", &body);
         }
     };
     let needs_word_search = match &found.recipient_hash {

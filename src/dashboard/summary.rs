@@ -26,7 +26,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     )
     .await;
     let body = html! { (tiles(troubles.stats.as_ref(), undelivered.ok(), events.ok())) (troubles.shown) };
-    context.visit.page(200, "/attention", &"Needs attention", &body)
+    context.visit.page(200, "attention", &"Needs attention", &body)
 }
 
 /// Renders a tile with a count for each kind of task. An argument is `None` if reading it failed or the page does not
