@@ -6,13 +6,13 @@ use maud::{Markup, html};
 
 use super::fields::{Fields, url};
 use super::format::{counted, or_empty, phrase, size};
-use super::frame::Visit;
-use super::lists::ListContext;
+use super::frame::{PageContext, Visit};
 use super::mails::{MailRow, mail_list};
 use super::parts::{
     Tone, badge, buttons, facts, family_filter, hidden, link, mail_link, mail_url, period_filter, plain, switch, table,
+    table_of_rows,
 };
-use super::personal;
+use super::personal::Revealed;
 use crate::db::operate::quarantine::State;
 use crate::mail::app_event::AppEventType;
 use crate::mail::explain::INVALID_DATA_CAUSES;
@@ -23,16 +23,21 @@ use crate::operate::queues::DeadMail;
 use crate::operate::reconciliation::UndeliveredMail;
 use crate::operate::unknown::UnknownMail;
 use crate::operate::webhook::UndeliveredEvent;
+use crate::ports::World;
+
+/// The most dry runs for the buttons of the quarantine's list. Each costs a round trip or two.
+const DRY_RUNS_MAX: usize = 10;
 
 /// Renders a table of mails, below the form that reveals their recipients. `time` is the heading of the time column.
-fn mails(list: &ListContext<'_>, time: &str, rows: &[MailRow<'_>]) -> Markup {
-    mail_list(list.visit, rows, &list.revealed, time, "There are no such mails.")
+async fn mails(context: &PageContext<'_, impl World>, time: &str, rows: &[MailRow<'_>]) -> Markup {
+    let revealed = Revealed::of(context, &Vec::from_iter(rows.iter().map(|row| row.id))).await;
+    mail_list(&context.visit, rows, &revealed, time, "There are no such mails.")
 }
 
 /// Renders a list's toolbar: the family filter, the extra filters in `more`, and the buttons that act on the whole
 /// list. An empty, unfiltered list has no toolbar.
-fn filters(list: &ListContext<'_>, rows: &[MailRow<'_>], page: &str, more: &Markup, actions: &[Markup]) -> Markup {
-    let (config, params) = (list.visit.config, &list.visit.params);
+fn filters(visit: &Visit<'_>, rows: &[MailRow<'_>], page: &str, more: &Markup, actions: &[Markup]) -> Markup {
+    let (config, params) = (visit.config, &visit.params);
     let is_set = params.has_any(&["family", "settledFrom", "settledUntil"]);
     html! {
         @if is_set || !rows.is_empty() {
@@ -50,9 +55,10 @@ fn filters(list: &ListContext<'_>, rows: &[MailRow<'_>], page: &str, more: &Mark
 }
 
 /// Renders the mails that wait to be sent, with buttons to skip the delay after a failed attempt, and to cancel them.
-pub(super) fn waiting(list: &ListContext<'_>, items: &[Mail]) -> Markup {
-    let visit = list.visit;
+pub(super) async fn waiting(context: &PageContext<'_, impl World>, items: &[Mail]) -> Markup {
+    let visit = &context.visit;
     let rows = Vec::from_iter(items.iter().map(MailRow::from));
+    let list = mails(context, "Recorded", &rows).await;
     let (family, cause) = (visit.params.get("family"), visit.params.get("cause"));
     let has_failed =
         |mail: &Mail| visit.is_future(mail.waits_until) && mail.status == "retry" && can_be_tried_now(&mail.cause);
@@ -62,31 +68,39 @@ pub(super) fn waiting(list: &ListContext<'_>, items: &[Mail]) -> Markup {
     }
     // `purge`, which cancels mails in bulk, cannot filter by cause. It would cancel more than this list shows.
     if cause.is_empty() && !items.is_empty() {
-        // The button appears only if a dry run shows that it would cancel something.
-        actions.push(list.button_if_effective("purge", Fields::one("family", family), "Cancel all these"));
+        actions.push(
+            context
+                .button_if_effective("purge", &Fields::one("family", family), "Cancel all these")
+                .await,
+        );
     }
     html! {
         @if !cause.is_empty() {
             p { "Only mails with this cause: " (badge(&phrase(cause), Tone::Warn)) " "
                 (link(&url("mails", &[("which", "waiting")]), "Show all waiting mails")) }
         }
-        (filters(list, &rows, "mails", &html! {}, &actions))
-        (mails(list, "Recorded", &rows))
+        (filters(visit, &rows, "mails", &html! {}, &actions))
+        (list)
     }
 }
 
 /// Renders the list of sent mails, or of mails that did not arrive.
-pub(super) fn ended(list: &ListContext<'_>, items: &[Mail]) -> Markup {
+pub(super) async fn ended(context: &PageContext<'_, impl World>, items: &[Mail]) -> Markup {
     let rows = Vec::from_iter(items.iter().map(|mail| MailRow {
         time: mail.settled_at,
         ..mail.into()
     }));
-    let period = period_filter(&list.visit.params, "settledFrom", "settledUntil");
-    html! { (filters(list, &rows, "mails", &period, &[])) (mails(list, "When", &rows)) }
+    let period = period_filter(&context.visit.params, "settledFrom", "settledUntil");
+    html! { (filters(&context.visit, &rows, "mails", &period, &[])) (mails(context, "When", &rows).await) }
 }
 
 /// Renders the mails that the provider may or may not have accepted, which an operator has to resolve.
-pub(super) fn unknown(list: &ListContext<'_>, items: &[UnknownMail]) -> Markup {
+pub(super) async fn unknown(context: &PageContext<'_, impl World>, items: &[UnknownMail]) -> Markup {
+    let open = if context.visit.may_open("resolve") {
+        "Open and decide"
+    } else {
+        "Open"
+    };
     let rows = Vec::from_iter(items.iter().map(|mail| MailRow {
         id: &mail.id,
         family: &mail.family,
@@ -94,34 +108,19 @@ pub(super) fn unknown(list: &ListContext<'_>, items: &[UnknownMail]) -> Markup {
         cause: &mail.cause,
         time: Some(mail.since),
         is_repeat: mail.resend_of.is_some(),
-        buttons: list.visit.button(
-            &mail_url(&mail.id),
-            if list.visit.may_open("resolve") {
-                "Open and decide"
-            } else {
-                "Open"
-            },
-        ),
+        buttons: context.visit.button(&mail_url(&mail.id), open),
         ..MailRow::default()
     }));
-    mails(list, "Since", &rows)
+    mails(context, "Since", &rows).await
 }
 
 /// Renders the dead letters: mails that are stuck until an operator retries or cancels them.
-pub(super) fn dead_letters(list: &ListContext<'_>, items: &[DeadMail]) -> Markup {
-    let visit = list.visit;
+pub(super) async fn dead_letters(context: &PageContext<'_, impl World>, items: &[DeadMail]) -> Markup {
+    let visit = &context.visit;
     // A retry cannot help if the mail's family (its kind) is no longer configured, or if its data is invalid.
     let can_retry = |mail: &DeadMail| {
         visit.config.policy.family(&mail.family).is_some() && !INVALID_DATA_CAUSES.contains(&mail.cause.as_str())
     };
-    let selection = Fields::of(&["class", "family"].map(|name| (name, visit.params.get(name))));
-    let mut actions = Vec::new();
-    if items.iter().any(can_retry) {
-        actions.push(visit.button(&selection.url("retry_dead"), "Retry all these"));
-    }
-    if !items.is_empty() {
-        actions.push(list.button_if_effective("purge", selection.with("scope", "dead"), "Cancel all these"));
-    }
     let rows = Vec::from_iter(items.iter().map(|mail| MailRow {
         id: &mail.id,
         family: &mail.family,
@@ -134,6 +133,19 @@ pub(super) fn dead_letters(list: &ListContext<'_>, items: &[DeadMail]) -> Markup
         },
         ..MailRow::default()
     }));
+    let list = mails(context, "Since", &rows).await;
+    let selection = Fields::of(&["class", "family"].map(|name| (name, visit.params.get(name))));
+    let mut actions = Vec::new();
+    if items.iter().any(can_retry) {
+        actions.push(visit.button(&selection.url("retry_dead"), "Retry all these"));
+    }
+    if !items.is_empty() {
+        actions.push(
+            context
+                .button_if_effective("purge", &selection.with("scope", "dead"), "Cancel all these")
+                .await,
+        );
+    }
     html! {
         (switch(
             "dead_letters",
@@ -141,13 +153,13 @@ pub(super) fn dead_letters(list: &ListContext<'_>, items: &[DeadMail]) -> Markup
             "class",
             &[("", "All"), ("pipeline", "Ours to fix"), ("recipient", "Declined by the provider")]
         ))
-        (filters(list, &rows, "dead_letters", &html! {}, &actions))
-        (mails(list, "Since", &rows))
+        (filters(visit, &rows, "dead_letters", &html! {}, &actions))
+        (list)
     }
 }
 
 /// Renders the sent mails for which the provider has reported neither a delivery nor a bounce.
-pub(super) fn undelivered(list: &ListContext<'_>, items: &[UndeliveredMail]) -> Markup {
+pub(super) async fn undelivered(context: &PageContext<'_, impl World>, items: &[UndeliveredMail]) -> Markup {
     let rows = Vec::from_iter(items.iter().map(|mail| MailRow {
         id: &mail.id,
         family: &mail.family,
@@ -158,8 +170,8 @@ pub(super) fn undelivered(list: &ListContext<'_>, items: &[UndeliveredMail]) -> 
     }));
     let ages = [("24", "Older than a day"), ("1", "An hour"), ("72", "Three days")];
     html! {
-        (switch("undelivered", &list.visit.params, "hours", &ages))
-        (mails(list, "Sent", &rows))
+        (switch("undelivered", &context.visit.params, "hours", &ages))
+        (mails(context, "Sent", &rows).await)
     }
 }
 
@@ -179,37 +191,47 @@ fn source(entry: &Quarantined) -> &str {
 }
 
 /// Renders the buttons of a quarantined input. A dead letter (source `outbox`) only links to its mail's page, which has
-/// the actions.
-fn quarantined_actions(list: &ListContext<'_>, entry: &Quarantined) -> Markup {
-    let hash = [("hash", entry.hash.as_str())];
+/// the actions. `dry_runs` counts the page's inputs that need a dry run; those beyond the limit get no "Read again".
+async fn quarantined_actions(
+    context: &PageContext<'_, impl World>,
+    entry: &Quarantined,
+    dry_runs: &mut usize,
+) -> Markup {
+    if entry.source == "outbox" {
+        return context
+            .visit
+            .button(&mail_url(or_empty(&entry.origin)), "Open the mail");
+    }
+    if entry.state != State::Quarantined {
+        return html! {};
+    }
+    *dry_runs += 1;
+    let hash = Fields::one("hash", &entry.hash);
     html! {
-        @if entry.source == "outbox" {
-            (list.visit.button(&mail_url(or_empty(&entry.origin)), "Open the mail"))
-        } @else if entry.state == State::Quarantined {
-            (list.button_if_effective("replay_parked", Fields::of(&hash), "Read again"))
-            (list.visit.button(&url("discard_parked", &hash), "Discard"))
-        }
+        @if *dry_runs <= DRY_RUNS_MAX { (context.button_if_effective("replay_parked", &hash, "Read again").await) }
+        (context.visit.button(&hash.url("discard_parked"), "Discard"))
     }
 }
 
 /// Renders the quarantine: messages and events that Sealpost could not read. In URLs, this list is `parking`, and one
 /// entry is `parked`.
-pub(super) fn quarantine(list: &ListContext<'_>, items: &[Quarantined]) -> Markup {
-    let visit = list.visit;
+pub(super) async fn quarantine(context: &PageContext<'_, impl World>, items: &[Quarantined]) -> Markup {
+    let visit = &context.visit;
     let states = [
         ("parked", "Open"),
         ("replayed", "Processed"),
         ("discarded", "Discarded"),
     ];
-    let cells = |entry: &Quarantined| {
-        vec![
+    let (mut rows, mut dry_runs) = (Vec::new(), 0);
+    for entry in items {
+        rows.push(vec![
             visit.link(&url("parked", &[("hash", &entry.hash)]), &plain(source(entry))),
             plain(&phrase(&entry.reason)),
             plain(&counted(entry.times, "time")),
             visit.when(entry.last_seen_at),
-            quarantined_actions(list, entry),
-        ]
-    };
+            quarantined_actions(context, entry, &mut dry_runs).await,
+        ]);
+    }
     html! {
         div.tools {
             (switch("parking", &visit.params, "state", &states))
@@ -217,31 +239,28 @@ pub(super) fn quarantine(list: &ListContext<'_>, items: &[Quarantined]) -> Marku
                 (buttons(&[visit.button("/dashboard/discard_many", "Discard all of one kind")]))
             }
         }
-        (table(&["Input", "Problem", "Arrived", "Last", ""], items, "There is no such input.", &cells))
+        (table_of_rows(&["Input", "Problem", "Arrived", "Last", ""], &rows, "There is no such input."))
     }
 }
 
-/// Renders one quarantined input. `input` is `None` while personal data is hidden.
-pub(super) fn quarantined(list: &ListContext<'_>, input: Option<&QuarantinedWithBody>) -> Markup {
-    let visit = list.visit;
+/// Renders one quarantined input.
+pub(super) async fn quarantined(context: &PageContext<'_, impl World>, input: &QuarantinedWithBody) -> Markup {
+    let entry = &input.entry;
     html! {
-        (personal::reveal_form(visit, "The input is hidden, because it may hold personal data.", "Show the input"))
-        @if let Some(QuarantinedWithBody { entry, body }) = input {
-            div.card {
-                (facts(&[
-                    ("Input", plain(source(entry))),
-                    ("Problem", plain(&phrase(&entry.reason))),
-                    ("First arrived", visit.when(entry.first_seen_at)),
-                    ("Size", plain(&size(entry.body_bytes.saturating_as()))),
-                ]))
-                @if entry.body_gone {
-                    p { "Its content is not stored any more." }
-                } @else {
-                    pre { (body) }
-                }
+        div.card {
+            (facts(&[
+                ("Input", plain(source(entry))),
+                ("Problem", plain(&phrase(&entry.reason))),
+                ("First arrived", context.visit.when(entry.first_seen_at)),
+                ("Size", plain(&size(entry.body_bytes.saturating_as()))),
+            ]))
+            @if entry.body_gone {
+                p { "Its content is not stored any more." }
+            } @else {
+                pre { (input.body) }
             }
-            (buttons(&[quarantined_actions(list, entry)]))
         }
+        (buttons(&[quarantined_actions(context, entry, &mut 0).await]))
     }
 }
 

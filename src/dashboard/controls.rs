@@ -9,13 +9,12 @@ use maud::{Markup, html};
 
 use super::fields::url;
 use super::format::{duration, grouped, or_empty, phrase, scope, short};
-use super::frame::Visit;
-use super::lists::ListContext;
+use super::frame::{PageContext, Visit};
 use super::parts::{
     Tone, alert, badge, buttons, facts, link, mail_link, mail_url, plain, recipient_link, refusal_alert, search_url,
     split_mailbox, switch, table, untrusted,
 };
-use super::personal;
+use super::personal::{Revealed, reveal_form};
 use crate::http::message::Response;
 use crate::mail::message::address;
 use crate::mail::proof::keys::recipient_hash;
@@ -26,6 +25,7 @@ use crate::operate::queues::{FamilySettings, Queue};
 use crate::operate::reveal::RevealedMail;
 use crate::operate::suppressions::{Recipient, Suppression, SuppressionChange};
 use crate::operate::tokens::{ListedToken, Tokens};
+use crate::ports::World;
 
 /// Returns the address with this hash, if it is a recipient of one of the `revealed` mails, whose personal data the
 /// operator has chosen to see. A suppression itself stores only the hash.
@@ -50,11 +50,13 @@ fn lift_button(visit: &Visit<'_>, entry: &Suppression) -> Markup {
     html! { @if entry.in_force { (visit.button(&url("lift_suppression", &selection), "Lift")) } }
 }
 
-pub(super) fn suppressions(list: &ListContext<'_>, items: &[Suppression]) -> Markup {
-    let visit = list.visit;
+pub(super) async fn suppressions(context: &PageContext<'_, impl World>, items: &[Suppression]) -> Markup {
+    let visit = &context.visit;
+    let mail_ids = Vec::from_iter(items.iter().filter_map(|entry| entry.outbox_id.as_deref()));
+    let revealed = Revealed::of(context, &mail_ids).await;
     let cells = |entry: &Suppression| {
         let (hash, mail) = (&entry.recipient_hash, or_empty(&entry.outbox_id));
-        let revealed = list.revealed.mail(mail).map(core::slice::from_ref);
+        let revealed = revealed.mail(mail).map(core::slice::from_ref);
         vec![
             match address_of(visit, revealed.unwrap_or_default(), hash) {
                 Some(address) => html! { a href=(search_url(hash)) { (address) } },
@@ -84,8 +86,8 @@ pub(super) fn suppressions(list: &ListContext<'_>, items: &[Suppression]) -> Mar
                 visit.button("/dashboard/forget?cancelWaiting=true", "Erase a person's data"),
             ]))
         }
-        @if items.iter().any(|entry| entry.outbox_id.is_some()) {
-            (personal::reveal_form(
+        @if !mail_ids.is_empty() {
+            (reveal_form(
                 visit,
                 "An address can be shown while the mail that caused its suppression is stored.",
                 "Show addresses"

@@ -84,11 +84,17 @@ impl<W: World> PageContext<'_, W> {
         T::of(self.run(T::OPERATION, fields).await?).ok_or_else(Response::no_such_endpoint)
     }
 
-    /// Uses a dry run to check whether an operation would succeed and change something.
-    pub(super) async fn would_work(&self, name: &str, fields: &Fields) -> bool {
+    /// Renders a button for an operation only if it would succeed and change something. A *dry run* finds that out: it
+    /// runs the operation and rolls it back.
+    pub(super) async fn button_if_effective(&self, name: &str, fields: &Fields, text: &str) -> Markup {
         // Some operations require the operator's note even in a dry run, so pass a placeholder.
-        let response = self.run(name, &fields.with("note", DRY_RUN_NOTE)).await;
-        response.is_ok_and(|response| has_effect(&response))
+        let mut trial = fields.with("note", DRY_RUN_NOTE);
+        // `purge` cancels mails in bulk. Without this limit it would cancel up to a thousand, only to roll that back.
+        if name == "purge" {
+            trial = trial.with("limit", "1");
+        }
+        let is_effective = self.run(name, &trial).await.is_ok_and(|response| has_effect(&response));
+        html! { @if is_effective { (self.visit.button(&fields.url(name), text)) } }
     }
 }
 

@@ -1,46 +1,17 @@
 //! The dashboard's list pages, each of which shows the result of one read-only operation. This file has their titles,
 //! introductions and menu tabs, runs the operation, and chooses the renderer.
-//!
-//! Some buttons appear only if they would have an effect. A *dry run* finds that out: it runs the button's operation
-//! and rolls it back. Rendering cannot await, so a first pass collects those buttons, the dry runs follow, and a second
-//! pass renders the buttons that had an effect.
-
-use core::cell::RefCell;
 
 use maud::{Markup, html};
 
 use super::fields::{Fields, url};
-use super::frame::{PageContext, Visit};
+use super::frame::PageContext;
 use super::operation_page::{OperationPage, page};
 use super::parts::{paging, refusal_with_link, switch};
-use super::personal::Revealed;
+use super::personal::reveal_form;
 use super::{attention, controls, logs, rates};
 use crate::http::message::Response;
 use crate::operate::catalogue::OperationResponse;
 use crate::ports::World;
-
-/// The most dry runs for the buttons of one page. Each costs a round trip or two.
-const DRY_RUNS_MAX: usize = 10;
-
-/// The context for rendering a list.
-pub(super) struct ListContext<'a> {
-    pub(super) visit: &'a Visit<'a>,
-    /// The recipients and subjects of the listed mails; empty while personal data is hidden.
-    pub(super) revealed: Revealed,
-    /// The buttons that need a dry run, as operation and fields. Renderers add them through a shared reference.
-    candidate_buttons: RefCell<Vec<(&'static str, Fields)>>,
-    /// The URLs of the buttons whose dry run had an effect. It is empty in the first pass.
-    effective_urls: Vec<String>,
-}
-
-impl ListContext<'_> {
-    /// Registers a button for a dry run. Renders it only in the second pass, and only if the dry run had an effect.
-    pub(super) fn button_if_effective(&self, name: &'static str, fields: Fields, text: &str) -> Markup {
-        let url = fields.url(name);
-        self.candidate_buttons.borrow_mut().push((name, fields));
-        html! { @if self.effective_urls.contains(&url) { (self.visit.button(&url, text)) } }
-    }
-}
 
 /// Each list's operation, menu tab, title and introduction. An entry with `when` applies only if the URL has that
 /// parameter and value. The first match wins, so it comes before the operation's general entry.
@@ -108,41 +79,14 @@ pub(super) fn find(name: &str, params: &Fields) -> Option<&'static OperationPage
 /// Runs the list's operation, and shows its result or the reason why it was refused.
 pub(super) async fn show<W: World>(context: &PageContext<'_, W>, page: &OperationPage) -> Response {
     let visit = &context.visit;
-    // A quarantined input may contain personal data. While that is hidden, its page is rendered without a response.
-    let hides_personal_data = visit.reveal_note.is_none();
-    let result = match page.name {
-        "parked" if hides_personal_data => Ok(None),
-        name => context.run(name, &visit.params).await.map(Some),
-    };
-    let response = match result {
-        Ok(response) => response,
+    let (content, next) = match render(context, page.name).await {
+        Ok(rendered) => rendered,
         Err(refused) => {
             let problem = refusal_with_link(&refused, &url(page.tab, &[]), "Show the whole list");
             let body = html! { p.lead { (page.about) } (problem) };
             return visit.page(refused.status, page.tab, &page.title, &body);
         }
     };
-    let mut list = ListContext {
-        visit,
-        revealed: Revealed::of(context, &mail_ids(response.as_ref())).await,
-        candidate_buttons: RefCell::default(),
-        effective_urls: Vec::new(),
-    };
-    // The first pass fills `candidate_buttons`, and shows none of them.
-    let mut rendered = render(&list, response.as_ref());
-    for (name, fields) in list.candidate_buttons.take().into_iter().take(DRY_RUNS_MAX) {
-        // `purge` cancels mails in bulk. Limit its dry run to one mail; otherwise it would cancel up to a thousand,
-        // only to roll that back. The other operations get no limit, because an empty value removes a field.
-        let trial = fields.with("limit", if name == "purge" { "1" } else { "" });
-        if context.would_work(name, &trial).await {
-            list.effective_urls.push(fields.url(name));
-        }
-    }
-    if !list.effective_urls.is_empty() {
-        // The second pass adds the buttons that had an effect.
-        rendered = render(&list, response.as_ref());
-    }
-    let (content, next) = rendered;
     // An operator whose role cannot search gets a switch between waiting and sent mails instead. Its links drop the
     // filters by cause and time.
     let switch_params = visit
@@ -161,53 +105,40 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>, page: &Operatio
     visit.page(200, page.tab, &page.title, &body)
 }
 
-/// Returns the ids of the mails whose recipients a list can show.
-fn mail_ids(response: Option<&OperationResponse>) -> Vec<&str> {
-    match response {
-        Some(OperationResponse::Mails(page)) => page.items.iter().map(|mail| &*mail.id).collect(),
-        Some(OperationResponse::Unknown(page)) => page.items.iter().map(|mail| &*mail.id).collect(),
-        Some(OperationResponse::DeadLetters(page)) => page.items.iter().map(|mail| &*mail.id).collect(),
-        Some(OperationResponse::Undelivered(page)) => page.items.iter().map(|mail| &*mail.id).collect(),
-        Some(OperationResponse::Suppressions(page)) => {
-            page.items.iter().filter_map(|item| item.outbox_id.as_deref()).collect()
-        }
-        _ => Vec::new(),
+/// Runs a list's operation, and returns the list's content and the cursor of its next page.
+async fn render<W: World>(context: &PageContext<'_, W>, name: &str) -> Result<(Markup, Option<String>), Response> {
+    let visit = &context.visit;
+    // A quarantined input may contain personal data, so it is not even read while that is hidden.
+    if name == "parked" && visit.reveal_note.is_none() {
+        let what = "The input is hidden, because it may hold personal data.";
+        return Ok((reveal_form(visit, what, "Show the input"), None));
     }
-}
-
-/// Returns the content of a list, and the cursor of its next page. `response` is `None` for a quarantined input while
-/// personal data is hidden.
-fn render<'a>(list: &ListContext<'_>, response: Option<&'a OperationResponse>) -> (Markup, &'a Option<String>) {
-    let Some(response) = response else {
-        return (attention::quarantined(list, None), &None);
-    };
-    let visit = list.visit;
     let has_ended = matches!(visit.params.get("which"), "sent" | "unreached");
-    match response {
-        OperationResponse::Mails(page) if has_ended => (attention::ended(list, &page.items), &page.next),
-        OperationResponse::Mails(page) => (attention::waiting(list, &page.items), &page.next),
-        OperationResponse::Unknown(page) => (attention::unknown(list, &page.items), &page.next),
-        OperationResponse::DeadLetters(page) => (attention::dead_letters(list, &page.items), &page.next),
-        OperationResponse::Undelivered(page) => (attention::undelivered(list, &page.items), &page.next),
-        OperationResponse::Quarantine(page) => (attention::quarantine(list, &page.items), &page.next),
-        OperationResponse::Quarantined(input) => (attention::quarantined(list, Some(input)), &None),
-        OperationResponse::UndeliveredEvents(page) => (attention::events(visit, &page.items), &page.next),
-        OperationResponse::Rates(rates) => (rates::render(visit, rates), &None),
-        OperationResponse::Suppressions(page) => (controls::suppressions(list, &page.items), &page.next),
-        OperationResponse::Pauses(pauses) => (controls::pauses(visit, &pauses.items), &None),
-        OperationResponse::Queues(queues) => (controls::families(&queues.items), &None),
-        OperationResponse::Audit(page) => (logs::audit(visit, &page.items), &page.next),
-        OperationResponse::Reconciliation(days) => (logs::days(visit, &days.items), &None),
-        OperationResponse::Differences(day) => (logs::differences(list, day), &None),
+    Ok(match context.run(name, &visit.params).await? {
+        OperationResponse::Mails(page) if has_ended => (attention::ended(context, &page.items).await, page.next),
+        OperationResponse::Mails(page) => (attention::waiting(context, &page.items).await, page.next),
+        OperationResponse::Unknown(page) => (attention::unknown(context, &page.items).await, page.next),
+        OperationResponse::DeadLetters(page) => (attention::dead_letters(context, &page.items).await, page.next),
+        OperationResponse::Undelivered(page) => (attention::undelivered(context, &page.items).await, page.next),
+        OperationResponse::Quarantine(page) => (attention::quarantine(context, &page.items).await, page.next),
+        OperationResponse::Quarantined(input) => (attention::quarantined(context, &input).await, None),
+        OperationResponse::UndeliveredEvents(page) => (attention::events(visit, &page.items), page.next),
+        OperationResponse::Rates(rates) => (rates::render(visit, &rates), None),
+        OperationResponse::Suppressions(page) => (controls::suppressions(context, &page.items).await, page.next),
+        OperationResponse::Pauses(pauses) => (controls::pauses(visit, &pauses.items), None),
+        OperationResponse::Queues(queues) => (controls::families(&queues.items), None),
+        OperationResponse::Audit(page) => (logs::audit(visit, &page.items), page.next),
+        OperationResponse::Reconciliation(days) => (logs::days(visit, &days.items), None),
+        OperationResponse::Differences(day) => (logs::differences(context, &day).await, None),
         OperationResponse::Replays(all) => {
             let entries: Vec<_> = all.items.iter().map(|item| (&item.batch, &item.totals)).collect();
-            (logs::replays(visit, &entries), &None)
+            (logs::replays(visit, &entries), None)
         }
         OperationResponse::Replay(item) => {
             let entries: Vec<_> = item.modes.iter().map(|totals| (&item.batch, totals)).collect();
-            (logs::replays(visit, &entries), &None)
+            (logs::replays(visit, &entries), None)
         }
-        OperationResponse::Tokens(tokens) => (controls::tokens(tokens), &None),
+        OperationResponse::Tokens(tokens) => (controls::tokens(&tokens), None),
         // These have no list.
         #[rustfmt::skip]
         OperationResponse::Alarms(_) | OperationResponse::Causes(_) | OperationResponse::Stats(_)
@@ -220,6 +151,6 @@ fn render<'a>(list: &ListContext<'_>, response: Option<&'a OperationResponse>) -
         | OperationResponse::ReplayQuarantined(_) | OperationResponse::DiscardQuarantined(_) | OperationResponse::DiscardMany(_)
         | OperationResponse::Pause(_) | OperationResponse::LiftPause(_) | OperationResponse::RetryEvents(_)
         | OperationResponse::AcceptMissing(_) | OperationResponse::Find(_) | OperationResponse::File(_)
-        | OperationResponse::ImportSuppressions(_) => (html! {}, &None),
-    }
+        | OperationResponse::ImportSuppressions(_) => (html! {}, None),
+    })
 }

@@ -6,13 +6,14 @@ use serde_json::Value;
 
 use super::fields::{Fields, url};
 use super::format::{counted, date, grouped, or_empty, phrase, scope, short};
-use super::frame::Visit;
-use super::lists::ListContext;
+use super::frame::{PageContext, Visit};
 use super::mails::{MailRow, mail_table};
 use super::parts::{Tone, badge, buttons, link, mail_link, plain, recipient_link, switch, table, untrusted};
+use super::personal::Revealed;
 use crate::operate::audit::LogEntry;
 use crate::operate::reconciliation::{Differences, ReconciledDay, StrayEvent};
 use crate::operate::replays::ReplayTotals;
+use crate::ports::World;
 
 /// Renders the operator log.
 pub(super) fn audit(visit: &Visit<'_>, items: &[LogEntry]) -> Markup {
@@ -133,8 +134,8 @@ pub(super) fn days(visit: &Visit<'_>, items: &[ReconciledDay]) -> Markup {
 }
 
 /// Renders the findings of one daily check in detail.
-pub(super) fn differences(list: &ListContext<'_>, day: &Differences) -> Markup {
-    let visit = list.visit;
+pub(super) async fn differences(context: &PageContext<'_, impl World>, day: &Differences) -> Markup {
+    let visit = &context.visit;
     let event_cells = |event: &StrayEvent| {
         vec![
             plain(&phrase(&event.event_type)),
@@ -160,18 +161,14 @@ pub(super) fn differences(list: &ListContext<'_>, day: &Differences) -> Markup {
                 }
                 "."
             }
-            (buttons(&[list.button_if_effective(
-                "accept_missing",
-                Fields::one("day", &day.day),
-                "Accept the loss"
-            )]))
+            (buttons(&[context.button_if_effective("accept_missing", &Fields::one("day", &day.day), "Accept the loss").await]))
         }
         @for (part, title) in [
             (&day.owed, "Mails that were not finished"),
             (&day.not_heard_of, "Mails without a report from the provider")
         ] {
             @let rows: Vec<_> = part.iter().map(MailRow::from).collect();
-            @if !rows.is_empty() { h2 { (title) } (mail_table(visit, &rows, &list.revealed, "Recorded", "")) }
+            @if !rows.is_empty() { h2 { (title) } (mail_table(visit, &rows, &Revealed::default(), "Recorded", "")) }
         }
         @if !day.events_without_mail.is_empty() {
             h2 { "Reports that belong to no mail" }

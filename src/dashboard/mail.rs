@@ -83,9 +83,11 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
         // a dry run can tell. The verdict "sent" cannot be tried, because the operator has yet to enter the provider's
         // id.
         let needs_dry_run = operation == "retry_dead" || (operation == "resolve" && fields.get("verdict") != "sent");
-        if !needs_dry_run || context.would_work(operation, &fields).await {
-            actions.push(visit.button(&fields.url(operation), text));
-        }
+        actions.push(if needs_dry_run {
+            context.button_if_effective(operation, &fields, text).await
+        } else {
+            visit.button(&fields.url(operation), text)
+        });
     }
 
     let content = match message {

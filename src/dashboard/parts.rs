@@ -130,8 +130,8 @@ pub(super) fn table<T>(columns: &[&str], entries: &[T], empty: &str, cells: &dyn
     table_of_rows(columns, &entries.iter().map(cells).collect::<Vec<_>>(), empty)
 }
 
-/// The non-generic part of [`table`], kept separate so that it is compiled only once.
-fn table_of_rows(columns: &[&str], rows: &[Vec<Markup>], empty: &str) -> Markup {
+/// The non-generic part of [`table`], which is compiled only once. Each row has a cell for each column.
+pub(super) fn table_of_rows(columns: &[&str], rows: &[Vec<Markup>], empty: &str) -> Markup {
     if rows.is_empty() {
         return html! { p.empty { (empty) } };
     }
