@@ -122,7 +122,8 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
             p.lead { "This page needs the role " (required_role.as_str()) ". Ask an admin." }
             p { (parts::link("/dashboard", "Go to the overview")) }
         };
-        return visit.page(403, name, &"Your role does not allow this", &body);
+        // The menu has no such path, so this page shows no tabs.
+        return visit.page(403, "forbidden", &"Your role does not allow this", &body);
     }
     // These forms ask for a mail's recipients (`reveal`), its content (`message`), or quarantined input (`parked`).
     // That is an explicit request for personal data, so it is shown in this one response.
