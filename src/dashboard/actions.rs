@@ -6,40 +6,23 @@
 //! Sealpost could not read and has quarantined.
 
 use super::attention::SOURCES;
-use super::operation_page::{Field, Input, OperationPage, page};
-use crate::operate::catalogue::Need;
-
-const fn required(name: &'static str, label: &'static str, input: Input) -> Field {
-    Field {
-        name,
-        label,
-        input,
-        need: Need::Required,
-    }
-}
-
-const fn optional(name: &'static str, label: &'static str, input: Input) -> Field {
-    Field {
-        need: Need::Optional,
-        ..required(name, label, input)
-    }
-}
+use super::form_field::{FAMILY, Field, Input, optional, required};
+use super::operation_page::{OperationPage, page};
 
 // A `Reference` normally comes with the link to the page, and is asked for only if the URL lacks it.
 const MAIL: Field = required("id", "Id of the mail", Input::Reference);
 const INPUT: Field = required("hash", "Hash of the input", Input::Reference);
-// `Typed` gives the HTML input's type. The type `email` would refuse addresses with letters outside ASCII.
-const ADDRESS: Field = required("address", "Email address", Input::Typed("text"));
+// This is plain text, because an input of the type `email` would refuse addresses with letters outside ASCII.
+const ADDRESS: Field = required("address", "Email address", Input::Text);
 // `Family` is a drop-down list of these (value, label) pairs, followed by all families.
-const FAMILY: Field = optional("family", "Family", Input::Family(&[("", "All families")]));
 const SCOPE: Field = required(
     "scope",
     "Family",
     Input::Family(&[("", "Choose"), ("*", "All families")]),
 );
-const APP: Field = optional("app", "App", Input::Typed("text"));
-const FROM: Field = optional("recordedFrom", "Recorded from (UTC)", Input::Typed("datetime-local"));
-const UNTIL: Field = optional("recordedUntil", "Recorded until (UTC)", Input::Typed("datetime-local"));
+const APP: Field = optional("app", "App", Input::Text);
+const FROM: Field = optional("recordedFrom", "Recorded from (UTC)", Input::Time);
+const UNTIL: Field = optional("recordedUntil", "Recorded until (UTC)", Input::Time);
 // `End` is a drop-down list of durations. Its text labels the empty first choice.
 const SUPPRESSION_END: Field = optional("until", "Duration", Input::End("Until it is lifted"));
 const SUPPRESSION_REASON: Field = optional(
@@ -95,7 +78,7 @@ const LIFT: &str = "New mails to this recipient go out again. Mails that were su
 pub(super) const ACTIONS: [OperationPage; 29] = [
     page("send_again", "mails", "Send the mail to another address",
         "Sealpost records a new mail with the same content. It goes to this address only.")
-        .when("elsewhere", "*").form(&[MAIL, required("to", "Corrected email address", Input::Typed("text"))]),
+        .when("elsewhere", "*").form(&[MAIL, required("to", "Corrected email address", Input::Text)]),
     page("send_again", "mails", "Send the mail again",
         "Sealpost records a new mail with the same content.")
         .form(&[MAIL]),
@@ -124,7 +107,7 @@ pub(super) const ACTIONS: [OperationPage; 29] = [
         .form(&[MAIL]),
     page("resolve", "unknown", "Mark the mail as sent",
         "Use this if you have found the mail in the provider's dashboard.")
-        .when("verdict", "sent").form(&[MAIL, required("messageId", "The provider's id of the mail", Input::Typed("text"))]),
+        .when("verdict", "sent").form(&[MAIL, required("messageId", "The provider's id of the mail", Input::Text)]),
     page("resolve", "unknown", "Mark the mail as not sent",
         "Use this if you are sure that it did not go out, and it need not go out any more.")
         .when("verdict", "not_sent").form(&[MAIL]),
@@ -139,7 +122,7 @@ pub(super) const ACTIONS: [OperationPage; 29] = [
         .form(&[ADDRESS, FAMILY, SUPPRESSION_REASON, SUPPRESSION_END]),
     page("import_suppressions", "suppressions", "Import suppressions",
         "Paste a few addresses from a former provider's list. For a whole export, use the command sealpost suppress --file.")
-        .form(&[required("addresses", "Email addresses, separated by commas or spaces", Input::Typed("text")), SUPPRESSION_REASON]),
+        .form(&[required("addresses", "Email addresses, separated by commas or spaces", Input::Text), SUPPRESSION_REASON]),
     page("lift_suppression", "suppressions", "Lift the suppression", LIFT)
         .when("recipientHash", "*"),
     page("lift_suppression", "suppressions", "Lift the suppression", LIFT)

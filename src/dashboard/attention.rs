@@ -5,12 +5,12 @@ use az::SaturatingAs;
 use maud::{Markup, html};
 
 use super::fields::{Fields, url};
+use super::form_field::{FAMILY, period_filter};
 use super::format::{counted, or_empty, phrase, size};
 use super::frame::{PageContext, Visit};
 use super::mails::{MailRow, mail_list};
 use super::parts::{
-    Tone, badge, buttons, facts, family_filter, hidden, link, mail_link, mail_url, period_filter, plain, switch, table,
-    table_of_rows,
+    Tone, badge, buttons, facts, hidden, link, mail_link, mail_url, plain, switch, table, table_of_rows,
 };
 use super::personal::Revealed;
 use crate::db::operate::quarantine::State;
@@ -37,14 +37,14 @@ async fn mails(context: &PageContext<'_, impl World>, time: &str, rows: &[MailRo
 /// Renders a list's toolbar: the family filter, the extra filters in `more`, and the buttons that act on the whole
 /// list. An empty, unfiltered list has no toolbar.
 fn filters(visit: &Visit<'_>, rows: &[MailRow<'_>], page: &str, more: &Markup, actions: &[Markup]) -> Markup {
-    let (config, params) = (visit.config, &visit.params);
+    let params = &visit.params;
     let is_set = params.has_any(&["family", "settledFrom", "settledUntil"]);
     html! {
         @if is_set || !rows.is_empty() {
             div.tools {
                 form.filters action=(url(page, &[])) {
                     @for name in ["which", "cause", "class"] { (hidden(name, params.get(name))) }
-                    (family_filter(config, params))
+                    (FAMILY.render(visit))
                     (more)
                     button.quiet { "Filter" }
                 }
@@ -90,7 +90,7 @@ pub(super) async fn ended(context: &PageContext<'_, impl World>, items: &[Mail])
         time: mail.settled_at,
         ..mail.into()
     }));
-    let period = period_filter(&context.visit.params, "settledFrom", "settledUntil");
+    let period = period_filter(&context.visit, "settledFrom", "settledUntil");
     html! { (filters(&context.visit, &rows, "mails", &period, &[])) (mails(context, "When", &rows).await) }
 }
 

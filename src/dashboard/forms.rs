@@ -17,12 +17,13 @@ use maud::{Markup, html};
 
 use super::controls::address_of;
 use super::fields::{Fields, url};
+use super::form_field::{Field, Input, optional, required};
 use super::format::refusal;
 use super::frame::{PageContext, Visit};
 use super::mails::{MailRow, mail_table};
-use super::operation_page::{Field, Input, OperationPage};
+use super::operation_page::OperationPage;
 use super::outcomes::{Tense, describe, has_effect, has_more, has_warning};
-use super::parts::{alert, hidden, input, link, mail_url, refusal_alert, search_url};
+use super::parts::{alert, hidden, link, mail_url, refusal_alert, search_url};
 use super::personal::Revealed;
 use super::search_box::exact_search;
 use crate::http::lists::{note, query_invalid, required_note};
@@ -222,7 +223,7 @@ impl Form<'_> {
     }
 
     /// The fields that the operator fills in: all but the ids (`Input::Reference`) that the link to this page supplied.
-    fn visible_fields(&self) -> Vec<&Field> {
+    fn visible_fields(&self) -> Vec<&Field<'_>> {
         let is_supplied_by_link =
             |field: &Field| matches!(field.input, Input::Reference) && self.visit.params.has(field.name);
         self.action
@@ -315,11 +316,10 @@ impl Form<'_> {
         let content = html! {
             (hidden(CONFIRM, token))
             (self.hidden_fields(&[NOTE]))
-            @if let Some(need) = self.note_need() {
-                @let label = if need == Need::Required {
-                    "Reason, for the operator log"
-                } else { "Reason, for the operator log (optional)" };
-                (input(label, NOTE, "text", self.visit.params.get(NOTE), need))
+            @match self.note_need() {
+                Some(Need::Required) => (required(NOTE, "Reason, for the operator log", Input::Text).render(self.visit)),
+                Some(_) => (optional(NOTE, "Reason, for the operator log (optional)", Input::Text).render(self.visit)),
+                None => {}
             }
             p.buttons { button { (self.action.title) } (link(&self.back_url(), "Go back without a change")) }
         };

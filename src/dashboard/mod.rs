@@ -16,6 +16,7 @@ mod copy;
 mod download;
 mod fields;
 mod find;
+mod form_field;
 mod format;
 mod forms;
 mod frame;

@@ -1,14 +1,8 @@
 //! The definition of a dashboard page that presents one operation. `lists.rs` has the table of the pages that only
 //! read, and `actions.rs` that of the pages that change something.
 
-use core::time::Duration;
-
-use maud::{Markup, html};
-
 use super::fields::Fields;
-use super::frame::Visit;
-use super::parts::{families, input, select};
-use crate::operate::catalogue::Need;
+use super::form_field::Field;
 
 /// One operation can have several pages, such as "Retry the mail" and "Retry dead letters".
 pub(super) struct OperationPage {
@@ -21,7 +15,7 @@ pub(super) struct OperationPage {
     pub(super) title: &'static str,
     /// The introduction below the title.
     pub(super) about: &'static str,
-    pub(super) fields: &'static [Field],
+    pub(super) fields: &'static [Field<'static>],
 }
 
 pub(super) const fn page(
@@ -47,7 +41,7 @@ impl OperationPage {
         self
     }
 
-    pub(super) const fn form(self, fields: &'static [Field]) -> Self {
+    pub(super) const fn form(self, fields: &'static [Field<'static>]) -> Self {
         Self { fields, ..self }
     }
 
@@ -57,72 +51,5 @@ impl OperationPage {
         pages
             .iter()
             .find(|page| page.name == name && page.selector.is_none_or(is_selected))
-    }
-}
-
-/// A field of an action's form.
-pub(super) struct Field {
-    pub(super) name: &'static str,
-    pub(super) label: &'static str,
-    pub(super) input: Input,
-    pub(super) need: Need,
-}
-
-#[derive(Clone, Copy)]
-pub(super) enum Input {
-    /// An id that the link to the page normally supplies. The field is shown only if the URL lacks it.
-    Reference,
-    /// An HTML input with this `type`.
-    Typed(&'static str),
-    Checkbox,
-    /// A drop-down list of these (value, label) pairs.
-    Choice(&'static [(&'static str, &'static str)]),
-    /// The same, followed by all families.
-    Family(&'static [(&'static str, &'static str)]),
-    /// A drop-down list of durations, each submitted as an end time. The string labels the empty first choice.
-    End(&'static str),
-}
-
-/// The durations of a pause or a suppression that are offered, in hours.
-const DURATIONS: [(u64, &str); 6] = [
-    (1, "1 hour"),
-    (6, "6 hours"),
-    (24, "1 day"),
-    (72, "3 days"),
-    (168, "7 days"),
-    (720, "30 days"),
-];
-
-impl Field {
-    /// Renders one input. In a drop-down list, `first` is what precedes the generated choices.
-    pub(super) fn render(&self, visit: &Visit<'_>) -> Markup {
-        let Field { name, label, need, .. } = *self;
-        let value = visit.params.get(name);
-        match self.input {
-            Input::Reference => input(label, name, "text", value, need),
-            // A `datetime-local` input only holds the 16 characters of `2026-01-31T09:00`. It would discard a value
-            // with an offset, so a longer value gets a text input.
-            Input::Typed("datetime-local") if value.len() > 16 => input(label, name, "text", value, need),
-            Input::Typed(kind) => input(label, name, kind, value, need),
-            Input::Checkbox => {
-                html! {
-                    label.check { input type="checkbox" name=(name) value="true" checked[!value.is_empty()]; (label) }
-                }
-            }
-            Input::Choice(choices) => select(label, name, choices, value, need),
-            Input::Family(first) => select(label, name, &families(visit.config, first), value, need),
-            // A list of durations, each submitted as its end time. An end that was chosen earlier stays in the list.
-            Input::End(first) => {
-                let end = |hours: u64| visit.now.plus(Duration::from_secs(hours.saturating_mul(3_600)));
-                let ends = DURATIONS.map(|(hours, text)| (end(hours).to_string(), text));
-                let current_label = format!("Until {}", super::format::moment(value));
-                let mut choices = vec![("", first)];
-                if !value.is_empty() {
-                    choices.push((value, &current_label));
-                }
-                choices.extend(ends.iter().map(|(end, text)| (end.as_str(), *text)));
-                select(label, name, &choices, value, need)
-            }
-        }
     }
 }

@@ -1,4 +1,4 @@
-//! The HTML components of the dashboard's pages: tables, badges, tiles, buttons and form fields.
+//! The HTML components of the dashboard's pages: tables, badges, tiles and buttons.
 //!
 //! The parameter `params` always holds the fields of the current request, such as its filters.
 
@@ -6,10 +6,8 @@ use maud::{Markup, html};
 
 use super::fields::{Fields, url};
 use super::format::{refusal, short};
-use crate::config::Config;
 use crate::http::message::Response;
 use crate::mail::message::invisible::is_direction_control;
-use crate::operate::catalogue::Need;
 
 /// The colour of a badge, a tile or a timeline step. It never carries information that the text lacks.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -192,58 +190,6 @@ pub(super) fn switch(page: &str, params: &Fields, name: &str, choices: &[(&str, 
 
 pub(super) fn hidden(name: &str, value: &str) -> Markup {
     html! { @if !value.is_empty() { input type="hidden" name=(name) value=(value); } }
-}
-
-/// A labelled field; `kind` is the type of its input.
-pub(super) fn input(label: &str, name: &str, kind: &str, value: &str, need: Need) -> Markup {
-    html! {
-        label {
-            (label) input type=(kind) name=(name) value=(value) autocomplete="off" required[need == Need::Required];
-        }
-    }
-}
-
-/// Renders a drop-down list of (value, label) pairs. A current value that is not among them is added, so that it is not
-/// lost.
-pub(super) fn select(label: &str, name: &str, choices: &[(&str, &str)], value: &str, need: Need) -> Markup {
-    html! {
-        label {
-            (label)
-            select name=(name) required[need == Need::Required] {
-                @for (other, text) in choices { option value=(other) selected[*other == value] { (text) } }
-                @if !value.is_empty() && choices.iter().all(|(other, _)| *other != value) {
-                    option selected { (value) }
-                }
-            }
-        }
-    }
-}
-
-/// Returns the choices in `first`, followed by one for each family (kind of mail).
-pub(super) fn families<'a>(config: &Config, first: &[(&'a str, &'a str)]) -> Vec<(&'a str, &'a str)> {
-    let named = config.policy.families().map(|family| (family.name, family.name));
-    first.iter().copied().chain(named).collect()
-}
-
-/// The filter by family.
-pub(super) fn family_filter(config: &Config, params: &Fields) -> Markup {
-    let choices = families(config, &[("", "All families")]);
-    select("Family", "family", &choices, params.get("family"), Need::Optional)
-}
-
-/// The filter by period: two date inputs with these names.
-pub(super) fn period_filter(params: &Fields, from: &str, until: &str) -> Markup {
-    // The first ten characters of a time are its date.
-    let date_input = |label, name| {
-        input(
-            label,
-            name,
-            "date",
-            params.get(name).get(..10).unwrap_or_default(),
-            Need::Optional,
-        )
-    };
-    html! { (date_input("From (UTC)", from)) (date_input("Until (UTC)", until)) }
 }
 
 /// Shows one trouble: its label and title, the mails that it concerns, the advice, and the actions.

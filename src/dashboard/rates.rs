@@ -5,9 +5,10 @@ use maud::{Markup, html};
 
 use super::chart::bar_chart;
 use super::fields::url;
+use super::form_field::FAMILY;
 use super::format::{counted, date, day, duration, grouped, percent};
 use super::frame::Visit;
-use super::parts::{Tone, badge, family_filter, hidden, link, plain, switch, table, tile};
+use super::parts::{Tone, badge, hidden, link, plain, switch, table, tile};
 use crate::operate::rates::{DayRates, FamilyRates, RateCounts, RateLimits, Rates};
 
 /// Shown in place of a rate if no mail was sent.
@@ -60,7 +61,7 @@ pub(super) fn render(visit: &Visit<'_>, rates: &Rates) -> Markup {
             ))
             form.filters action="/dashboard/rates" {
                 (hidden("days", params.get("days")))
-                (family_filter(visit.config, params))
+                (FAMILY.render(visit))
                 button.quiet { "Filter" }
             }
         }

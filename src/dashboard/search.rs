@@ -7,17 +7,17 @@ use maud::{Markup, html};
 
 use super::controls;
 use super::fields::{Fields, url};
+use super::form_field::{FAMILY, Input, optional, period_filter};
 use super::format::{or_empty, short};
 use super::frame::{PageContext, Visit, redirect};
 use super::mail::can_send_again;
 use super::mails::{MailRow, mail_list};
-use super::parts::{buttons, family_filter, hidden, link, paging, period_filter, plain, refusal_alert, select};
+use super::parts::{buttons, hidden, link, paging, plain, refusal_alert};
 use super::personal::Revealed;
 use super::states::STATES;
 use super::troubles;
 use crate::http::message::Response;
 use crate::mail::sorting::Gather as _;
-use crate::operate::catalogue::Need;
 use crate::operate::forget::stored_address_of;
 use crate::operate::search::FoundMails;
 use crate::operate::send_again::CanSendAgain;
@@ -158,10 +158,12 @@ pub(super) fn filters(visit: &Visit<'_>, page: &str) -> Markup {
     html! {
         form.filters action=(url(page, &[])) {
             @for name in ["q", "search"] { (hidden(name, params.get(name))) }
-            (select("State", "state", &states, params.get("state"), Need::Optional))
-            (family_filter(visit.config, params))
-            @if names.len() > 1 || params.has("app") { (select("App", "app", &apps, params.get("app"), Need::Optional)) }
-            (period_filter(params, "recordedFrom", "recordedUntil"))
+            (optional("state", "State", Input::Choice(&states)).render(visit))
+            (FAMILY.render(visit))
+            @if names.len() > 1 || params.has("app") {
+                (optional("app", "App", Input::Choice(&apps)).render(visit))
+            }
+            (period_filter(visit, "recordedFrom", "recordedUntil"))
             button.quiet { "Filter" }
             @if params.has_any(&FILTERS) {
                 (link(&url(page, &["q", "search"].map(|name| (name, params.get(name)))), "Clear the filters"))
