@@ -1,14 +1,18 @@
 //! Renders a mail's content for the dashboard: its addresses, its attachments, and its HTML in a sandboxed frame. It
-//! also renders the provider's error and bounce messages.
+//! also serves the attachments, and renders the provider's error and bounce messages.
 
 use maud::{Markup, html};
 
 use super::fields::url;
 use super::format::{or_empty, size};
-use super::frame::Visit;
+use super::frame::{PageContext, Visit, redirect};
 use super::images::HtmlWithImages;
-use super::parts::{facts, mailboxes, untrusted};
+use super::parts::{facts, mail_url, mailboxes, refusal_alert, untrusted};
+use crate::http::message::Response;
+use crate::mail::id::is_outbox_id;
+use crate::operate::file::download;
 use crate::operate::message::ShownMessage;
+use crate::ports::World;
 
 /// Is inserted before the mail's HTML in the frame.
 ///
@@ -70,6 +74,29 @@ pub(super) fn show(message: &ShownMessage, with_embedded_images: &HtmlWithImages
                 }
             }
         }
+    }
+}
+
+/// `/dashboard/file`: responds with the attachment at `position`. Attachments count as personal data, so while that is
+/// hidden, this redirects to the mail's page instead.
+pub(super) async fn download_file<W: World>(context: &PageContext<'_, W>) -> Response {
+    let (visit, id) = (&context.visit, context.visit.params.get("id"));
+    if visit.reveal_note.is_none() || visit.is_posted || !visit.params.has("position") {
+        return redirect(&if is_outbox_id(id) {
+            mail_url(id)
+        } else {
+            "/dashboard/mails".to_owned()
+        });
+    }
+    // This runs the operation `file`, which checks access and logs the download.
+    match context.read(&visit.params.with("note", visit.note())).await {
+        Ok(file) => download(file),
+        Err(refused) => visit.page(
+            refused.status,
+            "mails",
+            &"This file cannot be downloaded",
+            &refusal_alert(&refused),
+        ),
     }
 }
 

@@ -13,9 +13,7 @@ mod causes;
 mod chart;
 mod controls;
 mod copy;
-mod download;
 mod fields;
-mod find;
 mod form_field;
 mod format;
 mod forms;
@@ -146,8 +144,8 @@ async fn route<W: World>(context: &PageContext<'_, W>, name: &str) -> Response {
         "" | "alarms" | "causes" | "stats" => overview::show(context).await,
         "attention" => summary::show(context).await,
         "search" | "recipient" | "reveal_mails" => search_box::submit(context).await,
-        "find" => find::show(context).await,
-        "file" => download::respond(context).await,
+        "find" => search::show_word_search(context).await,
+        "file" => message::download_file(context).await,
         // With `which` or `cause`, the URL means one of the fixed lists below, such as the waiting mails.
         "mails" if !visit.params.has_any(&["which", "cause"]) => search::show(context).await,
         "mail" | "explain" | "intent" | "timeline" | "reveal" | "message" => mail::show(context).await,

@@ -1,5 +1,5 @@
 //! Renders the dashboard's list of all mails, with its filters. The parameter `q` narrows it to an id, an idempotency
-//! key or a recipient's hash.
+//! key or a recipient's hash. The results of a search by words have a page of their own, with the same filters.
 
 use std::collections::BTreeSet;
 
@@ -8,16 +8,18 @@ use maud::{Markup, html};
 use super::controls;
 use super::fields::{Fields, url};
 use super::form_field::{FAMILY, Input, optional, period_filter};
-use super::format::{or_empty, short};
+use super::format::{moment, or_empty, short};
 use super::frame::{PageContext, Visit, redirect};
 use super::mail::can_send_again;
 use super::mails::{MailRow, mail_list};
-use super::parts::{buttons, hidden, link, paging, plain, refusal_alert};
+use super::parts::{buttons, hidden, link, paging, plain, refusal_alert, untrusted};
 use super::personal::Revealed;
 use super::states::STATES;
 use super::troubles;
 use crate::http::message::Response;
+use crate::http::responses::Time;
 use crate::mail::sorting::Gather as _;
+use crate::operate::find::WordSearchResults;
 use crate::operate::forget::stored_address_of;
 use crate::operate::search::FoundMails;
 use crate::operate::send_again::CanSendAgain;
@@ -142,13 +144,57 @@ async fn offer_send_again<W: World>(
     }
 }
 
+/// Shows the mails that have some words in an address, a name or a subject.
+///
+/// The words may be personal data, so they are kept in a cookie. The URL's parameter `search` only has a number that
+/// identifies them there. If they have expired, this redirects to the list of all mails.
+pub(super) async fn show_word_search<W: World>(context: &PageContext<'_, W>) -> Response {
+    // Remove `q` from the request's fields, so that no link on this page contains search words.
+    let (visit, params) = (&context.visit, &context.visit.params.with("q", ""));
+    let words = visit.session.words(visit.cookies, params.get("search"), visit.now);
+    let Some(words) = &words else {
+        return redirect("/dashboard/mails");
+    };
+    let title = html! { "Mails with “" (untrusted(words)) "”" };
+    // The search is logged.
+    let arguments = params.with("q", words).with("note", visit.note());
+    let found: WordSearchResults = match context.read(&arguments).await {
+        Ok(found) => found,
+        Err(refused) => return visit.page(refused.status, "mails", &title, &refusal_alert(&refused)),
+    };
+    // The mails' recipients and subjects; empty while personal data is hidden.
+    let revealed = Revealed::of(context, &Vec::from_iter(found.items.iter().map(|mail| &*mail.id))).await;
+    let rows = Vec::from_iter(found.items.iter().map(MailRow::from));
+    let empty = "No mail has all these words in its recipients' addresses and names, or in its subject. Try fewer words. An id or a key has to be whole. Tags and texts are not searched. For a mail with a one-time code or link, search for its recipient.";
+    let next_page_button = found
+        .next
+        .as_ref()
+        .map(|next| visit.button(&params.with("after", next).url("find"), "Look further back"));
+    let body = html! {
+        (troubles::refused_mails(visit, &found.refused))
+        @if needs_filters(params, rows.len()) { (filters(visit, "find")) }
+        (mail_list(visit, &rows, &revealed, "Recorded", empty))
+        p { small {
+            @match found.looked_back_to {
+                Some(Time(at)) if found.next.is_some() => {
+                    "The search looked back to " (moment(&at.to_string())) "."
+                }
+                _ => "The search looked through all mails.",
+            }
+            " Only a whole address, id or key finds those whose content has been deleted."
+        } }
+        (buttons(next_page_button.as_slice()))
+    };
+    visit.page(200, "mails", &title, &body)
+}
+
 /// Whether a search with this many results is shown with the filter form.
-pub(super) fn needs_filters(params: &Fields, results: usize) -> bool {
+fn needs_filters(params: &Fields, results: usize) -> bool {
     results > UNFILTERED_ROWS_MAX || params.has_any(&FILTERS)
 }
 
 /// Renders the filter form.
-pub(super) fn filters(visit: &Visit<'_>, page: &str) -> Markup {
+fn filters(visit: &Visit<'_>, page: &str) -> Markup {
     let params = &visit.params;
     let mut states = vec![("", "All states")];
     states.extend(STATES.iter().map(|(state, name, _)| (*state, *name)));
