@@ -15,8 +15,9 @@ use super::frame::PageContext;
 use super::mail::can_send_again;
 use super::parts::{buttons, mailboxes};
 use super::states::state_badge;
-use crate::operate::catalogue::OperationResponse;
+use crate::operate::message::ShownMessage;
 use crate::operate::send_again::{CanSendAgain, NewCopy};
+use crate::operate::timeline::Timeline;
 use crate::ports::World;
 
 /// Renders the list from the dry run's result, with a button to send to one recipient alone. It is empty if the mail
@@ -24,7 +25,7 @@ use crate::ports::World;
 pub(super) async fn recipients<W: World>(context: &PageContext<'_, W>, copy: &NewCopy) -> Markup {
     // `resend_of` is the original mail's id. Its timeline lists the recipients by hash, each with a delivery state.
     let (visit, original_id_field) = (&context.visit, Fields::one("id", &copy.resend_of));
-    let Ok(OperationResponse::Timeline(history)) = context.run("timeline", &original_id_field).await else {
+    let Ok(history) = context.read::<Timeline>(&original_id_field).await else {
         return html! {};
     };
     let mut original_recipients = history.recipients;
@@ -34,8 +35,9 @@ pub(super) async fn recipients<W: World>(context: &PageContext<'_, W>, copy: &Ne
     // If the operator has chosen to see personal data, read the list again with addresses. That access is logged with
     // the operator's `note`.
     if let Some(note) = &visit.reveal_note
-        && let Ok(OperationResponse::Message(message)) =
-            context.run("message", &original_id_field.with("note", note)).await
+        && let Ok(message) = context
+            .read::<ShownMessage>(&original_id_field.with("note", note))
+            .await
     {
         original_recipients = message.history.recipients;
     }

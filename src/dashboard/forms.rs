@@ -190,13 +190,8 @@ impl Form<'_> {
 
     /// Whether the operation requires a note; `None` if it has no such argument.
     fn note_need(&self) -> Option<Need> {
-        Some(
-            self.operation
-                .arguments
-                .iter()
-                .find(|argument| argument.name == NOTE)?
-                .need,
-        )
+        let note = self.operation.arguments.iter().find(|argument| argument.name == NOTE)?;
+        Some(note.need)
     }
 
     /// Returns the problem with the note that was given, if there is one.

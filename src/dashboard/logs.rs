@@ -43,35 +43,34 @@ pub(super) fn audit(visit: &Visit<'_>, items: &[LogEntry]) -> Markup {
 /// depends on the action: for a suppression it is the kind of mail that is blocked, and for an import a count.
 fn action_text(entry: &LogEntry) -> (String, Markup) {
     let (subject, result) = (entry.subject.as_str(), entry.result.as_str());
-    let (mail, recipient) = (|| mail_link(subject), || recipient_link(subject));
-    let suppression = || html! { (recipient()) small { (scope(result)) } };
-    let input = || {
-        link(
-            &url("parked", &[("hash", subject)]),
-            &format!("Input {}", short(subject)),
-        )
-    };
+    let (mail, recipient) = (mail_link(subject), recipient_link(subject));
+    let suppression = html! { (recipient) small { (scope(result)) } };
+    let input = link(
+        &url("parked", &[("hash", subject)]),
+        &format!("Input {}", short(subject)),
+    );
+    let all_data = plain("All data");
     let (text, about) = match entry.action.as_str() {
-        "intent_canceled" => ("Canceled a mail", mail()),
-        "purged" => ("Canceled a mail, with others", mail()),
-        "dead_letter_retried" if result == "retried" => ("Retried a dead letter", mail()),
-        "dead_letter_retried" => ("Retried a dead letter, which could not go out", mail()),
-        "mail_sent_again" if result == "other_address" => ("Sent a mail again, to another address", mail()),
-        "mail_sent_again" => ("Sent a mail again", mail()),
-        "recipient_revealed" => ("Viewed a mail's recipient", mail()),
-        "message_revealed" => ("Viewed a mail's content", mail()),
+        "intent_canceled" => ("Canceled a mail", mail),
+        "purged" => ("Canceled a mail, with others", mail),
+        "dead_letter_retried" if result == "retried" => ("Retried a dead letter", mail),
+        "dead_letter_retried" => ("Retried a dead letter, which could not go out", mail),
+        "mail_sent_again" if result == "other_address" => ("Sent a mail again, to another address", mail),
+        "mail_sent_again" => ("Sent a mail again", mail),
+        "recipient_revealed" => ("Viewed a mail's recipient", mail),
+        "message_revealed" => ("Viewed a mail's content", mail),
         "mails_revealed" => ("Viewed recipients and subjects", revealed(entry)),
         "mails_searched" => ("Searched by a name, an address or a subject", plain("All mails")),
-        "file_revealed" => ("Asked for a mail's file", mail()),
-        "unknown_look_up" => ("Asked the provider about a mail", mail()),
-        "unknown_resolve" if result == "sent" => ("Marked an unknown mail as sent", mail()),
-        "unknown_resolve" if result == "not_sent" => ("Marked an unknown mail as not sent", mail()),
-        "unknown_resolve" => ("Sent an unknown mail again", mail()),
-        "recipient_suppressed" => ("Suppressed a recipient", suppression()),
+        "file_revealed" => ("Asked for a mail's file", mail),
+        "unknown_look_up" => ("Asked the provider about a mail", mail),
+        "unknown_resolve" if result == "sent" => ("Marked an unknown mail as sent", mail),
+        "unknown_resolve" if result == "not_sent" => ("Marked an unknown mail as not sent", mail),
+        "unknown_resolve" => ("Sent an unknown mail again", mail),
+        "recipient_suppressed" => ("Suppressed a recipient", suppression),
         "suppressions_imported" => ("Imported suppressions", plain(&format!("{result} {subject}"))),
         "import_undone" => ("Took back an import", plain(&format!("{result} of its addresses"))),
-        "suppression_lifted" => ("Lifted a suppression", suppression()),
-        "person_forgotten" => ("Erased a person's data", recipient()),
+        "suppression_lifted" => ("Lifted a suppression", suppression),
+        "person_forgotten" => ("Erased a person's data", recipient),
         "pause_set" => ("Paused sending", plain(scope(subject))),
         "pause_lifted" => ("Lifted a pause", plain(scope(subject))),
         "tried_now" => ("Had failed mails tried at once", plain(scope(subject))),
@@ -79,15 +78,15 @@ fn action_text(entry: &LogEntry) -> (String, Markup) {
             "Retried events for the app",
             plain(if subject == "*" { "All events" } else { subject }),
         ),
-        "parking_shown" => ("Viewed unreadable input", input()),
-        "parking_replayed" => ("Had unreadable input read again", input()),
-        "parking_discarded" => ("Discarded unreadable input", input()),
+        "parking_shown" => ("Viewed unreadable input", input),
+        "parking_replayed" => ("Had unreadable input read again", input),
+        "parking_discarded" => ("Discarded unreadable input", input),
         "missing_accepted" => ("Accepted that mails are missing", plain(&date(subject))),
-        "backed_up" if result == "closed" => ("Closed the database, to move it", plain("All data")),
-        "backed_up" if result == "saved" => ("Saved a backup", plain("All data")),
-        "backed_up" => ("Began a backup", plain("All data")),
-        "restored" if result == "reopened" => ("Opened the database again", plain("All data")),
-        "restored" => ("Restored a backup", plain("All data")),
+        "backed_up" if result == "closed" => ("Closed the database, to move it", all_data),
+        "backed_up" if result == "saved" => ("Saved a backup", all_data),
+        "backed_up" => ("Began a backup", all_data),
+        "restored" if result == "reopened" => ("Opened the database again", all_data),
+        "restored" => ("Restored a backup", all_data),
         other => return (phrase(other), plain(subject)),
     };
     (text.to_owned(), about)

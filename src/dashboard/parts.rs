@@ -10,7 +10,7 @@ use crate::http::message::Response;
 use crate::mail::message::invisible::is_direction_control;
 
 /// The colour of a badge, a tile or a timeline step. It never carries information that the text lacks.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy)]
 pub(super) enum Tone {
     Plain,
     Info,

@@ -49,7 +49,7 @@ pub(super) struct Troubles {
     pub(super) held_mails_read: i64,
 }
 
-/// Reads the three sources, and renders their problems.
+/// Reads the three sources, and renders each problem once, the harmless ones last.
 pub(super) async fn read<W: World>(context: &PageContext<'_, W>) -> Troubles {
     let (visit, no_arguments) = (&context.visit, &Fields::default());
     let (stats, holdups, alarms) = join3(
@@ -63,33 +63,16 @@ pub(super) async fn read<W: World>(context: &PageContext<'_, W>) -> Troubles {
     let all_reads_succeeded = samples.is_ok() && stats.is_ok() && holdups.is_ok() && alarms.is_ok();
     let (stats, samples) = (stats.ok(), samples.unwrap_or_default());
     let alarms = alarms.map(|all| all.items).unwrap_or_default();
-    let holdups = holdups.map(|all| all.items).unwrap_or_default();
+    let mut holdups = holdups.map(|all| all.items).unwrap_or_default();
     // Only a holdup of stored mails has the id of one as its `example`.
     let of_stored_mails = holdups.iter().filter(|holdup| holdup.example.is_some());
     let held_mails_read = of_stored_mails.map(|holdup| holdup.mails).sum();
 
-    let codes = alarm_codes(&health, &alarms, stats.as_ref());
+    let mut codes = alarm_codes(&health, &alarms, stats.as_ref());
     let relay_card = stopped_relay_card(visit, &samples, &codes, stats.as_ref());
-    Troubles {
-        shown: render(visit, relay_card, holdups, codes, &alarms, all_reads_succeeded),
-        stats,
-        samples,
-        held_mails_read,
-    }
-}
-
-/// Renders each problem once, the harmless ones last.
-fn render(
-    visit: &Visit<'_>,
-    relay_card: Option<Markup>,
-    mut holdups: Vec<Holdup>,
-    mut alarm_codes: Vec<&str>,
-    alarms: &[RaisedAlarm],
-    all_reads_succeeded: bool,
-) -> Markup {
     // "Alarms reach nobody" concerns no mails, and `/health` reports it too.
     holdups.retain(|holdup| holdup.cause != ALARM_URL_FAILS);
-    alarm_codes.retain(|code| !code.starts_with(RELAY) && !is_explained(code, &holdups));
+    codes.retain(|code| !code.starts_with(RELAY) && !is_explained(code, &holdups));
 
     // Two kinds of holdup are harmless: a few mistyped addresses, and mails that are held on purpose.
     let (typos, holdups): (Vec<_>, Vec<_>) = holdups.into_iter().partition(|holdup| is_typo(holdup, visit.now));
@@ -100,17 +83,23 @@ fn render(
         // A stopped relay explains why mails are late in the queue.
         harmful.retain(|group| !has_class(group, Class::Queue));
     }
-    let all_is_well = all_reads_succeeded && relay_card.is_none() && harmful.is_empty() && alarm_codes.is_empty();
-    html! {
+    let all_is_well = all_reads_succeeded && relay_card.is_none() && harmful.is_empty() && codes.is_empty();
+    let shown = html! {
         @if !all_reads_succeeded {
             (alert("The database does not respond. What is recorded is safe, but this page cannot show all of it now."))
         }
         (relay_card.unwrap_or_default())
         @for group in harmful { (holdup_card(visit, group)) }
-        @for code in alarm_codes { (alarm_card(visit, code, alarms)) }
+        @for code in codes { (alarm_card(visit, code, &alarms)) }
         @if all_is_well { p.note.good { "Mail is going out, and no alarm is raised." } }
         (holdup_card(visit, &typos))
         @for group in on_purpose { (holdup_card(visit, group)) }
+    };
+    Troubles {
+        shown,
+        stats,
+        samples,
+        held_mails_read,
     }
 }
 
