@@ -37,8 +37,8 @@ pub(super) enum NotSignedIn {
 }
 
 /// Verifies a token, and returns the person's email address.
-pub(super) async fn person<W: World>(
-    world: &W,
+pub(super) async fn person(
+    world: &impl World,
     application: &AccessApplication,
     token: &str,
 ) -> Result<String, NotSignedIn> {
@@ -60,7 +60,7 @@ pub(super) async fn person<W: World>(
 }
 
 /// Fetches the public keys. The mailer serves only as an HTTP client here.
-async fn fetch_keys<W: World>(world: &W, url: &str) -> Option<Vec<Value>> {
+async fn fetch_keys(world: &impl World, url: &str) -> Option<Vec<Value>> {
     let CallResult::Response {
         status: 200,
         body: Some(body),

@@ -22,7 +22,7 @@ use crate::ports::World;
 
 /// Renders the list from the dry run's result, with a button to send to one recipient alone. It is empty if the mail
 /// has one recipient, or if the operator has entered another address for the copy (the form field `to`).
-pub(super) async fn recipients<W: World>(context: &PageContext<'_, W>, copy: &NewCopy) -> Markup {
+pub(super) async fn recipients(context: &PageContext<'_, impl World>, copy: &NewCopy) -> Markup {
     // `resend_of` is the original mail's id. Its timeline lists the recipients by hash, each with a delivery state.
     let (visit, original_id_field) = (&context.visit, Fields::one("id", &copy.resend_of));
     let Ok(history) = context.read::<Timeline>(&original_id_field).await else {

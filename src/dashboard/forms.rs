@@ -53,7 +53,7 @@ struct Form<'a> {
 }
 
 /// Shows the next page of an action. Only a posted confirmation changes anything.
-pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &OperationPage) -> Response {
+pub(super) async fn run(context: &PageContext<'_, impl World>, action: &OperationPage) -> Response {
     let (visit, params) = (&context.visit, &context.visit.params);
     let Some(operation) = Operation::named(action.name) else {
         return super::not_found();
@@ -156,7 +156,7 @@ impl Form<'_> {
     }
 
     /// Looks up and renders the mail that the action concerns, or the address of the person whose data it erases.
-    async fn read_target<W: World>(&self, context: &PageContext<'_, W>) -> Markup {
+    async fn read_target(&self, context: &PageContext<'_, impl World>) -> Markup {
         let visit = self.visit;
         let mut target = html! {};
         if let Some(id) = self.mail_id()

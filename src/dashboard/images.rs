@@ -32,8 +32,8 @@ pub(super) struct HtmlWithImages {
 ///
 /// They are read through the operators' download operation, `file`, so that access is checked and logged. `mail` holds
 /// the arguments that identify the mail to that operation.
-pub(super) async fn with_embedded_images<W: World>(
-    context: &PageContext<'_, W>,
+pub(super) async fn with_embedded_images(
+    context: &PageContext<'_, impl World>,
     message: &ShownMessage,
     mail: &Fields,
 ) -> HtmlWithImages {

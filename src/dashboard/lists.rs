@@ -77,7 +77,7 @@ pub(super) fn find(name: &str, params: &Fields) -> Option<&'static OperationPage
 }
 
 /// Runs the list's operation, and shows its result or the reason why it was refused.
-pub(super) async fn show<W: World>(context: &PageContext<'_, W>, page: &OperationPage) -> Response {
+pub(super) async fn show(context: &PageContext<'_, impl World>, page: &OperationPage) -> Response {
     let visit = &context.visit;
     let (content, next) = match render(context, page.name).await {
         Ok(rendered) => rendered,
@@ -106,7 +106,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>, page: &Operatio
 }
 
 /// Runs a list's operation, and returns the list's content and the cursor of its next page.
-async fn render<W: World>(context: &PageContext<'_, W>, name: &str) -> Result<(Markup, Option<String>), Response> {
+async fn render(context: &PageContext<'_, impl World>, name: &str) -> Result<(Markup, Option<String>), Response> {
     let visit = &context.visit;
     // A quarantined input may contain personal data, so it is not even read while that is hidden.
     if name == "parked" && visit.reveal_note.is_none() {

@@ -39,7 +39,7 @@ use crate::ports::{LookUp, World};
 use crate::provider::{self, ProviderSettings};
 
 /// Shows one mail.
-pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
+pub(super) async fn show(context: &PageContext<'_, impl World>) -> Response {
     let visit = &context.visit;
     let id = visit.params.get("id");
     // An invalid id may be somebody's email address. Redirecting keeps it out of the address bar and the browser's
@@ -126,7 +126,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
 }
 
 /// Checks whether `send_again` would accept the mail. A dry run would also show that, but would copy the mail's files.
-pub(super) async fn can_send_again<W: World>(context: &PageContext<'_, W>, id: &str) -> CanSendAgain {
+pub(super) async fn can_send_again(context: &PageContext<'_, impl World>, id: &str) -> CanSendAgain {
     let Ok(Some((mail, _))) = original(context.world.database(), id).await else {
         return CanSendAgain::No("");
     };

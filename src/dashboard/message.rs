@@ -79,7 +79,7 @@ pub(super) fn show(message: &ShownMessage, with_embedded_images: &HtmlWithImages
 
 /// `/dashboard/file`: responds with the attachment at `position`. Attachments count as personal data, so while that is
 /// hidden, this redirects to the mail's page instead.
-pub(super) async fn download_file<W: World>(context: &PageContext<'_, W>) -> Response {
+pub(super) async fn download_file(context: &PageContext<'_, impl World>) -> Response {
     let (visit, id) = (&context.visit, context.visit.params.get("id"));
     if visit.reveal_note.is_none() || visit.is_posted || !visit.params.has("position") {
         return redirect(&if is_outbox_id(id) {

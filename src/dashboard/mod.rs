@@ -55,7 +55,7 @@ const STYLE: &str = include_str!("style.css");
 const SCRIPT: &str = include_str!("live.js");
 
 /// Handles a dashboard request. `rest` holds the segments of the path after `/dashboard`.
-pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>, rest: &[&str]) -> Response {
+pub(crate) async fn respond(world: &impl World, config: &Config, request: &Request<'_>, rest: &[&str]) -> Response {
     match rest {
         ["style.css"] => return asset("text/css; charset=utf-8", STYLE),
         ["live.js"] => return asset("text/javascript; charset=utf-8", SCRIPT),
@@ -133,7 +133,7 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
 }
 
 /// Chooses the page. `name` is the path's segment after `/dashboard`. Related operations share a page.
-async fn route<W: World>(context: &PageContext<'_, W>, name: &str) -> Response {
+async fn route(context: &PageContext<'_, impl World>, name: &str) -> Response {
     let visit = &context.visit;
     match name {
         "sign-out" if visit.session.uses_cloudflare_access() => redirect(access::SIGN_OUT),
@@ -162,7 +162,7 @@ async fn route<W: World>(context: &PageContext<'_, W>, name: &str) -> Response {
 }
 
 /// Deletes the cookies, and records the sign-out so that a copy of the session cookie stops working too.
-async fn sign_out<W: World>(context: &PageContext<'_, W>) -> Response {
+async fn sign_out(context: &PageContext<'_, impl World>) -> Response {
     let visit = &context.visit;
     match once::mark_used(context.world.database(), &visit.session.sign_out_id(), visit.now).await {
         Ok(()) => redirect("/dashboard")

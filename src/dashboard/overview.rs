@@ -40,7 +40,7 @@ const ROWS_PER_MAIL: i64 = 3;
 const ROWS_PER_CAUSE: i64 = 8;
 
 /// Shows the overview.
-pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
+pub(super) async fn show(context: &PageContext<'_, impl World>) -> Response {
     let (visit, no_arguments) = (&context.visit, &Fields::default());
     let (troubles, rates, events, days) = join4(
         troubles::read(context),

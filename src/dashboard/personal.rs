@@ -63,7 +63,7 @@ pub(super) struct Revealed {
 
 impl Revealed {
     /// Reads the data through the operation `reveal_mails`, which logs the view.
-    pub(super) async fn of<W: World>(context: &PageContext<'_, W>, ids: &[&str]) -> Self {
+    pub(super) async fn of(context: &PageContext<'_, impl World>, ids: &[&str]) -> Self {
         let mut revealed = Self::default();
         if let Some(note) = &context.visit.reveal_note
             && !ids.is_empty()

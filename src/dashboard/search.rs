@@ -35,7 +35,7 @@ const UNFILTERED_ROWS_MAX: usize = 10;
 const SEND_AGAIN_ROWS_MAX: usize = 10;
 
 /// Lists the mails that the URL selects.
-pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
+pub(super) async fn show(context: &PageContext<'_, impl World>) -> Response {
     // This list uses the search. An operator whose role may not search gets the list of sent mails instead.
     if !context.visit.may_open("search") {
         return redirect(&url(
@@ -55,7 +55,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
 /// - If `q` is a recipient's hash, it is that recipient's page. Above the list are their suppressions (blocks on their
 ///   address) and the mails that Sealpost refused to record. Below it are actions, such as erasing their data.
 /// - Otherwise it is the plain list.
-pub(super) async fn show_all<W: World>(context: &PageContext<'_, W>) -> Response {
+pub(super) async fn show_all(context: &PageContext<'_, impl World>) -> Response {
     let (visit, params) = (&context.visit, &context.visit.params);
     let (found, search_error) = match context.read::<FoundMails>(params).await {
         Ok(found) => (found, None),
@@ -148,7 +148,7 @@ async fn offer_send_again<W: World>(
 ///
 /// The words may be personal data, so they are kept in a cookie. The URL's parameter `search` only has a number that
 /// identifies them there. If they have expired, this redirects to the list of all mails.
-pub(super) async fn show_word_search<W: World>(context: &PageContext<'_, W>) -> Response {
+pub(super) async fn show_word_search(context: &PageContext<'_, impl World>) -> Response {
     // Remove `q` from the request's fields, so that no link on this page contains search words.
     let (visit, params) = (&context.visit, &context.visit.params.with("q", ""));
     let words = visit.session.words(visit.cookies, params.get("search"), visit.now);

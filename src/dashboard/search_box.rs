@@ -15,7 +15,7 @@ use crate::operate::suppressions::Recipient;
 use crate::ports::World;
 
 /// Handles the search box. If its checkbox is ticked, this also sets the cookie that reveals personal data.
-pub(super) async fn submit<W: World>(context: &PageContext<'_, W>) -> Response {
+pub(super) async fn submit(context: &PageContext<'_, impl World>) -> Response {
     let visit = &context.visit;
     let response = redirect_to_result(context).await;
     // A search that succeeded responds with a redirect. The empty string is the optional note for the operator log.
@@ -32,7 +32,7 @@ pub(super) async fn submit<W: World>(context: &PageContext<'_, W>) -> Response {
 /// - An id or a key: to its mail, or to the list if it has several. A key with an `@` always leads to its newest mail.
 ///
 /// In the last two cases the text may have been meant as words. The `prefers_word_search_…` functions decide that.
-pub(super) async fn redirect_to_result<W: World>(context: &PageContext<'_, W>) -> Response {
+pub(super) async fn redirect_to_result(context: &PageContext<'_, impl World>) -> Response {
     let visit = &context.visit;
     let names = ["q", "address", "recipientHash"];
     let Some(text) = names
@@ -71,14 +71,14 @@ pub(super) async fn redirect_to_result<W: World>(context: &PageContext<'_, W>) -
 }
 
 /// The result has a `recipient_hash` if the text was recognised as a recipient.
-pub(super) async fn exact_search<W: World>(context: &PageContext<'_, W>, text: &str) -> Result<FoundMails, Response> {
+pub(super) async fn exact_search(context: &PageContext<'_, impl World>, text: &str) -> Result<FoundMails, Response> {
     context.read(&Fields::one("q", text)).await
 }
 
 /// Whether a text in which the exact search has recognised a recipient is better served by the word search: it has
 /// further words that find other mails, or it is only a part of somebody's address.
-async fn prefers_word_search_to_recipient<W: World>(
-    context: &PageContext<'_, W>,
+async fn prefers_word_search_to_recipient(
+    context: &PageContext<'_, impl World>,
     text: &str,
     hash: &str,
     found: &FoundMails,
@@ -93,7 +93,7 @@ async fn prefers_word_search_to_recipient<W: World>(
 ///
 /// Even trying the word search is logged as an access to personal data. So it is tried only if the operator has asked
 /// to see such data, or has typed more than the key, as in `Re: #4711`.
-async fn prefers_word_search_to_key<W: World>(context: &PageContext<'_, W>, text: &str, found: &FoundMails) -> bool {
+async fn prefers_word_search_to_key(context: &PageContext<'_, impl World>, text: &str, found: &FoundMails) -> bool {
     let has_more_than_key = bare(text) != text;
     let shows_personal_data = context.visit.reveal_note.is_some();
     let wants_personal_data = shows_personal_data || context.visit.params.has("reveal");
@@ -102,11 +102,7 @@ async fn prefers_word_search_to_key<W: World>(context: &PageContext<'_, W>, text
 
 /// Whether the word search finds mails that the exact search did not, as when the idempotency key `4711` also occurs in
 /// other mails' subjects.
-async fn word_search_finds_more<W: World>(
-    context: &PageContext<'_, W>,
-    text: &str,
-    exact_matches: &FoundMails,
-) -> bool {
+async fn word_search_finds_more(context: &PageContext<'_, impl World>, text: &str, exact_matches: &FoundMails) -> bool {
     // A mail's id is unambiguous, so there is nothing more to find.
     if exact_matches.items.iter().any(|mail| text.contains(&mail.id)) {
         return false;
@@ -118,7 +114,7 @@ async fn word_search_finds_more<W: World>(
 
 /// Whether an address without mails seems to be incomplete, such as `ada@example.co`. That is so if it has no
 /// suppression (`entries`) or refused mail either, and the word search finds a mail.
-async fn is_part_of_an_address<W: World>(context: &PageContext<'_, W>, text: &str, hash: &str) -> bool {
+async fn is_part_of_an_address(context: &PageContext<'_, impl World>, text: &str, hash: &str) -> bool {
     let record = context.read::<Recipient>(&Fields::one("recipientHash", hash)).await;
     if !record.is_ok_and(|record| record.entries.is_empty() && record.refused.is_empty()) {
         return false;

@@ -20,8 +20,8 @@ const ACCESS_INVALID: &str = "Your sign-in at Cloudflare Access is not valid her
 const ACCESS_WITHOUT_KEYS: &str = "Your sign-in could not be checked, because Cloudflare Access did not give its keys. Try again in a moment, or ask an admin to check ACCESS_TEAM_DOMAIN.";
 
 /// Returns the request's session, or else a sign-in or error page. `current_url` is the URL to return to after signing in.
-pub(super) async fn session<'a, W: World>(
-    world: &W,
+pub(super) async fn session<'a>(
+    world: &impl World,
     config: &'a Config,
     request: &Request<'_>,
     current_url: &str,

@@ -17,7 +17,7 @@ use crate::operate::webhook::UndeliveredEvent;
 use crate::ports::World;
 
 /// Shows the summary page: the current problems, and the size of each list.
-pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
+pub(super) async fn show(context: &PageContext<'_, impl World>) -> Response {
     let no_arguments = Fields::default();
     let (troubles, undelivered, events) = join3(
         troubles::read(context),

@@ -50,7 +50,7 @@ pub(super) struct Troubles {
 }
 
 /// Reads the three sources, and renders each problem once, the harmless ones last.
-pub(super) async fn read<W: World>(context: &PageContext<'_, W>) -> Troubles {
+pub(super) async fn read(context: &PageContext<'_, impl World>) -> Troubles {
     let (visit, no_arguments) = (&context.visit, &Fields::default());
     let (stats, holdups, alarms) = join3(
         queues::count(context.world, Counted::ForDashboard),

@@ -37,8 +37,8 @@ const SERVER_KEY: &str = "io.modelcontextprotocol/serverInfo";
 const INSTRUCTIONS: &str = "Sealpost is a mail outbox. Begin with stats, unknown and dead_letters; explain gives the reason for one mail's state. A tool that changes something first does a dry run, and returns a token: show a person the dry run's result, and call it again with confirm only when they agree. Nothing here names a recipient.";
 
 /// Handles one JSON-RPC message.
-pub(crate) async fn respond<W: World>(
-    world: &W,
+pub(crate) async fn respond(
+    world: &impl World,
     config: &Config,
     request: &Request<'_>,
     operator: &Operator,
@@ -83,8 +83,8 @@ pub(crate) async fn respond<W: World>(
 }
 
 /// Runs a JSON-RPC method, and returns a response whose body is the result.
-async fn run_method<W: World>(
-    world: &W,
+async fn run_method(
+    world: &impl World,
     config: &Config,
     request: &Request<'_>,
     operator: &Operator,
@@ -199,8 +199,8 @@ fn tools(operator: &Operator) -> Value {
 }
 
 /// Calls a tool through the endpoint of its operation.
-async fn call<W: World>(
-    world: &W,
+async fn call(
+    world: &impl World,
     config: &Config,
     operator: &Operator,
     operation: &'static Operation,
