@@ -41,8 +41,6 @@ pub(super) struct Visit<'a> {
     pub(super) is_posted: bool,
     /// The URL that shows this page again.
     pub(super) current_url: String,
-    /// The CSRF token of every form on the page.
-    pub(super) csrf_token: String,
     /// Set while personal data is shown: the note for the operator log, which may be empty.
     pub(super) reveal_note: Option<String>,
     /// The request's `Cookie` header, from which the words of recent searches are read.
@@ -138,7 +136,7 @@ impl Visit<'_> {
     pub(super) fn form(&self, page: &str, class: &str, content: &Markup) -> Markup {
         html! {
             form class=(class) method="post" action={ "/dashboard/" (page) } {
-                (hidden(CSRF_FIELD, &self.csrf_token)) (content)
+                (hidden(CSRF_FIELD, &self.session.csrf_token(self.now))) (content)
             }
         }
     }

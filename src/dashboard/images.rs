@@ -64,6 +64,7 @@ pub(super) async fn with_embedded_images(
 
 /// Returns an image's content id and `data:` URL, if it has an id and its bytes were read.
 fn id_and_data_url(MailFile { file, .. }: MailFile) -> Option<(String, String)> {
+    // For a file that is still in R2, `base64` would return a placeholder.
     let FileContent::Bytes(_) = file.content else {
         return None;
     };

@@ -107,7 +107,6 @@ pub(crate) async fn respond(world: &impl World, config: &Config, request: &Reque
         config,
         now,
         current_url,
-        csrf_token: session.csrf_token(now),
         session,
         reveal_note,
         cookies,

@@ -88,7 +88,7 @@ fn configuration_tile(
         (mail_count, "undelivered", "mails without a report", Tone::Warn),
     ];
     let read = lists.iter().filter(|(count, ..)| count.is_some());
-    let with_entries = lists.iter().filter(|(count, ..)| *count > Some(0));
+    let with_entries = lists.iter().filter(|(count, ..)| count.is_some_and(|count| count > 0));
     let Some(&(_, path, _, tone)) = with_entries.clone().chain(read).next() else {
         return html! {};
     };
