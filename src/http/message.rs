@@ -130,7 +130,7 @@ pub struct Response {
     pub status: u16,
     /// Headers in addition to the content type and to those that the Worker sets on every response.
     pub headers: Vec<(&'static str, String)>,
-    /// `application/json`, `application/problem+json` or `text/html; charset=utf-8`.
+    /// The `Content-Type` header, such as `application/json` or `text/html; charset=utf-8`.
     pub content_type: &'static str,
     /// The JSON body. If `content` is set, this is not sent, and only describes the result that the HTML page shows.
     pub body: Value,
@@ -149,14 +149,14 @@ pub struct Response {
 /// A body that is not our own JSON.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RawBody {
-    /// An HTML page, or a response that is passed through from Resend.
+    /// A text such as an HTML page, the metrics, or a response that is passed through from Resend.
     Text(String),
     /// The download of an attachment.
     File(Attachment),
 }
 
 impl Response {
-    /// A success.
+    /// A response with a JSON body.
     pub(crate) fn json(status: u16, body: impl Serialize) -> Self {
         Self::of_value(status, serde_json::to_value(body).unwrap_or_default())
     }
