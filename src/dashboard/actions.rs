@@ -6,26 +6,26 @@
 //! Sealpost could not read and has quarantined.
 
 use super::attention::SOURCES;
-use super::form_field::{FAMILY, Field, Input, optional, required};
+use super::form_field::{FAMILY, FormField, Input, optional, required};
 use super::operation_page::{OperationPage, page};
 
 // A `Reference` normally comes with the link to the page, and is asked for only if the URL lacks it.
-const MAIL: Field = required("id", "Id of the mail", Input::Reference);
-const INPUT: Field = required("hash", "Hash of the input", Input::Reference);
+const MAIL: FormField = required("id", "Id of the mail", Input::Reference);
+const INPUT: FormField = required("hash", "Hash of the input", Input::Reference);
 // This is plain text, because an input of the type `email` would refuse addresses with letters outside ASCII.
-const ADDRESS: Field = required("address", "Email address", Input::Text);
+const ADDRESS: FormField = required("address", "Email address", Input::Text);
 // `Family` is a drop-down list of these (value, label) pairs, followed by all families.
-const SCOPE: Field = required(
+const SCOPE: FormField = required(
     "scope",
     "Family",
     Input::Family(&[("", "Choose"), ("*", "All families")]),
 );
-const APP: Field = optional("app", "App", Input::Text);
-const FROM: Field = optional("recordedFrom", "Recorded from (UTC)", Input::Time);
-const UNTIL: Field = optional("recordedUntil", "Recorded until (UTC)", Input::Time);
+const APP: FormField = optional("app", "App", Input::Text);
+const FROM: FormField = optional("recordedFrom", "Recorded from (UTC)", Input::Time);
+const UNTIL: FormField = optional("recordedUntil", "Recorded until (UTC)", Input::Time);
 // `End` is a drop-down list of durations. Its text labels the empty first choice.
-const SUPPRESSION_END: Field = optional("until", "Duration", Input::End("Until it is lifted"));
-const SUPPRESSION_REASON: Field = optional(
+const SUPPRESSION_END: FormField = optional("until", "Duration", Input::End("Until it is lifted"));
+const SUPPRESSION_REASON: FormField = optional(
     "reason",
     "Kind",
     Input::Choice(&[
@@ -51,12 +51,12 @@ const VERDICTS: [(&str, &str); 4] = [
     ("send_again", "Send it again"),
 ];
 
-const CANCEL_WAITING: Field = optional(
+const CANCEL_WAITING: FormField = optional(
     "cancelWaiting",
     "Also cancel and erase the mails that wait for them",
     Input::Checkbox,
 );
-const ERASE_ELSEWHERE: Field = optional(
+const ERASE_ELSEWHERE: FormField = optional(
     "eraseElsewhere",
     "Also erase other people's mails that have their address",
     Input::Checkbox,

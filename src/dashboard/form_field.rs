@@ -9,7 +9,7 @@ use super::frame::Visit;
 use crate::operate::catalogue::Need;
 
 /// The choice of one family (kind of mail), or of all.
-pub(super) const FAMILY: Field = optional("family", "Family", Input::Family(&[("", "All families")]));
+pub(super) const FAMILY: FormField = optional("family", "Family", Input::Family(&[("", "All families")]));
 
 /// The durations of a pause or a suppression that are offered, in hours.
 const DURATIONS: [(u64, &str); 6] = [
@@ -21,7 +21,7 @@ const DURATIONS: [(u64, &str); 6] = [
     (720, "30 days"),
 ];
 
-pub(super) struct Field<'a> {
+pub(super) struct FormField<'a> {
     pub(super) name: &'a str,
     label: &'a str,
     pub(super) input: Input<'a>,
@@ -44,8 +44,8 @@ pub(super) enum Input<'a> {
     End(&'a str),
 }
 
-pub(super) const fn required<'a>(name: &'a str, label: &'a str, input: Input<'a>) -> Field<'a> {
-    Field {
+pub(super) const fn required<'a>(name: &'a str, label: &'a str, input: Input<'a>) -> FormField<'a> {
+    FormField {
         name,
         label,
         input,
@@ -53,8 +53,8 @@ pub(super) const fn required<'a>(name: &'a str, label: &'a str, input: Input<'a>
     }
 }
 
-pub(super) const fn optional<'a>(name: &'a str, label: &'a str, input: Input<'a>) -> Field<'a> {
-    Field {
+pub(super) const fn optional<'a>(name: &'a str, label: &'a str, input: Input<'a>) -> FormField<'a> {
+    FormField {
         need: Need::Optional,
         ..required(name, label, input)
     }
@@ -68,7 +68,7 @@ pub(super) fn period_filter(visit: &Visit<'_>, from: &str, until: &str) -> Marku
     }
 }
 
-impl Field<'_> {
+impl FormField<'_> {
     pub(super) fn render(&self, visit: &Visit<'_>) -> Markup {
         let value = visit.params.get(self.name);
         match self.input {

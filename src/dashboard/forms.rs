@@ -17,7 +17,7 @@ use maud::{Markup, html};
 
 use super::controls::address_of;
 use super::fields::{Fields, url};
-use super::form_field::{Field, Input, optional, required};
+use super::form_field::{FormField, Input, optional, required};
 use super::format::refusal;
 use super::frame::{PageContext, Visit};
 use super::mails::{MailRow, mail_table};
@@ -218,9 +218,9 @@ impl Form<'_> {
     }
 
     /// The fields that the operator fills in: all but the ids (`Input::Reference`) that the link to this page supplied.
-    fn visible_fields(&self) -> Vec<&Field<'_>> {
+    fn visible_fields(&self) -> Vec<&FormField<'_>> {
         let is_supplied_by_link =
-            |field: &Field| matches!(field.input, Input::Reference) && self.visit.params.has(field.name);
+            |field: &FormField| matches!(field.input, Input::Reference) && self.visit.params.has(field.name);
         self.action
             .fields
             .iter()

@@ -2,7 +2,7 @@
 //! read, and `actions.rs` that of the pages that change something.
 
 use super::fields::Fields;
-use super::form_field::Field;
+use super::form_field::FormField;
 
 /// One operation can have several pages, such as "Retry the mail" and "Retry dead letters".
 pub(super) struct OperationPage {
@@ -15,7 +15,7 @@ pub(super) struct OperationPage {
     pub(super) title: &'static str,
     /// The introduction below the title.
     pub(super) about: &'static str,
-    pub(super) fields: &'static [Field<'static>],
+    pub(super) fields: &'static [FormField<'static>],
 }
 
 pub(super) const fn page(
@@ -41,7 +41,7 @@ impl OperationPage {
         self
     }
 
-    pub(super) const fn form(self, fields: &'static [Field<'static>]) -> Self {
+    pub(super) const fn form(self, fields: &'static [FormField<'static>]) -> Self {
         Self { fields, ..self }
     }
 
