@@ -28,9 +28,12 @@ pub(super) fn arguments() -> [Arg; 2] {
         Arg::new(VERIFY)
             .value_parser([VERIFY])
             .help("Follow the chain through the whole log, and say where it breaks"),
-        option(SINCE, "LINK")
-            .requires(VERIFY)
-            .help("The last link (hash) that an earlier run printed; the log must still contain it"),
+        option(
+            SINCE,
+            "LINK",
+            "The last link (hash) that an earlier run printed; the log must still contain it",
+        )
+        .requires(VERIFY),
     ]
 }
 

@@ -62,27 +62,22 @@ fn verb(operation: &'static Operation) -> Command {
             operation.role.as_str()
         ))
         .args(settings::arguments())
-        .arg(flag(JSON).help("Print the Worker's response as JSON"))
+        .arg(flag(JSON, "Print the Worker's response as JSON"))
         .args(operation.arguments.iter().map(|argument| arg(operation, argument)));
     let command = with_special_arguments(command);
-    let yes = flag(YES).short('y');
+    let yes = Arg::new(YES).long(YES).short('y').action(ArgAction::SetTrue);
     match operation.effect {
         // An operation that shows personal data never prompts, but accepts `--yes` because users add it out of habit.
         // It has no `--watch`, because each call is written to the operator log.
         Effect::Reveals => command.arg(yes.hide(true)),
         Effect::Changes => command
-            .arg(
-                flag(DRY)
-                    .conflicts_with(YES)
-                    .help("Show what would change, and change nothing"),
-            )
+            .arg(flag(DRY, "Show what would change, and change nothing").conflicts_with(YES))
             .arg(yes.help("Do it without asking")),
         Effect::Reads => command.arg(
-            option(WATCH, "SECONDS")
+            option(WATCH, "SECONDS", "Ask again and again until Ctrl-C")
                 .num_args(0..=1)
                 .default_missing_value("2")
-                .value_parser(value_parser!(u64).range(1..=3_600))
-                .help("Ask again and again until Ctrl-C"),
+                .value_parser(value_parser!(u64).range(1..=3_600)),
         ),
     }
 }
@@ -100,25 +95,21 @@ fn with_special_arguments(command: Command) -> Command {
         "resolve" => restored::with_arguments(command),
         SUPPRESS => {
             let help = "Import a provider's export or a list of up to 1,000,000 addresses; --reason is for lines that give none";
-            command.arg(
-                option(LIST_FILE, "FILE")
-                    .conflicts_with_all(["address", "recipientHash", "until"])
-                    .help(help),
-            )
+            command.arg(option(LIST_FILE, "FILE", help).conflicts_with_all(["address", "recipientHash", "until"]))
         }
         LIFT => {
             let single_recipient_args = ["address", "recipientHash", "createdAt"];
             command.args([
-                option(LIST_FILE, "FILE")
-                    .conflicts_with_all(single_recipient_args)
-                    .help(
-                        "As an admin, take back the import of this file; give the same --reason and --family as then",
-                    ),
-                option("reason", "REASON")
+                option(
+                    LIST_FILE,
+                    "FILE",
+                    "As an admin, take back the import of this file; give the same --reason and --family as then",
+                )
+                .conflicts_with_all(single_recipient_args),
+                option("reason", "REASON", "The --reason of the import")
                     .requires(LIST_FILE)
                     .conflicts_with_all(single_recipient_args)
-                    .value_parser(["bounced", "complained", "unsubscribed", "manual"])
-                    .help("The --reason of the import"),
+                    .value_parser(["bounced", "complained", "unsubscribed", "manual"]),
             ])
         }
         _ => command,

@@ -18,9 +18,12 @@ const CONTENT: &str = "content";
 const UNEXPECTED_FORMAT: &str = "the response has an unexpected format";
 
 pub(super) fn output() -> Arg {
-    option(OUTPUT, "FILE")
-        .short('o')
-        .help("Save it as this new file, instead of printing it in base64")
+    option(
+        OUTPUT,
+        "FILE",
+        "Save it as this new file, instead of printing it in base64",
+    )
+    .short('o')
 }
 
 /// Runs the subcommand, and returns the exit code. A small attachment arrives as base64 in the JSON response. For a

@@ -29,15 +29,10 @@ pub(super) fn with_arguments(command: Command) -> Command {
     command
         .mut_arg(ID, |id| id.required(false).required_unless_present(RESTORED))
         .arg(
-            flag(RESTORED)
-                .conflicts_with_all([ID, "messageId"])
-                .help("In place of one mail, all that a restore has made unknown"),
+            flag(RESTORED, "In place of one mail, all that a restore has made unknown")
+                .conflicts_with_all([ID, "messageId"]),
         )
-        .arg(
-            option(FAMILY, "FAMILY")
-                .conflicts_with(ID)
-                .help("With --restored, only those of this family"),
-        )
+        .arg(option(FAMILY, "FAMILY", "With --restored, only those of this family").conflicts_with(ID))
 }
 
 /// Lists the mails, prompts for confirmation, resolves them one by one, and returns the exit code.

@@ -35,18 +35,25 @@ pub(super) struct Settings {
 /// The arguments that name the Worker and the token.
 pub(super) fn arguments() -> [Arg; 4] {
     [
-        option(URL, "URL")
-            .env("SEALPOST_URL")
-            .help("Address of the Worker [default: http://127.0.0.1:8787]"),
-        option(TOKEN, "TOKEN")
-            .env("SEALPOST_OPERATOR_TOKEN")
-            .hide_env_values(true)
-            .help("Operator token; better in the environment or in the file than here"),
-        option(CONFIG, "FILE")
-            .env("SEALPOST_CONFIG")
-            .help("TOML file with url and token [default: ~/.config/sealpost/config.toml]"),
-        option(ENV, "ENVIRONMENT")
-            .help("Ask this environment of wrangler.toml, such as production or staging; overrides --url, and --token if deploy has saved a valid one"),
+        option(URL, "URL", "Address of the Worker [default: http://127.0.0.1:8787]").env("SEALPOST_URL"),
+        option(
+            TOKEN,
+            "TOKEN",
+            "Operator token; better in the environment or in the file than here",
+        )
+        .env("SEALPOST_OPERATOR_TOKEN")
+        .hide_env_values(true),
+        option(
+            CONFIG,
+            "FILE",
+            "TOML file with url and token [default: ~/.config/sealpost/config.toml]",
+        )
+        .env("SEALPOST_CONFIG"),
+        option(
+            ENV,
+            "ENVIRONMENT",
+            "Ask this environment of wrangler.toml, such as production or staging; overrides --url, and --token if deploy has saved a valid one",
+        ),
     ]
 }
 

@@ -43,36 +43,46 @@ pub(super) fn tools() -> [Command; 12] {
         Command::new("build").about("Checks families, templates and samples, and writes the Worker and their types"),
         Command::new("deploy")
             .about("Deploys the project to Cloudflare step by step; run it again at any point")
-            .arg(environment())
-            .arg(wait("30").help("How long the new Worker may take to respond at PUBLIC_URL"))
-            .arg(flag("leave-mails").help("Give up earlier mails, with their idempotency keys and suppressions"))
-            .arg(
-                flag("await-backup")
-                    .conflicts_with("leave-mails")
-                    .help("Replace a lost database: the new one takes no mail until a backup is restored"),
-            )
-            .arg(flag(DRY).help("Print the plan, and change nothing")),
+            .args([
+                environment(),
+                wait("30", "How long the new Worker may take to respond at PUBLIC_URL"),
+                flag(
+                    "leave-mails",
+                    "Give up earlier mails, with their idempotency keys and suppressions",
+                ),
+                flag(
+                    "await-backup",
+                    "Replace a lost database: the new one takes no mail until a backup is restored",
+                )
+                .conflicts_with("leave-mails"),
+                flag(DRY, "Print the plan, and change nothing"),
+            ]),
         check(),
         token(),
         Command::new(BACKUP)
             .about("Writes the whole database and its files into a SQLite file, while mails flow")
-            .arg(file().required(true).help("The file to write; it holds personal data"))
-            .arg(flag("close").help("Close the database at the end, for a move or a restore: it then takes no mail"))
+            .arg(file("The file to write; it holds personal data").required(true))
+            .arg(flag(
+                "close",
+                "Close the database at the end, for a move or a restore: it then takes no mail",
+            ))
             .args(settings::arguments()),
         Command::new(RESTORE)
             .about("Loads a backup into an empty or closed database")
-            .arg(file().required_unless_present("reopen").help("The backup"))
-            .arg(
-                flag("reopen")
-                    .conflicts_with("file")
-                    .help("Load nothing, and open a database that `backup --close` has closed"),
-            )
-            .arg(
+            .args([
+                file("The backup").required_unless_present("reopen"),
+                flag(
+                    "reopen",
+                    "Load nothing, and open a database that `backup --close` has closed",
+                )
+                .conflicts_with("file"),
                 // A mail "becomes unknown" if the backup cannot show whether it has been sent since.
-                flag(DRY).conflicts_with("reopen").help(
+                flag(
+                    DRY,
                     "Check the file, count the mails that would be dropped or become unknown, and change nothing",
-                ),
-            )
+                )
+                .conflicts_with("reopen"),
+            ])
             .args(settings::arguments()),
         migrate(),
         database(),
@@ -93,34 +103,21 @@ fn init() -> Command {
     Command::new("init")
         .about("Writes wrangler.toml, families.toml and templates/ into this folder")
         .after_help("On a terminal it asks for what is not given.")
-        .arg(flag("in-app").help("In an app with a wrangler file: write the project into mail/, and connect the app"))
-        .arg(
-            option(settings::ENV, "ENVIRONMENT")
-                .help("Add this environment, such as staging, to the new or existing project"),
-        )
-        .arg(
-            option("database", "DATABASE")
-                .value_parser(["cloudflare", "turso"])
-                .help("Where the mails are stored; cloudflare is a Durable Object, needs no other account, and is the default with --in-app [default: turso]"),
-        )
-        .arg(
-            option("provider", "PROVIDER")
-                .value_parser(["resend", "cloudflare", "ses", "smtp"])
-                .help("What the mails go out through; Cloudflare Email Service needs no other account [default: resend]"),
-        )
-        .arg(
-            option("jurisdiction", "JURISDICTION")
-                .value_parser(["eu", "fedramp"])
-                .help("Where Cloudflare must keep the Durable Object and the bucket; changing it later means moving the data"),
-        )
-        .arg(
-            option("from", "SENDER")
-                .help("Who the mails are from, such as 'Acme <mail@acme.example>'"),
-        )
+        .args([
+            flag("in-app", "In an app with a wrangler file: write the project into mail/, and connect the app"),
+            option(settings::ENV, "ENVIRONMENT", "Add this environment, such as staging, to the new or existing project"),
+            option("database", "DATABASE", "Where the mails are stored; cloudflare is a Durable Object, needs no other account, and is the default with --in-app [default: turso]")
+                .value_parser(["cloudflare", "turso"]),
+            option("provider", "PROVIDER", "What the mails go out through; Cloudflare Email Service needs no other account [default: resend]")
+                .value_parser(["resend", "cloudflare", "ses", "smtp"]),
+            option("jurisdiction", "JURISDICTION", "Where Cloudflare must keep the Durable Object and the bucket; changing it later means moving the data")
+                .value_parser(["eu", "fedramp"]),
+            option("from", "SENDER", "Who the mails are from, such as 'Acme <mail@acme.example>'"),
+        ])
 }
 
-fn file() -> Arg {
-    option("file", "FILE")
+fn file(help: &'static str) -> Arg {
+    option("file", "FILE", help)
 }
 
 fn environment() -> Arg {
@@ -129,8 +126,8 @@ fn environment() -> Arg {
         .help("The environment of wrangler.toml, where it has several")
 }
 
-fn wait(default: &'static str) -> Arg {
-    option("wait", "SECONDS")
+fn wait(default: &'static str, help: &'static str) -> Arg {
+    option("wait", "SECONDS", help)
         .default_value(default)
         .value_parser(value_parser!(u64).range(..=WAIT_SECONDS_MAX))
 }
@@ -138,45 +135,40 @@ fn wait(default: &'static str) -> Arg {
 fn check() -> Command {
     Command::new("check")
         .about("Sends one mail through a deployment and follows it until it is delivered")
-        .arg(environment())
-        .arg(
-            option("to", "ADDRESS")
-                .help("Who gets the mail; a no-reply address is never chosen by default [default: Resend's test address; with Cloudflare, TEAM_MAIL or the sender]"),
-        )
-        .arg(
-            option("family", "FAMILY")
-                .help("The kind of mail; it must have no template [default: notice, or the first that fits]"),
-        )
-        .arg(wait("120").help("How long the mail may take"))
+        .args([
+            environment(),
+            option("to", "ADDRESS", "Who gets the mail; a no-reply address is never chosen by default [default: Resend's test address; with Cloudflare, TEAM_MAIL or the sender]"),
+            option("family", "FAMILY", "The kind of mail; it must have no template [default: notice, or the first that fits]"),
+            wait("120", "How long the mail may take"),
+        ])
 }
 
 fn token() -> Command {
     let name = Arg::new("name").value_name("NAME").required(true);
-    let wait = wait("60").help("How long the Worker may take to apply the change");
+    let wait = wait("60", "How long the Worker may take to apply the change");
     let add = Command::new("add")
         .about("Makes a token and prints it, once")
         .override_usage("sealpost token add <NAME> <--role <ROLE>|--app> [OPTIONS]")
-        .arg(name.clone().help("Whose it is: 1 to 32 letters, digits, - and _"))
-        .arg(
-            option("role", "ROLE")
+        .args([
+            name.clone().help("Whose it is: 1 to 32 letters, digits, - and _"),
+            option("role", "ROLE", "For an operator: a viewer sees no personal data, support handles recipients' mails, an admin may do everything")
                 .value_parser(["viewer", "support", "admin"])
-                .required_unless_present("app")
-                .help("For an operator: a viewer sees no personal data, support handles recipients' mails, an admin may do everything"),
-        )
-        .arg(flag("app").conflicts_with("role").help("For an app that sends mails"))
-        .arg(
-            option("rules", "RULES")
-                .conflicts_with("role")
-                .help("What the app is limited to, such as 'mails=own families=receipt per_day=5000'"),
-        )
-        .arg(wait.clone());
+                .required_unless_present("app"),
+            flag("app", "For an app that sends mails").conflicts_with("role"),
+            option("rules", "RULES", "What the app is limited to, such as 'mails=own families=receipt per_day=5000'")
+                .conflicts_with("role"),
+            wait.clone(),
+        ]);
     let list = Command::new("list").about("Lists the tokens with their ids and rules; needs the role admin");
     let remove = Command::new("remove")
         .about("Removes one token; needs the role admin")
         .arg(name.help("The token's name, or its id from `token list`"))
         .arg(wait);
-    let environment = option(settings::ENV, "ENVIRONMENT")
-        .help("The deployment, such as production or staging; without it, the local stack");
+    let environment = option(
+        settings::ENV,
+        "ENVIRONMENT",
+        "The deployment, such as production or staging; without it, the local stack",
+    );
     Command::new("token")
         .about("Adds, lists and removes the tokens of apps and operators")
         .subcommand_required(true)
@@ -187,72 +179,87 @@ fn token() -> Command {
 fn migrate() -> Command {
     Command::new(MIGRATE)
         .about("Brings a database up to date; safe to run again and from two places at once")
-        .arg(
+        .args([
             Arg::new(VERB)
                 .value_name("VERB")
                 .default_value("up")
                 .value_parser(["up", STATUS])
                 .help("Apply what is missing, or say how far the database is and change nothing"),
-        )
-        .arg(
-            option(URL, "URL")
-                .env("DATABASE_URL")
-                .required(true)
-                .help("Address of the database: libsql://…, https://… or http://127.0.0.1:PORT"),
-        )
-        .arg(
-            option(TOKEN, "TOKEN")
+            option(
+                URL,
+                "URL",
+                "Address of the database: libsql://…, https://… or http://127.0.0.1:PORT",
+            )
+            .env("DATABASE_URL")
+            .required(true),
+            option(TOKEN, "TOKEN", "Token of the database; a local one needs none")
                 .env("DATABASE_TOKEN")
-                .hide_env_values(true)
-                .help("Token of the database; a local one needs none"),
-        )
+                .hide_env_values(true),
+        ])
 }
 
 fn listen(default: &'static str) -> Arg {
-    option("listen", "ADDRESS")
-        .default_value(default)
-        .value_parser(value_parser!(SocketAddr))
-        .help("Address and port to listen on; port 0 takes a free one")
+    option(
+        "listen",
+        "ADDRESS",
+        "Address and port to listen on; port 0 takes a free one",
+    )
+    .default_value(default)
+    .value_parser(value_parser!(SocketAddr))
 }
 
 fn latency(most: u64) -> Arg {
-    option("latency-ms", "MS")
-        .default_value("0")
-        .value_parser(value_parser!(u64).range(..=most))
-        .help("How long every request waits first, in milliseconds")
+    option(
+        "latency-ms",
+        "MS",
+        "How long every request waits first, in milliseconds",
+    )
+    .default_value("0")
+    .value_parser(value_parser!(u64).range(..=most))
 }
 
 fn database() -> Command {
     Command::new("database")
         .about("Runs the development database: Turso's protocol over HTTP in front of a file")
-        .arg(file().help("The database file; it is made where it does not exist. Without it, a temporary one"))
-        .arg(listen("127.0.0.1:8080"))
-        .arg(latency(u64::MAX))
-        .arg(
-            option("auth-token", "TOKEN")
-                .env("SEALPOST_DB_AUTH_TOKEN")
-                .hide_env_values(true)
-                .help("The bearer token that clients must send; without it, anybody may ask"),
-        )
+        .args([
+            file("The database file; it is made where it does not exist. Without it, a temporary one"),
+            listen("127.0.0.1:8080"),
+            latency(u64::MAX),
+            option(
+                "auth-token",
+                "TOKEN",
+                "The bearer token that clients must send; without it, anybody may ask",
+            )
+            .env("SEALPOST_DB_AUTH_TOKEN")
+            .hide_env_values(true),
+        ])
 }
 
 fn provider() -> Command {
     Command::new("provider")
         .about("Runs the mock provider, which responds like Resend and shows an inbox page")
-        .arg(listen("127.0.0.1:8025"))
-        .arg(file().help("Where the inbox keeps its mails; without it, they are gone when the server ends"))
-        .arg(option("project", "FOLDER").help("The folder with families.toml, whose templates the preview shows"))
-        .arg(
-            option("rate-per-second", "COUNT")
-                .default_value("10")
-                .value_parser(value_parser!(u32))
-                .help("Requests a second before it responds with 429; 0 for no limit"),
-        )
-        .arg(latency(PROVIDER_LATENCY_MS_MAX))
-        .arg(
-            option("allow-example-domains", "BOOL")
-                .default_value("true")
-                .value_parser(value_parser!(bool))
-                .help("Whether recipients at example.com and test.com are accepted; the real provider refuses them"),
-        )
+        .args([
+            listen("127.0.0.1:8025"),
+            file("Where the inbox keeps its mails; without it, they are gone when the server ends"),
+            option(
+                "project",
+                "FOLDER",
+                "The folder with families.toml, whose templates the preview shows",
+            ),
+            option(
+                "rate-per-second",
+                "COUNT",
+                "Requests a second before it responds with 429; 0 for no limit",
+            )
+            .default_value("10")
+            .value_parser(value_parser!(u32)),
+            latency(PROVIDER_LATENCY_MS_MAX),
+            option(
+                "allow-example-domains",
+                "BOOL",
+                "Whether recipients at example.com and test.com are accepted; the real provider refuses them",
+            )
+            .default_value("true")
+            .value_parser(value_parser!(bool)),
+        ])
 }
