@@ -3,8 +3,7 @@
 
 use super::handler::{Context, Failure, no_such_intent, time};
 use super::mail_record::{SecondCopy, second_copy};
-use crate::db::operate::explain::explanation_data;
-use crate::db::operate::inspect::{AttemptRow, effective_row};
+use crate::db::operate::inspect::{AttemptRow, effective_row, explanation_data};
 use crate::http::responses::{Time, responses};
 use crate::mail::attempt::Outcome;
 use crate::mail::codes::Cause;

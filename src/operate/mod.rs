@@ -41,7 +41,6 @@ pub(crate) mod suppressions;
 pub(crate) mod timeline;
 pub(crate) mod tokens;
 pub(crate) mod try_now;
-mod undo;
 pub(crate) mod unknown;
 pub(crate) mod webhook;
 

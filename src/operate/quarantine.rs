@@ -13,9 +13,8 @@ use super::handler::{Context, Done, Failure, time};
 use super::quarantined_body::{PROVIDER_EVENT, STORED_MAIL, without_secrets};
 use super::retry_dead;
 use crate::config::Config;
-use crate::db::operate::discard::{self, EntryFilter};
 use crate::db::operate::operator_log::Attribution;
-use crate::db::operate::quarantine::{self, Entry, EntryWithBody, State};
+use crate::db::operate::quarantine::{self, Entry, EntryFilter, EntryWithBody, State};
 use crate::http::lists::{Page, is_sha256, query_invalid, required_note, selection, selection_hash};
 use crate::http::responses::{Paged, Time, responses};
 use crate::mail::codes::RefusalCode;
@@ -77,11 +76,11 @@ pub(crate) async fn discard<W: World>(context: Context<'_, W>) -> Result<Quarant
     let name = entry_name(context.path_parameter)?;
     let note = required_note(context.only_note()?)?;
     let attribution = context.attribution(Some(&note))?;
-    match discard::discard(context.world.database(), name, &attribution).await? {
+    match quarantine::discard(context.world.database(), name, &attribution).await? {
         None => Err(no_such_entry()),
         // An entry is *closed* once it has been replayed or discarded.
-        Some(discard::Closed::Earlier) => Err(entry_closed()),
-        Some(discard::Closed::Now(entry)) => Ok(describe_entry(&entry)),
+        Some(quarantine::Closed::Earlier) => Err(entry_closed()),
+        Some(quarantine::Closed::Now(entry)) => Ok(describe_entry(&entry)),
     }
 }
 
@@ -111,7 +110,7 @@ pub(crate) async fn discard_many<W: World>(context: Context<'_, W>) -> Result<Di
     // The operator log records the filter, as JSON.
     let selection = selection(json!({ "source": arguments.source, "reason": arguments.reason, "limit": limit }));
     let attribution = context.attribution(Some(&note))?.with_selection(&selection);
-    let discarded = discard::discard_many(
+    let discarded = quarantine::discard_many(
         context.world.database(),
         entry_filter,
         limit.saturating_as(),

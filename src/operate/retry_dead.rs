@@ -1,25 +1,28 @@
 //! `POST /v1/queues/{name}/retry-dead`: retries dead letters, which are mails that could not be sent and wait for an
 //! operator.
 //!
-//! This module parses the request and selects the mails; `dead_letters.rs` retries them. The endpoint can also retry
-//! mails that were canceled in bulk (scope `purged`) or that failed (scope `failed`); `undo.rs` selects those.
+//! The endpoint can also retry mails that have *ended*: an operator canceled them in bulk (scope `purged`), or they
+//! failed (scope `failed`). Each mail keeps its row, and so its id and dates.
+//!
+//! This module parses the request and selects a page of mails; `dead_letters.rs` retries them. A repeated request
+//! selects only mails that have not been retried.
 
 use az::SaturatingAs;
 use serde::Deserialize;
 use serde_json::json;
 
-use super::dead_letters::retry;
-use super::handler::{Context, Failure, are_mail_ids};
-use super::undo::retry_ended;
-use crate::db::operate::dead_letters::{DeadClass, Filter, RetryDecision, id_of, next_dead};
+use super::dead_letters::{STAYS_ENDED, retry};
+use super::handler::{Context, Failure, are_mail_ids, optional_time};
+use crate::config::{Role, is_name};
+use crate::db::operate::dead_letters::{DeadClass, Ended, Filter, RetryDecision, id_of, next_dead, next_ended};
 use crate::db::operate::operator_log::Attribution;
-use crate::http::lists;
-use crate::http::responses::{OrNull, responses};
+use crate::http::lists::{self, refuse_unknown_family};
+use crate::http::responses::{OrNull, Time, responses};
 use crate::mail::status::Status;
 use crate::ports::World;
 
 /// The most rows that one operation retries.
-pub(super) const RETRIES_MAX: usize = 100;
+const RETRIES_MAX: usize = 100;
 /// The result for an id or a number that no mail has.
 const NOT_FOUND: RetriedMail = RetriedMail {
     id: None,
@@ -28,25 +31,38 @@ const NOT_FOUND: RetriedMail = RetriedMail {
     why: None,
 };
 
+/// The reason codes with which the query of `next_ended` marks a mail that must not be retried.
+const NOT_RETRYABLE_REASONS: [&str; 5] = [
+    // The mail was also canceled individually, or replaced.
+    "called_off",
+    // Its content has been deleted.
+    "letter_gone",
+    // The provider may have accepted it after all.
+    "was_unknown",
+    "already_sent_again",
+    // A later mail to the same recipient may have taken its place.
+    "maybe_replaced",
+];
+
 /// The request body. `scope` is `dead` (the default), `purged` or `failed`.
 ///
 /// Dead letters are selected by `seq` (a sequence number), by `ids`, or by a filter: the oldest `limit` after the cursor
 /// `after`, optionally of one `class` (kind of fault) or `family` (kind of mail). `note` is for the operator log.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
-pub(super) struct RetryArguments {
-    pub(super) scope: Option<String>,
-    pub(super) seq: Option<i64>,
-    pub(super) ids: Option<Vec<String>>,
-    pub(super) class: Option<DeadClass>,
-    pub(super) family: Option<String>,
-    pub(super) app: Option<String>,
-    pub(super) limit: Option<usize>,
-    pub(super) after: Option<i64>,
-    pub(super) recorded_from: Option<String>,
-    pub(super) recorded_until: Option<String>,
-    pub(super) ended_from: Option<String>,
-    pub(super) ended_until: Option<String>,
+struct RetryArguments {
+    scope: Option<String>,
+    seq: Option<i64>,
+    ids: Option<Vec<String>>,
+    class: Option<DeadClass>,
+    family: Option<String>,
+    app: Option<String>,
+    limit: Option<usize>,
+    after: Option<i64>,
+    recorded_from: Option<String>,
+    recorded_until: Option<String>,
+    ended_from: Option<String>,
+    ended_until: Option<String>,
     note: Option<String>,
 }
 
@@ -183,6 +199,92 @@ async fn select<W: World>(context: &Context<'_, W>, arguments: &RetryArguments) 
         };
     }
     Ok(selection)
+}
+
+/// Retries the next page of matching mails. `status` is `Canceled` for purged mails, or `Failed`.
+async fn retry_ended<W: World>(
+    context: &Context<'_, W>,
+    status: Status,
+    arguments: &RetryArguments,
+    attribution: Attribution<'_>,
+) -> Result<RetriedMails, Failure> {
+    let Context { world, config, .. } = *context;
+    // The support role may run `retry-dead`, but these two scopes need an admin, as purging does.
+    context.operator.require(Role::Admin)?;
+    let (family, app) = (arguments.family.as_deref(), arguments.app.as_deref());
+    let limit = arguments.limit.unwrap_or(RETRIES_MAX);
+    let invalid = || {
+        Failure::invalid_selection(
+            "With this scope, send limit as 1 to 100, app as a name, times as RFC 3339 with an offset, and no seq, ids or class.",
+        )
+    };
+    let has_dead_letter_filter = arguments.seq.is_some() || arguments.ids.is_some() || arguments.class.is_some();
+    if has_dead_letter_filter || !(1..=RETRIES_MAX).contains(&limit) || !app.is_none_or(is_name) {
+        return Err(invalid());
+    }
+    // An app's mails are stored under its name or the id of one of its tokens.
+    let app_names = app.map(|app| config.app_tokens.names_of(app));
+    let filter = Ended {
+        status,
+        family,
+        app: app_names.as_deref(),
+        recorded_from: optional_time(arguments.recorded_from.as_deref(), invalid)?,
+        recorded_until: optional_time(arguments.recorded_until.as_deref(), invalid)?,
+        ended_from: optional_time(arguments.ended_from.as_deref(), invalid)?,
+        ended_until: optional_time(arguments.ended_until.as_deref(), invalid)?,
+    };
+
+    let candidates = next_ended(
+        world.database(),
+        &filter,
+        arguments.after.unwrap_or(0),
+        limit.saturating_as(),
+    )
+    .await?;
+    // An empty first page may mean a misspelt family (kind of mail). A later page is just the end of the list.
+    if arguments.after.is_none() {
+        refuse_unknown_family(config, family, candidates.len())?;
+    }
+
+    let logged_filter = lists::selection(json!({
+        "scope": arguments.scope, "family": family, "app": app,
+        "recordedFrom": filter.recorded_from.map(Time), "recordedUntil": filter.recorded_until.map(Time),
+        "endedFrom": filter.ended_from.map(Time), "endedUntil": filter.ended_until.map(Time),
+    }));
+    let attribution = attribution.with_selection(&logged_filter);
+    let retryable_ids = Vec::from_iter(
+        candidates
+            .iter()
+            .filter(|mail| mail.why_not_retryable.is_none())
+            .map(|mail| mail.id.as_str()),
+    );
+    let known_unsendable = &[];
+    let decisions = retry(world, config, &retryable_ids, status, known_unsendable, &attribution).await?;
+
+    // Every candidate is reported, so that the operator also learns which mails were not retried, and why.
+    let items = candidates
+        .iter()
+        .map(|mail| match decisions.iter().find(|decision| decision.id == mail.id) {
+            Some(decision) => item(decision),
+            None => RetriedMail {
+                id: Some(mail.id.clone()),
+                seq: Some(mail.seq),
+                result: STAYS_ENDED,
+                // The response needs a `&'static str`, so the database's text is looked up among the constants.
+                why: NOT_RETRYABLE_REASONS
+                    .into_iter()
+                    .find(|reason| mail.why_not_retryable.as_deref() == Some(reason)),
+            },
+        });
+    let next = if candidates.len() == limit {
+        candidates.last().map(|last| last.seq)
+    } else {
+        None
+    };
+    Ok(RetriedMails {
+        items: items.collect(),
+        next: Some(OrNull(next)),
+    })
 }
 
 /// Converts the decision about one mail to its response entry.

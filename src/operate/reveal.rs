@@ -4,7 +4,7 @@
 use serde::Deserialize;
 
 use super::handler::{Context, Failure, are_mail_ids};
-use crate::db::operate::reveal::{reveal, reveal_mails};
+use crate::db::operate::message::{reveal, reveal_mails};
 use crate::http::responses::{Items, responses};
 use crate::mail::codes::RefusalCode;
 use crate::pipeline::view::MailView;

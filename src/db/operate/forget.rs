@@ -12,8 +12,8 @@
 use serde::Serialize;
 
 use super::cancel::BY_OPERATOR;
+use super::message::LISTED_DATA_BYTES_MAX;
 use super::operator_log::{Attribution, log_entry};
-use super::reveal::LISTED_DATA_BYTES_MAX;
 use crate::config::policy::Policy;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};

@@ -2,9 +2,6 @@
 
 pub mod cancel;
 pub mod dead_letters;
-pub mod discard;
-pub mod explain;
-pub mod find;
 pub mod forget;
 pub mod inspect;
 pub mod mails;
@@ -14,7 +11,6 @@ pub mod operator_log;
 pub mod pauses;
 pub mod purge;
 pub mod quarantine;
-pub mod reveal;
 pub mod search;
 pub mod send_again;
 pub mod suppressions;
