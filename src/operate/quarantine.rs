@@ -4,7 +4,6 @@
 //! An entry is a queue message, a provider event, a stored mail, or a row of the letterbox, the table where apps insert
 //! mail requests. Its body may hold personal data, so lists omit it and it is shown only on request.
 
-use az::SaturatingAs;
 use serde::Deserialize;
 use serde_json::json;
 
@@ -14,7 +13,7 @@ use super::quarantined_body::{PROVIDER_EVENT, STORED_MAIL, without_secrets};
 use super::retry_dead;
 use crate::config::Config;
 use crate::db::operate::operator_log::Attribution;
-use crate::db::operate::quarantine::{self, Entry, EntryFilter, EntryWithBody, State};
+use crate::db::operate::quarantine::{self, Entry, EntryWithBody, State};
 use crate::http::lists::{Page, is_sha256, query_invalid, required_note, selection, selection_hash};
 use crate::http::responses::{Paged, Time, responses};
 use crate::mail::codes::RefusalCode;
@@ -76,12 +75,14 @@ pub(crate) async fn discard<W: World>(context: Context<'_, W>) -> Result<Quarant
     let name = entry_name(context.path_parameter)?;
     let note = required_note(context.only_note()?)?;
     let attribution = context.attribution(Some(&note))?;
-    match quarantine::discard(context.world.database(), name, &attribution).await? {
-        None => Err(no_such_entry()),
-        // An entry is *closed* once it has been replayed or discarded.
-        Some(quarantine::Closed::Earlier) => Err(entry_closed()),
-        Some(quarantine::Closed::Now(entry)) => Ok(describe_entry(&entry)),
+    let (entry, was_open) = quarantine::discard(context.world.database(), name, &attribution)
+        .await?
+        .ok_or_else(no_such_entry)?;
+    // An entry is *closed* once it has been replayed or discarded.
+    if !was_open {
+        return Err(entry_closed());
     }
+    Ok(describe_entry(&entry))
 }
 
 #[derive(Deserialize)]
@@ -96,31 +97,23 @@ struct DiscardManyArguments {
 pub(crate) async fn discard_many<W: World>(context: Context<'_, W>) -> Result<Discarded, Failure> {
     let arguments: DiscardManyArguments = context.request.json_body()?;
     let note = required_note(arguments.note)?;
+    let (source, reason) = (arguments.source.as_deref(), arguments.reason.as_deref());
     let limit = arguments.limit.unwrap_or(DISCARDS_MAX);
     // An empty request is refused, so that nobody discards everything by accident.
-    if (arguments.source.is_none() && arguments.reason.is_none()) || !(1..=DISCARDS_MAX).contains(&limit) {
+    if (source.is_none() && reason.is_none()) || !(1..=DISCARDS_MAX).contains(&limit) {
         return Err(Failure::invalid_selection(
             "Send at least one of source and reason; limit is 1 to 100.",
         ));
     }
-    let entry_filter = EntryFilter {
-        source: arguments.source.as_deref(),
-        reason: arguments.reason.as_deref(),
-    };
     // The operator log records the filter, as JSON.
-    let selection = selection(json!({ "source": arguments.source, "reason": arguments.reason, "limit": limit }));
+    let selection = selection(json!({ "source": source, "reason": reason, "limit": limit }));
     let attribution = context.attribution(Some(&note))?.with_selection(&selection);
-    let discarded = quarantine::discard_many(
-        context.world.database(),
-        entry_filter,
-        limit.saturating_as(),
-        &attribution,
-    )
-    .await?;
+    let (hashes, more) =
+        quarantine::discard_many(context.world.database(), source, reason, limit, &attribution).await?;
     Ok(Discarded {
-        discarded: discarded.hashes.len(),
-        more: discarded.more,
-        mark: selection_hash(discarded.hashes),
+        discarded: hashes.len(),
+        more,
+        mark: selection_hash(hashes),
     })
 }
 
@@ -130,30 +123,32 @@ pub(crate) async fn replay<W: World>(context: Context<'_, W>) -> Result<Done<Rep
     let name = entry_name(context.path_parameter)?;
     let note = context.only_note()?;
     let attribution = context.attribution(note.as_deref())?;
-    let stored = quarantine::read_entry(world.database(), name)
+    let EntryWithBody { entry, body } = quarantine::read_entry(world.database(), name)
         .await?
         .ok_or_else(no_such_entry)?;
-    if stored.entry.state != State::Quarantined {
+    if entry.state != State::Quarantined {
         return Err(entry_closed());
     }
-    if stored.entry.body_gone {
+    if entry.body_gone {
         return Err(Failure::refused(
             RefusalCode::BodyGone,
             "The body was removed after the retention, so it cannot be read again. Let its sender send it again, or discard it.",
         ));
     }
     // `body_bytes` is the original size, so a shorter body was truncated when it was stored.
-    if stored.entry.body_bytes > stored.body.len() {
+    if entry.body_bytes > body.len() {
         return Err(Failure::refused(
             RefusalCode::BodyWasCut,
             "The input was too long to be kept whole, so it cannot be read again. Discard it.",
         ));
     }
-    Ok(match stored.entry.source.as_str() {
-        "queue" | "dead_letter_queue" => replay_envelope(world, name, &stored.body, &attribution).await?.into(),
-        STORED_MAIL => replay_mail(world, config, &stored.entry, &attribution).await?.into(),
-        PROVIDER_EVENT => replay_event(world, config, &stored, &attribution).await?.into(),
-        "letterbox" => replay_letterbox_row(world, config, &stored.entry, &attribution).await?,
+    Ok(match entry.source.as_str() {
+        "queue" | "dead_letter_queue" => replay_envelope(world, name, &body, &attribution).await?.into(),
+        STORED_MAIL => replay_mail(world, config, &entry, &attribution).await?.into(),
+        PROVIDER_EVENT => replay_event(world, config, &entry, body.as_bytes(), &attribution)
+            .await?
+            .into(),
+        "letterbox" => replay_letterbox_row(world, config, &entry, &attribution).await?,
         _ => return Err(still_unreadable()),
     })
 }
@@ -167,21 +162,21 @@ async fn replay_envelope<W: World>(
     attribution: &Attribution<'_>,
 ) -> Result<ReplayedInput, Failure> {
     let envelope = Envelope::read(Some(body)).map_err(|_| still_unreadable())?;
-    let closed = quarantine::replay_envelope(world.database(), name, &envelope.outbox_id, attribution).await?;
+    let closed = quarantine::mark_replayed(world.database(), name, Some(&envelope.outbox_id), attribution).await?;
     Ok(replay_response(&closed.ok_or_else(still_unreadable)?))
 }
 
-/// Replays a provider's event, whose signature was checked when it arrived. The event is recorded before the entry is closed, so
-/// a crash in between leaves an entry that can be replayed again and an event that is then a duplicate.
+/// Replays a provider's event, whose signature was checked when it arrived. The event is recorded before the entry is
+/// closed, so a crash in between leaves an entry that can be replayed again and an event that is then a duplicate.
 async fn replay_event<W: World>(
     world: &W,
     config: &Config,
-    stored: &EntryWithBody,
+    entry: &Entry,
+    body: &[u8],
     attribution: &Attribution<'_>,
 ) -> Result<ReplayedInput, Failure> {
     // `origin` is the id of the event, mail or letterbox row that the entry came from, if known.
-    let event_id = stored.entry.origin.as_deref().unwrap_or(&stored.entry.hash);
-    let body = stored.body.as_bytes();
+    let event_id = entry.origin.as_deref().unwrap_or(&entry.hash);
     let provider = author_of(body, &config.sender.environment);
     let outcome = record_event(world, config, provider, event_id, body).await?;
     match outcome {
@@ -198,7 +193,7 @@ async fn replay_event<W: World>(
         | EventOutcome::StillUnmatched
         | EventOutcome::Skipped => {}
     }
-    let entry = quarantine::mark_event_replayed(world.database(), &stored.entry.hash, attribution)
+    let entry = quarantine::mark_replayed(world.database(), &entry.hash, None, attribution)
         .await?
         .ok_or_else(entry_closed)?;
     Ok(ReplayedInput {

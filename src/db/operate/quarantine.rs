@@ -3,12 +3,12 @@
 //!
 //! An entry may also stand for a stored mail that could not be read (a dead letter). Discarding it cancels that mail.
 
-use libsql::Value;
 use serde::Serialize;
 
 use super::operator_log::Attribution;
+use crate::db::query::json;
 use crate::db::row::{FromRow, Row, derive_with, row, words};
-use crate::db::transaction::{TransactionBuilder, read_all, read_first};
+use crate::db::transaction::{Handle, TransactionBuilder, read_all, read_first};
 use crate::mail::string_enum::string_enum;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Statement};
@@ -42,9 +42,11 @@ pub async fn quarantine(
     quarantined: &[UnreadableInput],
     now: Millis,
 ) -> Result<(), DatabaseError> {
-    let list = Value::Text(serde_json::json!(quarantined).to_string());
     TransactionBuilder::repeatable_write()
-        .execute(database, query!("operate/quarantine", quarantined = list, now))
+        .execute(
+            database,
+            query!("operate/quarantine", quarantined = json(&quarantined), now),
+        )
         .await
 }
 
@@ -121,15 +123,15 @@ impl FromRow for EntryWithBody {
 pub async fn list(
     database: &impl Database,
     state: State,
-    (at, hash): (i64, &str),
+    (after, hash): (i64, &str),
     rows_max: i64,
 ) -> Result<Vec<Entry>, DatabaseError> {
     let statement = match state {
-        State::Quarantined => query!("operate/quarantined", after = at, hash, rows_max),
+        State::Quarantined => query!("operate/quarantined", after, hash, rows_max),
         State::Replayed | State::Discarded => {
             query!(
                 "operate/closed_quarantine",
-                after = at,
+                after,
                 hash,
                 rows_max,
                 state = state.as_str()
@@ -147,14 +149,15 @@ pub async fn show(
     by: &Attribution<'_>,
 ) -> Result<Option<EntryWithBody>, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
-    transaction.add(entry_line(hash, "parking_shown", "shown", by));
+    transaction.add(log_query!(
+        "operate/log_quarantine",
+        by,
+        hash,
+        action = "parking_shown",
+        result = "shown"
+    ));
     let entry = transaction.fetch(entry_with_body(hash));
     transaction.run(database).await?.first(&entry)
-}
-
-/// The statement that records an action on an entry in the operator log.
-fn entry_line(hash: &str, action: &str, result: &str, by: &Attribution<'_>) -> Statement {
-    log_query!("operate/log_quarantine", by, hash, action, result)
 }
 
 /// Reads an entry with its body, in order to replay it.
@@ -169,141 +172,89 @@ fn entry_with_body(hash: &str) -> Statement {
 /// Logs a replay before it runs. It is used for letterbox rows (mail requests that an app inserted by SQL), whose
 /// normal processing closes the entry.
 pub async fn log_replay(database: &impl Database, hash: &str, by: &Attribution<'_>) -> Result<(), DatabaseError> {
-    let line = entry_line(hash, "parking_replayed", "read_again", by);
+    let line = log_query!(
+        "operate/log_quarantine",
+        by,
+        hash,
+        action = "parking_replayed",
+        result = "read_again"
+    );
     TransactionBuilder::write().execute(database, line).await
 }
 
-/// Replays an entry that has turned out to be a valid queue message for the mail `outbox_id`.
+/// Marks an entry as replayed, and returns it if it was still open.
 ///
-/// A waiting mail is queued again as soon as its schedule allows. A mail that is being sent or has finished is not
-/// changed. Returns the entry if the mail exists and the entry was still open.
-pub async fn replay_envelope(
+/// `mail_id` is set if the entry has turned out to be a valid queue message for that mail. If the mail is waiting, it
+/// is queued again as soon as its schedule allows. If it does not exist, the entry stays open and is not returned.
+pub async fn mark_replayed(
     database: &impl Database,
     hash: &str,
-    outbox_id: &str,
+    mail_id: Option<&str>,
     by: &Attribution<'_>,
 ) -> Result<Option<Entry>, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
-    transaction.add(log_query!(
-        "operate/log_replayed",
-        by,
-        hash,
-        action = "parking_replayed",
-        result = State::Replayed.as_str(),
-        id = outbox_id
-    ));
-    transaction.add(query!("operate/requeue_replayed", id = outbox_id, now = by.now, hash));
-    let entry = transaction.fetch(query!("operate/replayed", hash, now = by.now, id = outbox_id));
+    if let Some(id) = mail_id {
+        transaction.add(query!("operate/requeue_replayed", id, now = by.now, hash));
+    }
+    let entry = close(&mut transaction, hash, State::Replayed, mail_id, by);
     transaction.run(database).await?.first(&entry)
 }
 
-/// Marks an entry as replayed once its provider event has been recorded. Returns the entry if it was still open.
-pub async fn mark_event_replayed(
-    database: &impl Database,
-    hash: &str,
-    by: &Attribution<'_>,
-) -> Result<Option<Entry>, DatabaseError> {
-    let mut transaction = TransactionBuilder::write();
-    transaction.add(log_query!(
-        "operate/log_close_replayed_event",
-        by,
-        hash,
-        action = "parking_replayed",
-        result = State::Replayed.as_str()
-    ));
-    let entry = transaction.fetch(query!("operate/close_replayed_event", hash, now = by.now));
-    transaction.run(database).await?.first(&entry)
-}
-
-/// The result of discarding one entry.
-pub enum Closed {
-    /// This operation discarded the entry.
-    Now(Box<Entry>),
-    /// The entry had already been discarded or replayed.
-    Earlier,
-}
-
-/// Discards the entry with this `hash`: deletes its body and keeps its metadata. Returns `None` if there is no such
-/// entry. `by` records who does it, when and why.
+/// Deletes an entry's body, and keeps its metadata. Returns the entry and whether it was still open, or `None` if there
+/// is no such entry.
 pub async fn discard(
     database: &impl Database,
     hash: &str,
     by: &Attribution<'_>,
-) -> Result<Option<Closed>, DatabaseError> {
+) -> Result<Option<(Entry, bool)>, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
-    // Write the operator log first, while the entry is still open. `parking` is the stored name of the quarantine.
-    transaction.add(log_query!(
-        "operate/log_discard",
-        by,
-        hash,
-        action = "parking_discarded",
-        result = State::Discarded.as_str()
-    ));
-    let closed = transaction.fetch(query!("operate/discard", hash, now = by.now));
-    let stored_entry = transaction.fetch::<EntryWithBody>(entry_with_body(hash));
-    transaction.add(cancel_discarded_mails(by));
+    let closed = close(&mut transaction, hash, State::Discarded, None, by);
+    let entry = transaction.fetch(entry_with_body(hash));
+    transaction.add(query!("operate/cancel_discarded", now = by.now));
+
     let results = transaction.run(database).await?;
-    let closed = results.count(&closed)?;
-    Ok(results.first(&stored_entry)?.map(|stored_entry| match closed {
-        0 => Closed::Earlier,
-        _ => Closed::Now(stored_entry.entry.into()),
-    }))
+    let was_open = results.first(&closed)?.is_some();
+    Ok(results.first(&entry)?.map(|entry| (entry, was_open)))
 }
 
-/// Cancels the mails of discarded entries, so that neither a retry nor a later release that can read them sends them.
-fn cancel_discarded_mails(by: &Attribution<'_>) -> Statement {
-    query!("operate/cancel_discarded", now = by.now)
+/// Adds the statements that give an open entry this state. The handle has the entry if they closed it.
+fn close(
+    transaction: &mut TransactionBuilder,
+    hash: &str,
+    state: State,
+    mail_id: Option<&str>,
+    by: &Attribution<'_>,
+) -> Handle<Entry> {
+    let state = state.as_str();
+    // Write the operator log first, while the entry is still open.
+    transaction.add(log_query!("operate/log_close_entry", by, hash, state, mail_id));
+    transaction.fetch(query!("operate/close_entry", hash, state, mail_id, now = by.now))
 }
 
-/// Selects the open entries to discard.
-pub struct EntryFilter<'a> {
-    /// Only entries from this source, such as `queue`.
-    pub source: Option<&'a str>,
-    /// Only entries with this reason code.
-    pub reason: Option<&'a str>,
-}
-
-/// The result of discarding many entries.
-pub struct Discarded {
-    /// The hashes that identify the discarded entries.
-    pub hashes: Vec<String>,
-    /// Whether more open entries match the filter.
-    pub more: bool,
-}
-
-/// Discards the oldest open entries that match the filter, and logs each one. If the operation is repeated after a lost
-/// response, it discards the next ones.
+/// Discards the oldest open entries, and logs each one. They can be limited to one `source`, such as `queue`, and to
+/// one `reason` code. Returns their hashes, and whether more open entries match.
+///
+/// If the operation is repeated after a lost response, it discards the next ones.
 pub async fn discard_many(
     database: &impl Database,
-    filter: EntryFilter<'_>,
-    rows_max: i64,
+    source: Option<&str>,
+    reason: Option<&str>,
+    rows_max: usize,
     by: &Attribution<'_>,
-) -> Result<Discarded, DatabaseError> {
+) -> Result<(Vec<String>, bool), DatabaseError> {
     let mut transaction = TransactionBuilder::write();
     transaction.add(log_query!(
         "operate/log_discard_many",
         by,
-        source = filter.source,
-        reason = filter.reason,
+        source,
+        reason,
         rows_max,
         selection = by.selection
     ));
-    let hashes = transaction.fetch(query!(
-        "operate/discard_many",
-        source = filter.source,
-        reason = filter.reason,
-        rows_max,
-        now = by.now
-    ));
-    let more = transaction.fetch(query!(
-        "operate/more_quarantined",
-        source = filter.source,
-        reason = filter.reason
-    ));
-    transaction.add(cancel_discarded_mails(by));
+    let hashes = transaction.fetch(query!("operate/discard_many", source, reason, rows_max, now = by.now));
+    let more = transaction.fetch(query!("operate/more_quarantined", source, reason));
+    transaction.add(query!("operate/cancel_discarded", now = by.now));
+
     let results = transaction.run(database).await?;
-    Ok(Discarded {
-        hashes: results.all(&hashes)?,
-        more: results.first(&more)?.unwrap_or(false),
-    })
+    Ok((results.all(&hashes)?, results.one(&more)?))
 }

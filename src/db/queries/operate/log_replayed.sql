@@ -1,9 +1,0 @@
--- Logs that an operator reprocesses (replays) a quarantined queue message, if the entry is open and the message's mail
--- :id exists.
---
--- - `parking` is the quarantine for unreadable input, and 'parked' marks an open entry.
--- - `was` records the state before the operation.
-INSERT INTO operator_log (at, operator, action, subject, was, result, note)
-SELECT :now, :operator, :action, hash, state, :result, :note
-FROM parking
-WHERE hash = :hash AND state = 'parked' AND EXISTS (SELECT 1 FROM outbox WHERE id = :id)
