@@ -9,6 +9,7 @@ use core::cell::Cell;
 use serde_json::Value;
 
 use super::catalogue::{DRY_RUN, ORDER_ID, Operation};
+use super::failure::{already_applied, database_failed};
 use super::handler::Done;
 use crate::db::operate::once::{OPERATION_ID, run_once};
 use crate::http::message::{Request, Response, is_json};
@@ -25,50 +26,56 @@ const OPERATION_ID_CHARS: core::ops::RangeInclusive<usize> = 8..=100;
 /// Wraps the Worker's `World`, and acts as its database and log in order to apply the request's options.
 pub(crate) struct OperationWorld<'a, W> {
     world: &'a W,
-    dry: bool,
+    options: &'a Options,
     now: Millis,
     /// The request's `orderId`. The first write transaction consumes it, and leaves `None`.
-    id: Cell<Option<String>>,
-    /// Set if the transaction was refused because the id had been used before.
-    was_id_reused: Cell<bool>,
+    unused_id: Cell<Option<&'a str>>,
 }
 
 impl<'a, W: World> OperationWorld<'a, W> {
     /// The id is used only for an operation that writes in one transaction. An operation with several transactions must
     /// be repeatable until it is complete, so its id is ignored.
-    pub(crate) fn new(world: &'a W, options: &Options, operation: &Operation) -> Self {
+    pub(crate) fn new(world: &'a W, options: &'a Options, operation: &Operation) -> Self {
         Self {
             world,
-            dry: options.dry,
+            options,
             now: world.now(),
-            id: Cell::new(if operation.is_one_write {
-                options.id.clone()
-            } else {
-                None
-            }),
-            was_id_reused: Cell::new(false),
+            unused_id: Cell::new(options.id.as_deref().filter(|_| operation.is_one_write)),
         }
     }
 
-    /// Whether the operation failed because it was carried out before.
-    pub(crate) fn was_id_reused(&self) -> bool {
-        self.was_id_reused.get()
+    /// Like [`database_failed`], for an operation. If the outcome is unknown the advice differs, because repeating a
+    /// bulk operation without an id would affect further mails.
+    pub(crate) fn failed(&self, error: &DatabaseError) -> Response {
+        if error.refused_by() == Some(OPERATION_ID) {
+            return already_applied();
+        }
+        let response = database_failed(self, error);
+        if *error != DatabaseError::Ambiguous {
+            return response;
+        }
+        let detail = if self.options.dry {
+            "This was a dry run: nothing was changed. Try it again."
+        } else if self.options.id.is_some() {
+            "It may have been carried out. Send the very same operation again, with the same orderId or confirmation: it is carried out once."
+        } else {
+            "It may have been carried out. Look at the operator log before you send it again: a bulk operation would continue with the next entries. One with an orderId is carried out once."
+        };
+        response.with_detail(detail)
     }
 }
 
 impl<W: World> Database for OperationWorld<'_, W> {
     async fn run(&self, transaction: Transaction) -> Result<Vec<Rows>, DatabaseError> {
         let database = self.world.database();
-        if self.dry {
+        if self.options.dry {
             return database.run(transaction.as_dry_run()).await;
         }
         if transaction.mode == Mode::Write
-            && let Some(id) = self.id.take()
+            && let Some(id) = self.unused_id.take()
         {
             // `run_once` stores the id in the same transaction, which its guard `OPERATION_ID` aborts if the id exists.
-            return run_once(database, transaction, &id, self.now)
-                .await
-                .inspect_err(|error| self.was_id_reused.set(error.refused_by() == Some(OPERATION_ID)));
+            return run_once(database, transaction, id, self.now).await;
         }
         database.run(transaction).await
     }
@@ -77,7 +84,7 @@ impl<W: World> Database for OperationWorld<'_, W> {
 /// A dry run logs nothing, because nothing has happened.
 impl<W: World> Log for OperationWorld<'_, W> {
     fn write(&self, level: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]) {
-        if !self.dry {
+        if !self.options.dry {
             self.world.log().write(level, code, fields);
         }
     }
@@ -92,7 +99,7 @@ impl<W: World> World for OperationWorld<'_, W> {
     type Zones = W::Zones;
     type Gate = W::Gate;
 
-    fn database(&self) -> &Self::Database {
+    fn database(&self) -> &Self {
         self
     }
     fn mailer(&self) -> &Self::Mailer {
@@ -104,7 +111,7 @@ impl<W: World> World for OperationWorld<'_, W> {
     fn random(&self) -> &Self::Random {
         self.world.random()
     }
-    fn log(&self) -> &Self::Log {
+    fn log(&self) -> &Self {
         self
     }
     fn zones(&self) -> &Self::Zones {
@@ -117,7 +124,7 @@ impl<W: World> World for OperationWorld<'_, W> {
         self.world.file_store()
     }
     fn is_dry_run(&self) -> bool {
-        self.dry
+        self.options.dry
     }
 }
 

@@ -1,6 +1,5 @@
 //! Converts database errors to HTTP error responses, which state whether anything was written and whether to retry.
 
-use super::dry_run::{OperationWorld, Options};
 use crate::http::message::Response;
 use crate::mail::codes::{LogCode, RefusalCode};
 use crate::ports::database::DatabaseError;
@@ -48,29 +47,4 @@ pub(crate) fn already_applied() -> Response {
         RefusalCode::OperationKnown,
         "An operation with this orderId or confirmation was carried out before. Nothing was changed now; the operator log has what it did.",
     )
-}
-
-/// Like [`database_failed`], for an operator's request. If the outcome is unknown the advice differs, because repeating
-/// a bulk operation without an id would affect further mails.
-pub(crate) fn operation_failed<W: World>(
-    world: &OperationWorld<'_, W>,
-    options: &Options,
-    error: &DatabaseError,
-) -> Response {
-    // The database refused the transaction because its `orderId` (idempotency key) had been used before.
-    if world.was_id_reused() {
-        return already_applied();
-    }
-    let response = database_failed(world, error);
-    if *error != DatabaseError::Ambiguous {
-        return response;
-    }
-    let detail = if options.dry {
-        "This was a dry run: nothing was changed. Try it again."
-    } else if options.id.is_some() {
-        "It may have been carried out. Send the very same operation again, with the same orderId or confirmation: it is carried out once."
-    } else {
-        "It may have been carried out. Look at the operator log before you send it again: a bulk operation would continue with the next entries. One with an orderId is carried out once."
-    };
-    response.with_detail(detail)
 }

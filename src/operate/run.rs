@@ -13,7 +13,7 @@ use serde_json::{Map, Value};
 use super::cancel;
 use super::catalogue::{Call, DRY_RUN, Effect, Method, Operation, OperationResponse, handle};
 use super::dry_run::{OperationWorld, options};
-use super::failure::{database_failed, operation_failed};
+use super::failure::database_failed;
 use super::file::{BYTES, download};
 use super::handler::{Context, Done, Failure, no_such_intent};
 use super::mail_record::mail_record;
@@ -58,9 +58,7 @@ pub(crate) async fn operate<W: World>(
     };
     let done = handle(operation, context).await.map_err(|failure| match failure {
         Failure::Refused(refusal) => refusal.uncached(),
-        Failure::Database(error) if operation.method == Method::Post => {
-            operation_failed(&operation_world, &options, &error)
-        }
+        Failure::Database(error) if operation.method == Method::Post => operation_world.failed(&error),
         Failure::Database(error) => database_failed(world, &error),
     })?;
     Ok(options.finish(done))
@@ -168,7 +166,7 @@ async fn cancel_for_app<W: World>(
     // `None`: there is no operator to record in the operator log.
     match cancel::cancel(&operation_world, id, None).await {
         Ok(canceled) => Ok(options.finish(OperationResponse::Cancel(canceled).into()).response()),
-        Err(Failure::Database(error)) => Ok(operation_failed(&operation_world, &options, &error)),
+        Err(Failure::Database(error)) => Ok(operation_world.failed(&error)),
         Err(refusal) => Err(refusal),
     }
 }
