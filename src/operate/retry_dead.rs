@@ -7,14 +7,13 @@
 //! This module parses the request and selects a page of mails; `dead_letters.rs` retries them. A repeated request
 //! selects only mails that have not been retried.
 
-use az::SaturatingAs;
 use serde::Deserialize;
 use serde_json::json;
 
 use super::dead_letters::{STAYS_ENDED, retry};
 use super::handler::{Context, Failure, are_mail_ids, optional_time};
 use crate::config::{Role, is_name};
-use crate::db::operate::dead_letters::{DeadClass, Ended, Filter, RetryDecision, id_of, next_dead, next_ended};
+use crate::db::operate::dead_letters::{DeadClass, Ended, RetryDecision, id_of, next_dead, next_ended};
 use crate::db::operate::operator_log::Attribution;
 use crate::http::lists::{self, refuse_unknown_family};
 use crate::http::responses::{OrNull, Time, responses};
@@ -79,19 +78,6 @@ impl RetryArguments {
         .into_iter()
         .any(Option::is_some)
     }
-
-    /// Whether it selects dead letters in exactly one way, with values in range. An empty request is invalid, so that
-    /// nobody retries everything by accident.
-    fn is_valid_selection(&self) -> bool {
-        let has_filter = self.class.is_some() || self.family.is_some() || self.limit.is_some();
-        let is_paged = has_filter || self.after.is_some();
-        match (self.seq, &self.ids) {
-            (Some(_), Some(_)) => false,
-            (Some(_), None) => !is_paged,
-            (None, Some(ids)) => !is_paged && are_mail_ids(ids),
-            (None, None) => has_filter && matches!(self.limit, None | Some(1..=RETRIES_MAX)),
-        }
-    }
 }
 
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<RetriedMails, Failure> {
@@ -115,11 +101,6 @@ async fn retry_dead_letters<W: World>(
     arguments: &RetryArguments,
     attribution: Attribution<'_>,
 ) -> Result<RetriedMails, Failure> {
-    if !arguments.is_valid_selection() {
-        return Err(Failure::invalid_selection(
-            "Send seq, or 1 to 100 ids, or at least one of class, family and limit (1 to 100), with after if need be.",
-        ));
-    }
     let selection = select(context, arguments).await?;
     let attribution = Attribution {
         selection: selection.logged_filter.as_deref(),
@@ -169,34 +150,41 @@ struct Selection {
     logged_filter: Option<String>,
 }
 
+/// Selects dead letters in the one way that the request names. An empty request is invalid, so that nobody retries
+/// everything by accident.
 async fn select<W: World>(context: &Context<'_, W>, arguments: &RetryArguments) -> Result<Selection, Failure> {
     let database = context.world.database();
+    let (class, family) = (arguments.class, arguments.family.as_deref());
+    let has_filter = class.is_some() || family.is_some() || arguments.limit.is_some();
+    let is_paged = has_filter || arguments.after.is_some();
+    let (limit, after) = (arguments.limit.unwrap_or(RETRIES_MAX), arguments.after.unwrap_or(0));
+
     let mut selection = Selection::default();
-    if let Some(seq) = arguments.seq {
-        selection.ids.extend(id_of(database, seq).await?);
-    } else if let Some(ids) = &arguments.ids {
-        selection.ids.clone_from(ids);
-    } else {
-        let (class, family) = (arguments.class, arguments.family.as_deref());
-        let (limit, after) = (arguments.limit.unwrap_or(RETRIES_MAX), arguments.after.unwrap_or(0));
-        // Read one extra row to detect another page.
-        let rows_max = limit.saturating_add(1).saturating_as();
-        let templates = context.config.policy.known_templates();
-        let mut mails = next_dead(database, Filter { class, family }, after, rows_max, templates).await?;
-        let has_more = mails.len() > limit;
-        mails.truncate(limit);
-        selection = Selection {
-            next: Some(OrNull(mails.last().filter(|_| has_more).map(|last| last.seq))),
-            unsendable: mails
-                .iter()
-                .filter(|mail| mail.is_unsendable)
-                .map(|mail| mail.seq)
-                .collect(),
-            ids: mails.into_iter().map(|mail| mail.id).collect(),
-            logged_filter: Some(lists::selection(
-                json!({ "class": class, "family": family, "limit": limit, "after": after }),
-            )),
-        };
+    match (arguments.seq, &arguments.ids) {
+        (Some(seq), None) if !is_paged => selection.ids.extend(id_of(database, seq).await?),
+        (None, Some(ids)) if !is_paged && are_mail_ids(ids) => selection.ids.clone_from(ids),
+        (None, None) if has_filter && (1..=RETRIES_MAX).contains(&limit) => {
+            let templates = context.config.policy.known_templates();
+            // Read one extra row to detect another page.
+            let mut mails = next_dead(database, class, family, after, limit + 1, templates).await?;
+            let has_more = mails.len() > limit;
+            mails.truncate(limit);
+
+            selection.next = Some(OrNull(mails.last().filter(|_| has_more).map(|last| last.seq)));
+            let filter = json!({ "class": class, "family": family, "limit": limit, "after": after });
+            selection.logged_filter = Some(lists::selection(filter));
+            for mail in mails {
+                if mail.is_unsendable {
+                    selection.unsendable.push(mail.seq);
+                }
+                selection.ids.push(mail.id);
+            }
+        }
+        _ => {
+            return Err(Failure::invalid_selection(
+                "Send seq, or 1 to 100 ids, or at least one of class, family and limit (1 to 100), with after if need be.",
+            ));
+        }
     }
     Ok(selection)
 }
@@ -234,13 +222,7 @@ async fn retry_ended<W: World>(
         ended_until: optional_time(arguments.ended_until.as_deref(), invalid)?,
     };
 
-    let candidates = next_ended(
-        world.database(),
-        &filter,
-        arguments.after.unwrap_or(0),
-        limit.saturating_as(),
-    )
-    .await?;
+    let candidates = next_ended(world.database(), &filter, arguments.after.unwrap_or(0), limit).await?;
     // An empty first page may mean a misspelt family (kind of mail). A later page is just the end of the list.
     if arguments.after.is_none() {
         refuse_unknown_family(config, family, candidates.len())?;
@@ -276,14 +258,11 @@ async fn retry_ended<W: World>(
                     .find(|reason| mail.why_not_retryable.as_deref() == Some(reason)),
             },
         });
-    let next = if candidates.len() == limit {
-        candidates.last().map(|last| last.seq)
-    } else {
-        None
-    };
+    // A full page may be followed by another.
+    let last_of_full_page = candidates.last().filter(|_| candidates.len() == limit);
     Ok(RetriedMails {
         items: items.collect(),
-        next: Some(OrNull(next)),
+        next: Some(OrNull(last_of_full_page.map(|last| last.seq))),
     })
 }
 

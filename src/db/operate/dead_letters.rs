@@ -31,14 +31,6 @@ string_enum! {
 // Lets a database column be read as a `DeadClass`.
 words!(DeadClass);
 
-/// Optional filters for dead letters.
-pub struct Filter<'a> {
-    /// Only this class.
-    pub class: Option<DeadClass>,
-    /// Only this family (kind of mail).
-    pub family: Option<&'a str>,
-}
-
 /// A dead letter.
 #[allow(
     missing_docs,
@@ -58,10 +50,11 @@ pub struct DeadLetter {
     pub updated_at: i64,
 }
 
-/// Lists dead letters after this sequence number, the oldest first.
+/// Lists dead letters after this sequence number, the oldest first, optionally of one class or family (kind of mail).
 pub async fn dead_letters(
     database: &impl Database,
-    filter: Filter<'_>,
+    class: Option<DeadClass>,
+    family: Option<&str>,
     after_seq: i64,
     rows_max: i64,
 ) -> Result<Vec<DeadLetter>, DatabaseError> {
@@ -70,8 +63,8 @@ pub async fn dead_letters(
         query!(
             "operate/dead_letters",
             after_seq,
-            class = filter.class.map(DeadClass::as_str),
-            family = filter.family,
+            class = class.map(DeadClass::as_str),
+            family,
             rows_max
         ),
     )
@@ -94,9 +87,10 @@ pub struct Chosen {
 /// templates and their versions as JSON.
 pub async fn next_dead(
     database: &impl Database,
-    filter: Filter<'_>,
+    class: Option<DeadClass>,
+    family: Option<&str>,
     after_seq: i64,
-    rows_max: i64,
+    rows_max: usize,
     known_templates: &str,
 ) -> Result<Vec<Chosen>, DatabaseError> {
     // These failures recur until the template changes. The SQL derives `is_unsendable` from them.
@@ -104,8 +98,8 @@ pub async fn next_dead(
     let next = query!(
         "operate/next_dead",
         after_seq,
-        class = filter.class.map(DeadClass::as_str),
-        family = filter.family,
+        class = class.map(DeadClass::as_str),
+        family,
         looked_at_max = COUNT_MAX,
         known_templates,
         lasting_causes = json(&lasting_causes),
@@ -148,7 +142,7 @@ pub async fn next_ended(
     database: &impl Database,
     filter: &Ended<'_>,
     after_seq: i64,
-    rows_max: i64,
+    rows_max: usize,
 ) -> Result<Vec<EndedMail>, DatabaseError> {
     let next = query!(
         "operate/next_ended",
