@@ -59,16 +59,17 @@ pub(crate) async fn cancel<W: World>(
             status: deciding.reported_status,
         });
     }
-    let problem = match deciding.status.phase() {
-        // `Open` means unfinished. Outside a batch, such a mail escapes cancellation only while it is being sent.
-        Phase::Open if !deciding.is_in_batch => ProblemDocument::new(
+    // `Open` means unfinished. Outside a batch, such a mail escapes cancellation only while it is being sent.
+    let problem = if deciding.status.phase() == Phase::Open && !deciding.is_in_batch {
+        ProblemDocument::new(
             RefusalCode::BeingSent,
             "The mail is being sent at this moment. Ask again in a few minutes: it is sent by then, or can be canceled.",
-        ),
-        Phase::Open | Phase::Settled | Phase::NeedsOperator => ProblemDocument::new(
+        )
+    } else {
+        ProblemDocument::new(
             RefusalCode::TooLate,
             "The mail is finished, or is part of a batch request that cannot be changed; see its status.",
-        ),
+        )
     };
     Err(problem
         .of_mail(deciding.reported_status, &deciding.reported_cause)

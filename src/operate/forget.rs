@@ -96,11 +96,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Forgott
             .iter()
             .filter(|mail| mail.status == Status::Canceled)
             .count(),
-        open: erasure
-            .retained
-            .unfinished
-            .saturating_add(erasure.retained.shared)
-            .saturating_as(),
+        open: (erasure.retained.unfinished + erasure.retained.shared).saturating_as(),
         mentions: erasure.retained.mentions,
         elsewhere: erasure.elsewhere,
         warning: warning(&erasure, arguments.cancel_waiting, are_files_gone),

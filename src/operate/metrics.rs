@@ -213,12 +213,9 @@ fn rates_text(rows: &[RateRow]) -> String {
 struct Exposition(String);
 
 impl Exposition {
+    /// `help` is not escaped, so it must have no backslash or line feed.
     fn declare(&mut self, name: &str, kind: &str, help: &str) {
-        let _ = writeln!(
-            self.0,
-            "# HELP {name} {}\n# TYPE {name} {kind}",
-            help.replace('\\', "\\\\").replace('\n', "\\n")
-        );
+        let _ = writeln!(self.0, "# HELP {name} {help}\n# TYPE {name} {kind}");
     }
 
     fn declare_with_value(&mut self, name: &str, kind: &str, help: &str, value: &dyn Display) {

@@ -9,7 +9,7 @@ use serde_json::json;
 
 use super::handler::{Context, Done, Failure, time};
 use super::suppressions::known_family;
-use crate::db::operate::pauses::{self, Pause};
+use crate::db::operate::pauses::{self, Pause, Reason};
 use crate::http::lists::{note, selection};
 use crate::http::responses::{Items, Time, responses};
 use crate::mail::codes::RefusalCode;
@@ -29,31 +29,6 @@ pub(crate) async fn list<W: World>(Context { world, .. }: Context<'_, W>) -> Res
     Ok(Items {
         items: listed(&pauses, now),
     })
-}
-
-/// Why an operator pauses; the words are those of the database column.
-#[derive(Clone, Copy, Deserialize)]
-#[serde(rename_all = "snake_case")]
-enum Reason {
-    ProviderTrouble,
-    Maintenance,
-    WrongContent,
-    WrongRecipients,
-    Reputation,
-    Manual,
-}
-
-impl Reason {
-    const fn as_str(self) -> &'static str {
-        match self {
-            Self::ProviderTrouble => "provider_trouble",
-            Self::Maintenance => "maintenance",
-            Self::WrongContent => "wrong_content",
-            Self::WrongRecipients => "wrong_recipients",
-            Self::Reputation => "reputation",
-            Self::Manual => "manual",
-        }
-    }
 }
 
 #[derive(Deserialize)]
@@ -90,7 +65,7 @@ pub(crate) async fn set<W: World>(context: Context<'_, W>) -> Result<PauseSet, F
     let (pause, under_way) = pauses::set(
         context.world.database(),
         &arguments.scope,
-        arguments.reason.as_str(),
+        arguments.reason,
         until,
         &attribution,
     )

@@ -129,7 +129,7 @@ fn recipients(outcomes: &RecipientResults) -> Vec<RecipientState> {
 
 /// A sentence about the recipient at this position.
 fn about_recipient(position: usize, text: &str) -> String {
-    format!("Recipient {}: {text}", position.saturating_add(1))
+    format!("Recipient {}: {text}", position + 1)
 }
 
 /// The webhook endpoint that receives this app's events: its own, or else the shared one. An *isolated* app,

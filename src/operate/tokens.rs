@@ -14,7 +14,8 @@ use crate::config::{App, Operators, Token, TokenList, inspect};
 use crate::http::responses::responses;
 
 /// Lists the tokens of the apps, and then those of the operators.
-#[allow(clippy::unused_async, reason = "the catalogue awaits every handler")]
+///
+/// It is `async` only because the catalogue awaits every handler.
 pub(crate) async fn list<W>(context: Context<'_, W>) -> Result<Tokens, Failure> {
     let config = context.config;
     // Leave out event handlers, which are called through a service binding instead of a webhook URL.

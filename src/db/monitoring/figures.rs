@@ -71,11 +71,11 @@ pub async fn stats(
     now: Millis,
 ) -> Result<(Stats, Vec<Waiting>), DatabaseError> {
     // One extra row shows whether there are more than `COUNT_MAX`.
-    let scan_limit = COUNT_MAX.saturating_add(1);
+    let rows_max = COUNT_MAX + 1;
     let mut transaction = TransactionBuilder::read();
-    let others_max = if counted == Counted::Everything { scan_limit } else { 0 };
-    let stats = transaction.fetch(query!("monitoring/stats", now, rows_max = scan_limit, others_max));
-    let families = transaction.fetch(query!("monitoring/waiting_by_family", now, rows_max = scan_limit));
+    let others_max = if counted == Counted::Everything { rows_max } else { 0 };
+    let stats = transaction.fetch(query!("monitoring/stats", now, rows_max, others_max));
+    let families = transaction.fetch(query!("monitoring/waiting_by_family", now, rows_max));
     let results = transaction.run(database).await?;
     Ok((results.one(&stats)?, results.all(&families)?))
 }

@@ -7,9 +7,9 @@
 
 use crate::db::operate::pauses::UNTIL_LIFTED;
 use crate::db::query::json;
-use crate::db::row::{FromRow, Row, json_lists};
+use crate::db::row::{Column, derive_with, parts, row};
 use crate::db::transaction::{TransactionBuilder, read_all};
-use crate::mail::rates::{Counts, pause_rules};
+use crate::mail::rates::{Counts, WAIT_BOUNDS_MS, pause_rules};
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Statement};
 
@@ -25,6 +25,7 @@ const ALL_DAYS: i64 = -1;
 
 /// Counts for one family and day. A read can return two such rows, which the caller adds up: the stored counts, and
 /// those since the last tick.
+#[derive_with(row)]
 pub struct RateRow {
     /// In days since 1970.
     pub day: i64,
@@ -34,27 +35,24 @@ pub struct RateRow {
     pub counts: Counts,
 }
 
-// Lets the JSON column `within` be read as a list.
-json_lists!(i64);
+// `timed`, `waited_ms` and `within` are the count, sum and buckets of a histogram of the time until the provider
+// accepted a mail.
+row!(Counts {
+    sent,
+    delivered,
+    bounced,
+    complained,
+    timed,
+    waited_ms,
+    within
+});
+// Lets `Counts` be nested in the struct of another row.
+parts!(Counts);
 
-impl FromRow for RateRow {
-    fn from_row(row: Row<'_>) -> Result<Self, DatabaseError> {
-        // `timed`, `waited_ms` and `within` are the count, sum and buckets of a histogram of the time until the
-        // provider accepted a mail.
-        let within: Vec<i64> = row.get("within")?;
-        Ok(Self {
-            day: row.get("day")?,
-            family: row.get("family")?,
-            counts: Counts {
-                sent: row.get("sent")?,
-                delivered: row.get("delivered")?,
-                bounced: row.get("bounced")?,
-                complained: row.get("complained")?,
-                timed: row.get("timed")?,
-                waited_ms: row.get("waited_ms")?,
-                within: within.try_into().map_err(|_| DatabaseError::Shape)?,
-            },
-        })
+/// The buckets are a JSON list with one count for each bound.
+impl Column for [i64; WAIT_BOUNDS_MS.len()] {
+    fn read(value: &libsql::Value) -> Option<Self> {
+        serde_json::from_str(value.as_text()?).ok()
     }
 }
 
@@ -73,13 +71,13 @@ pub(in crate::db) fn pause_bouncing(transaction: &mut TransactionBuilder, famili
     if families.is_empty() {
         return;
     }
-    let families = json(&families);
+    let families = &json(&families);
     // An operator may have paused the family already, say until Friday. The new pause overwrites that one, so save a
     // copy, which applies again if the new pause is lifted before Friday.
-    transaction.add(query!("monitoring/copy_pauses", families = &families, now));
+    transaction.add(query!("monitoring/copy_pauses", families, now));
     transaction.add(query!(
         "monitoring/pause_bouncing",
-        families = &families,
+        families,
         overlap = OVERLAP_MS,
         rules = json(&pause_rules(now)),
         until = now.plus(UNTIL_LIFTED),

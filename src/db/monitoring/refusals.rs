@@ -56,16 +56,16 @@ pub struct Refusal {
 /// Adds refusals to the counts. If the database's response is lost, the write is not retried, because it could count
 /// them twice.
 pub async fn count(database: &impl Database, app: &str, refused: &[Refusal], now: Millis) -> Result<(), DatabaseError> {
-    let refusals = json(&refused);
+    let refusals = &json(&refused);
     let mut transaction = TransactionBuilder::write();
     transaction.add(query!(
         "monitoring/count_refusals",
         app,
-        refusals = &refusals,
+        refusals,
         now,
         shown_since = now.minus(SHOWN_FOR)
     ));
-    transaction.add(query!("monitoring/note_refused_mails", app, refusals = &refusals, now));
+    transaction.add(query!("monitoring/note_refused_mails", app, refusals, now));
     transaction.add(query!("monitoring/bound_refused_mails", rows_max = KEPT_ROWS_MAX));
     transaction.run(database).await.map(drop)
 }
@@ -80,14 +80,10 @@ pub async fn list_recent(database: &impl Database, now: Millis) -> Result<Vec<Re
 }
 
 /// Lists the refused mails of the recipient with this hash.
-pub async fn of_recipient(database: &impl Database, hash: &str) -> Result<Vec<RefusedFor>, DatabaseError> {
+pub async fn of_recipient(database: &impl Database, recipient_hash: &str) -> Result<Vec<RefusedFor>, DatabaseError> {
     read_all(
         database,
-        query!(
-            "monitoring/refused_mails",
-            recipient_hash = hash,
-            rows_max = SHOWN_ROWS_MAX
-        ),
+        query!("monitoring/refused_mails", recipient_hash, rows_max = SHOWN_ROWS_MAX),
     )
     .await
 }

@@ -189,20 +189,16 @@ pub async fn retry_dead(
     decisions: &[RetryDecision],
     by: &Attribution<'_>,
 ) -> Result<Vec<String>, DatabaseError> {
-    let list = json(&decisions);
+    let decisions = &json(&decisions);
     let mut transaction = TransactionBuilder::write();
     transaction.add(log_query!(
         "operate/log_retry_dead",
         by,
-        decisions = &list,
+        decisions,
         selection = by.selection
     ));
-    let changed_ids = transaction.fetch(query!("operate/retry_dead", decisions = &list, now = by.now));
+    let changed_ids = transaction.fetch(query!("operate/retry_dead", decisions, now = by.now));
     // A mail whose stored provider request was deleted when it ended has to be rendered again.
-    transaction.add(query!(
-        "operate/detach_deleted_requests",
-        decisions = &list,
-        now = by.now
-    ));
+    transaction.add(query!("operate/detach_deleted_requests", decisions, now = by.now));
     transaction.run(database).await?.all(&changed_ids)
 }

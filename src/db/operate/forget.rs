@@ -31,7 +31,7 @@ const PAGE_CONTENTS_MAX: i64 = 5_000;
 const PAGES_MAX: usize = 20;
 
 /// The person to forget, with the options of the request.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy)]
 pub struct ErasureRequest<'a> {
     /// The hash of their address, under which their mails are stored.
     pub recipient_hash: &'a str,
@@ -221,8 +221,8 @@ pub async fn forget(
     // An invalid letterbox row that was edited or processed since the search has not been erased. It is reported as
     // retained, like the rows that still wait, and the next run finds it.
     let changed_rows = found.invalid_letterbox_rows.len().saturating_sub(erased_rows);
-    let retained_rows = found.waiting_letterbox_rows.saturating_add(changed_rows);
-    retained.mentions = retained.mentions.saturating_add(retained_rows);
+    retained.mentions += found.waiting_letterbox_rows + changed_rows;
+
     Ok(Erasure {
         removed: Removed {
             contents: results.count(&contents)?,
@@ -237,7 +237,7 @@ pub async fn forget(
             refused_mails: Some(results.count(&refused_mails)?).filter(|count| *count > 0),
             shared_calls: Some(results.count(&shared_calls)?).filter(|count| *count > 0),
         },
-        stopped: stopped.map_or(Ok(Vec::new()), |stopped| results.all(&stopped))?,
+        stopped: results.all_or_empty(stopped)?,
         retained,
         elsewhere: found.mails_kept,
         has_searched_all,
@@ -287,16 +287,21 @@ async fn search_inputs(database: &impl Database, request: ErasureRequest<'_>) ->
             after_id = &after_id,
             bytes_max = PAGE_BYTES_MAX
         );
-        let mut bytes = 0usize;
-        let texts: Vec<Text> = read_all(database, page).await?;
-        for candidate in texts {
-            bytes = bytes.saturating_add(candidate.bytes);
-            let (kind, id) = (candidate.kind, candidate.id);
-            if request.address.is_in(&candidate.text) {
+        let mut page_bytes = 0;
+        for Text {
+            kind,
+            id,
+            edits,
+            bytes,
+            text,
+        } in read_all(database, page).await?
+        {
+            page_bytes += bytes;
+            if request.address.is_in(&text) {
                 match kind.as_str() {
                     "parked" => found.quarantined.push(id.clone()),
-                    "refused" => found.invalid_letterbox_rows.push((id.clone(), candidate.edits)),
-                    "waiting" => found.waiting_letterbox_rows = found.waiting_letterbox_rows.saturating_add(1),
+                    "refused" => found.invalid_letterbox_rows.push((id.clone(), edits)),
+                    "waiting" => found.waiting_letterbox_rows += 1,
                     // The remaining kind is a form notification.
                     _ => found.mails_to_erase.push(id.clone()),
                 }
@@ -304,7 +309,7 @@ async fn search_inputs(database: &impl Database, request: ErasureRequest<'_>) ->
             (after_kind, after_id) = (kind, id);
         }
         // Only the size limit cuts a page short, so a page below it is the last.
-        if bytes < PAGE_BYTES_MAX {
+        if page_bytes < PAGE_BYTES_MAX {
             return Ok(found);
         }
     }
@@ -350,12 +355,12 @@ async fn search_other_mails(
         ));
         let results = transaction.run(database).await?;
         let mut next_page_start: Option<i64> = results.first(&row_after_page)?;
-        let mut bytes = 0usize;
+        let mut page_bytes = 0;
         for hit in results.all::<Hit>(&hits)? {
-            bytes = bytes.saturating_add(hit.bytes);
-            if bytes >= PAGE_BYTES_MAX {
+            page_bytes += hit.bytes;
+            if page_bytes >= PAGE_BYTES_MAX {
                 // The size limit has cut this page short, so the next one starts just below this hit.
-                next_page_start = Some(hit.place.saturating_sub(1));
+                next_page_start = Some(hit.place - 1);
             }
             if !request.is_address_in(&hit.family, &hit.body) || found.mails_to_erase.contains(&hit.id) {
                 continue;
@@ -363,7 +368,7 @@ async fn search_other_mails(
             if request.erases_elsewhere {
                 found.mails_to_erase.push(hit.id);
             } else {
-                found.mails_kept = found.mails_kept.saturating_add(1);
+                found.mails_kept += 1;
             }
         }
         let Some(next) = next_page_start else { return Ok(true) };

@@ -76,37 +76,25 @@ pub struct MailFilter<'a> {
 pub async fn mails(
     database: &impl Database,
     which: MailList,
-    filter: MailFilter<'_>,
+    MailFilter {
+        family,
+        cause,
+        from,
+        until,
+    }: MailFilter<'_>,
     (after, after_seq): (i64, i64),
     rows_max: i64,
 ) -> Result<Vec<ListedMail>, DatabaseError> {
-    let from = filter.from.map_or(0, Millis::get);
-    let until = filter.until.map_or(i64::MAX, Millis::get);
+    let from = from.map_or(0, Millis::get);
+    let until = until.map_or(i64::MAX, Millis::get);
     let list = match which {
-        MailList::Waiting => {
-            query!(
-                "operate/waiting_mails",
-                after,
-                after_seq,
-                family = filter.family,
-                cause = filter.cause,
-                rows_max
-            )
-        }
-        MailList::Sent => query!(
-            "operate/sent_mails",
-            after,
-            after_seq,
-            family = filter.family,
-            rows_max,
-            from,
-            until
-        ),
+        MailList::Waiting => query!("operate/waiting_mails", after, after_seq, family, cause, rows_max),
+        MailList::Sent => query!("operate/sent_mails", after, after_seq, family, rows_max, from, until),
         MailList::Unreached => query!(
             "operate/unreached_mails",
             after,
             after_seq,
-            family = filter.family,
+            family,
             rows_max,
             from,
             until

@@ -23,6 +23,7 @@ use crate::db::row::{derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::codes::provider::{ProviderCode, alarms_at_once};
 use crate::mail::providers::PAUSE_PREFIX;
+use crate::mail::string_enum::string_enum;
 use crate::mail::time::Millis;
 use crate::mail::wait::{Ends, Wait};
 use crate::ports::database::{Database, DatabaseError, Statement};
@@ -36,6 +37,26 @@ const PROBE_ROWS_MAX: i64 = 3;
 
 /// The length of a pause that only an operator ends: ten years.
 pub(in crate::db) const UNTIL_LIFTED: Duration = Duration::from_secs(3_650 * 86_400);
+
+string_enum! {
+    /// Why an operator pauses. A pause that Sealpost begins by itself has another code as its reason.
+    #[derive(serde::Deserialize)]
+    #[serde(rename_all = "snake_case")]
+    pub enum Reason {
+        /// The provider has an incident.
+        ProviderTrouble = "provider_trouble",
+        /// Planned work.
+        Maintenance = "maintenance",
+        /// Mails say something wrong.
+        WrongContent = "wrong_content",
+        /// Mails go to the wrong people.
+        WrongRecipients = "wrong_recipients",
+        /// The sender's reputation is at risk.
+        Reputation = "reputation",
+        /// Any other reason.
+        Manual = "manual",
+    }
+}
 
 /// A pause.
 #[derive_with(row)]
@@ -93,10 +114,11 @@ pub(in crate::db) fn all() -> Statement {
 pub async fn set(
     database: &impl Database,
     scope: &str,
-    reason: &'static str,
+    reason: Reason,
     until: Millis,
     by: &Attribution<'_>,
 ) -> Result<(Pause, i64), DatabaseError> {
+    let reason = reason.as_str();
     let mut transaction = TransactionBuilder::write();
     transaction.add(log_query!(
         "operate/log_pause",
@@ -106,7 +128,10 @@ pub async fn set(
         result = reason,
         selection = by.selection
     ));
-    transaction.add(delete_partial_pause(scope));
+    // Delete the scope's pause if it is *partial*: the circuit breaker has stopped only bulk mails and retries. The
+    // operator's pause could otherwise be stored behind it, and the other mails would keep going out. This query also
+    // deletes a pause whose probe has the given token, but no probe has an empty one.
+    transaction.add(query!("consume/lift_pauses", scopes = json(&[scope]), token = ""));
     // Of the existing pause and the new one, the longer becomes active. The shorter goes behind it if an operator set
     // it, and is otherwise dropped.
     transaction.add(query!("operate/keep_shorter_pause", scope, reason, until, now = by.now));
@@ -115,14 +140,7 @@ pub async fn set(
     let pause = transaction.fetch(active_pause(scope));
     let under_way = transaction.fetch(query!("operate/count_claimed", scope));
     let results = transaction.run(database).await?;
-    Ok((results.one(&pause)?, results.first(&under_way)?.unwrap_or(0)))
-}
-
-/// Deletes the scope's pause if it is *partial*: the circuit breaker has stopped only bulk mails and retries. An
-/// operator's pause could otherwise be stored behind it, and the other mails would keep going out.
-fn delete_partial_pause(scope: &str) -> Statement {
-    // This query deletes partial pauses, and those whose probe has the given token. No probe has an empty token.
-    query!("consume/lift_pauses", scopes = json(&[scope]), token = "")
+    Ok((results.one(&pause)?, results.one(&under_way)?))
 }
 
 /// Deletes the pauses behind the active one that have expired or have the same reason.
@@ -176,8 +194,8 @@ pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -
     let results = transaction.run(database).await?;
     Ok(Lifted {
         pause: results.first(&pause)?,
-        woken: results.count(&woken)?.saturating_add(results.count(&for_provider)?),
-        remaining: results.first(&remaining)?.unwrap_or(0),
+        woken: results.count(&woken)? + results.count(&for_provider)?,
+        remaining: results.one(&remaining)?,
     })
 }
 

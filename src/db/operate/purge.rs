@@ -84,9 +84,9 @@ pub async fn purge(database: &impl Database, purge: &Purge<'_>, by: &Attribution
 
     let waiting = purge.scope != Scope::Dead;
     let dead = purge.scope != Scope::Pending;
-    let from = purge.recorded_from.map_or(i64::MIN, Millis::get);
-    let until = purge.recorded_until.map_or(i64::MAX, Millis::get);
-    let app = purge.app.map_or(libsql::Value::Null, |names| json(&names));
+    let recorded_from = purge.recorded_from.map_or(i64::MIN, Millis::get);
+    let recorded_until = purge.recorded_until.map_or(i64::MAX, Millis::get);
+    let app = &purge.app.map_or(libsql::Value::Null, |names| json(&names));
     let mut transaction = TransactionBuilder::read();
     let found = transaction.fetch::<Found>(query!(
         "operate/purge_chosen",
@@ -94,40 +94,40 @@ pub async fn purge(database: &impl Database, purge: &Purge<'_>, by: &Attribution
         waiting,
         dead,
         family = purge.family,
-        app = &app,
-        recorded_until = until,
+        app,
+        recorded_until,
         rows_max = purge.rows_max,
         class = purge.class.map(DeadClass::as_str),
-        counted_max = COUNT_MAX.saturating_add(purge.rows_max),
-        recorded_from = from
+        counted_max = COUNT_MAX + purge.rows_max,
+        recorded_from
     ));
     let passed_over = transaction.fetch(query!(
         "operate/purge_skipped",
         waiting,
         family = purge.family,
-        app = &app,
-        recorded_until = until,
+        app,
+        recorded_until,
         counted_max = COUNT_MAX,
-        recorded_from = from
+        recorded_from
     ));
     let results = transaction.run(database).await?;
     let found = results.all(&found)?;
-    let passed_over = results.first(&passed_over)?.unwrap_or(0);
+    let passed_over = results.one(&passed_over)?;
     let (matching, scheduled) = found.first().map_or((0, 0), |found| (found.matching, found.scheduled));
     let ids: Vec<&str> = found.iter().map(|found| found.id.as_str()).collect();
-    let ids = json(&ids);
+    let ids = &json(&ids);
     let mut transaction = TransactionBuilder::write();
     // Count the mails and write the operator log first, while the mails still have their previous states.
-    let kinds = transaction.fetch(query!("operate/purge_kinds", ids = &ids, waiting, dead));
+    let kinds = transaction.fetch(query!("operate/purge_kinds", ids, waiting, dead));
     transaction.add(log_query!(
         "operate/log_purge",
         by,
-        ids = &ids,
+        ids,
         waiting,
         dead,
         selection = by.selection
     ));
-    let canceled_ids = transaction.fetch::<String>(query!("operate/purge", ids = &ids, waiting, dead, now = by.now));
+    let canceled_ids = transaction.fetch::<String>(query!("operate/purge", ids, waiting, dead, now = by.now));
     let results = transaction.run(database).await?;
     let ids = results.all(&canceled_ids)?;
     Ok(Purged {

@@ -63,6 +63,23 @@ pub struct Filter<'a> {
     pub rows_max: i64,
 }
 
+/// Like `query!`, for a statement that lists a page of mails. The fields of a [`Filter`] become further parameters.
+macro_rules! filtered_query {
+    ($file:literal, $filter:ident, $($arguments:tt)*) => {
+        query!(
+            $file,
+            $($arguments)*,
+            family = $filter.family,
+            apps = $filter.apps.map(|names| json(&names)),
+            state = $filter.state,
+            from = $filter.from,
+            until = $filter.until,
+            before = $filter.before,
+            rows_max = $filter.rows_max
+        )
+    };
+}
+
 /// Every interpretation of the operator's search text. A mail is found if it matches any of them.
 pub struct SearchTerms<'a> {
     /// The Sealpost mail ids in the text.
@@ -84,21 +101,15 @@ pub async fn find(
     terms: &SearchTerms<'_>,
     filter: Filter<'_>,
 ) -> Result<Vec<FoundRow>, DatabaseError> {
-    let statement = query!(
+    let statement = filtered_query!(
         "operate/find_mails",
+        filter,
         ids = json(&terms.ids),
         texts = json(&terms.provider_ids),
         readable = terms.readable,
         providers = json(&provider::ALL.map(|provider| provider.name())),
         recipient_hash = terms.recipient_hash,
-        keys = json(&terms.keys),
-        family = filter.family,
-        apps = filter.apps.map(|names| json(&names)),
-        state = filter.state,
-        from = filter.from,
-        until = filter.until,
-        before = filter.before,
-        rows_max = filter.rows_max
+        keys = json(&terms.keys)
     );
     read_all(database, statement).await
 }
@@ -110,17 +121,11 @@ pub async fn newest(
     filter: Filter<'_>,
 ) -> Result<(Vec<FoundRow>, Option<i64>), DatabaseError> {
     let mut transaction = TransactionBuilder::read();
-    let mails = transaction.fetch(query!(
+    let mails = transaction.fetch(filtered_query!(
         "operate/newest_mails",
+        filter,
         window = WINDOW_ROWS,
-        recipient_hash = None::<&str>,
-        family = filter.family,
-        apps = filter.apps.map(|names| json(&names)),
-        state = filter.state,
-        from = filter.from,
-        until = filter.until,
-        before = filter.before,
-        rows_max = filter.rows_max
+        recipient_hash = None::<&str>
     ));
     let end = transaction.fetch::<i64>(query!(
         "operate/window_end",
@@ -169,8 +174,9 @@ pub async fn candidates(
     // SQL tests the longest word separately, in both spellings (`longest`, `respelled`), as it is the most selective.
     let longest = words.iter().max_by_key(|[word, _]| word.len());
     let words = Map::from_iter(words.iter().map(|[word, other]| (word.clone(), other.as_str().into())));
-    let statement = query!(
+    let statement = filtered_query!(
         "operate/search_text",
+        filter,
         words = json(&words),
         longest = longest.map(|[word, _]| word.as_str()),
         respelled = longest.map(|[_, other]| other.as_str()),
@@ -180,14 +186,7 @@ pub async fn candidates(
         unfolded_marks = UNFOLDED_MARKS,
         lowest_seq,
         data_bytes_max = LISTED_DATA_BYTES_MAX,
-        recipient_hash = None::<&str>,
-        family = filter.family,
-        apps = filter.apps.map(|names| json(&names)),
-        state = filter.state,
-        from = filter.from,
-        until = filter.until,
-        before = filter.before,
-        rows_max = filter.rows_max
+        recipient_hash = None::<&str>
     );
     read_all(database, statement).await
 }

@@ -64,19 +64,20 @@ pub async fn record_copy(
         query!("operate/not_suppressed", intents = json(&[new]), now = by.now),
     );
     recording.insert(&mut transaction);
+    let new_id = &new.id;
     // Store the copy's `recorded` event, whose sequence number shows whether the copy was made before or after other
     // mails' events. Then point the copy to the original.
-    transaction.add(query!("operate/store_first_event", new_id = &new.id));
-    transaction.add(query!("operate/link_copy", id, new_id = &new.id));
+    transaction.add(query!("operate/store_first_event", new_id));
+    transaction.add(query!("operate/link_copy", id, new_id));
     if status == Status::DeadLetter {
         transaction.add(query!("operate/replace_dead", id, now = by.now));
     }
     // Link the copy to the original's one-time codes, so that a later corrected version of the mail repeats the same
     // codes.
-    transaction.add(query!("operate/link_copy_to_secrets", id, new_id = &new.id));
+    transaction.add(query!("operate/link_copy_to_secrets", id, new_id));
     // This guard reads the copy's recipients from its rows, so it cannot run before the insert like the others.
-    transaction.guard(ONE_COPY_EACH, query!("operate/one_copy_each", id, new_id = &new.id));
-    transaction.add(query!("provider_events/copy_attachments", id, new_id = &new.id));
+    transaction.guard(ONE_COPY_EACH, query!("operate/one_copy_each", id, new_id));
+    transaction.add(query!("provider_events/copy_attachments", id, new_id));
     transaction.add(log_entry(by, "mail_sent_again", id, result));
     Ok(recording.commit(transaction, database).await?.0)
 }

@@ -29,7 +29,7 @@ pub async fn try_now(
 ) -> Result<Woken, DatabaseError> {
     let ids = ids.map(|ids| json(&ids));
     // The reasons for waiting that are skipped, because an immediate attempt would only have to wait again.
-    let skipped_causes = json(&Wait::causes(Entry::ignores_try_now));
+    let deliberate_wait_causes = &json(&Wait::causes(Entry::ignores_try_now));
     let mut transaction = TransactionBuilder::write();
     let woken = transaction.fetch(query!(
         "operate/try_now",
@@ -37,7 +37,7 @@ pub async fn try_now(
         rows_max = WAKE_ROWS_MAX,
         family,
         ids = ids.as_ref(),
-        deliberate_wait_causes = &skipped_causes
+        deliberate_wait_causes
     ));
     // Record the operation in the operator log.
     transaction.add(log_query!(
@@ -52,11 +52,11 @@ pub async fn try_now(
         rows_max = WAKE_ROWS_MAX,
         family,
         ids = ids.as_ref(),
-        deliberate_wait_causes = &skipped_causes
+        deliberate_wait_causes
     ));
     let results = transaction.run(database).await?;
     Ok(Woken {
         woken: results.count(&woken)?,
-        remaining: results.first(&remaining)?.unwrap_or(0),
+        remaining: results.one(&remaining)?,
     })
 }

@@ -9,8 +9,7 @@ mod columns;
 mod list;
 mod parts;
 
-use core::fmt::Write as _;
-
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::{Map, Value, json};
 
 use crate::config::Role;
@@ -298,17 +297,14 @@ fn scalar_text(value: &Value) -> Option<String> {
 
 /// Escapes a path segment, so that it cannot end early or lead to another endpoint (RFC 3986, section 2.3).
 fn escape_segment(text: &str) -> String {
-    let mut escaped = String::with_capacity(text.len());
-    for byte in text.bytes() {
-        // Dots are escaped in very short segments, which could be `.` or `..`.
-        if byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'~') || (byte == b'.' && text.len() > 2) {
-            escaped.push(char::from(byte));
-        } else {
-            // Writing to a `String` cannot fail.
-            let _ = write!(escaped, "%{byte:02X}");
-        }
+    const RESERVED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'~').remove(b'.');
+    let escaped = utf8_percent_encode(text, RESERVED).to_string();
+    // Dots are escaped in very short segments, which could be `.` or `..`.
+    if text.len() > 2 {
+        escaped
+    } else {
+        escaped.replace('.', "%2E")
     }
-    escaped
 }
 
 #[cfg(test)]
