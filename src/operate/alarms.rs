@@ -8,7 +8,7 @@ use crate::mail::alarm::Alarm;
 use crate::ports::World;
 use crate::provider::lowest_tolerance;
 
-pub(crate) async fn list<W: World>(context: Context<'_, W>) -> Result<Items<RaisedAlarm>, Failure> {
+pub(crate) async fn list(context: Context<'_, impl World>) -> Result<Items<RaisedAlarm>, Failure> {
     // The list has only one page, but invalid paging parameters are still refused.
     Page::of(context.request)?;
     let config = context.config;

@@ -7,7 +7,7 @@ use crate::http::responses::{Paged, Time, responses};
 use crate::ports::World;
 
 /// Lists the operator log. With `which=changes`, lines that only record access to personal data are left out.
-pub(crate) async fn list<W: World>(Context { world, request, .. }: Context<'_, W>) -> Result<Paged<LogEntry>, Failure> {
+pub(crate) async fn list(Context { world, request, .. }: Context<'_, impl World>) -> Result<Paged<LogEntry>, Failure> {
     let page = Page::of(request)?;
     let after_seq = page.after_seq().ok_or_else(query_invalid)?;
     let start = match request.parameter("first").as_deref() {

@@ -24,7 +24,7 @@ use crate::mail::status::{Phase, Status};
 use crate::ports::{Field, Level, Log as _, World};
 
 /// Cancels for an operator, who is named in the operator log.
-pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Canceled, Failure> {
+pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Canceled, Failure> {
     let id = context.mail_id()?;
     let note = context.only_note()?;
     let attribution = context.attribution(note.as_deref())?;
@@ -32,8 +32,8 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Cancele
 }
 
 /// Cancels a mail unless it is being sent or has finished. `attribution` names the operator, and is `None` for an app.
-pub(crate) async fn cancel<W: World>(
-    world: &W,
+pub(crate) async fn cancel(
+    world: &impl World,
     id: &str,
     attribution: Option<&Attribution<'_>>,
 ) -> Result<Canceled, Failure> {

@@ -57,8 +57,8 @@ pub(crate) enum Step {
 ///
 /// `note` is the operator's note, for callers that collect it together with the confirmation. It affects no result, so
 /// the token does not cover it.
-pub(crate) async fn step<W: World>(
-    world: &W,
+pub(crate) async fn step(
+    world: &impl World,
     config: &Config,
     operator: &Operator,
     operation: &Operation,

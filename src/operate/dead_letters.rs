@@ -30,8 +30,8 @@ pub(super) const WOULD_FAIL_AGAIN: &str = "still_unreadable";
 ///
 /// `unsendable` has the sequence numbers of mails that the caller knows would fail again, for example because their
 /// template is still missing.
-pub(crate) async fn retry<W: World>(
-    world: &W,
+pub(crate) async fn retry(
+    world: &impl World,
     config: &Config,
     ids: &[&str],
     expected: Status,

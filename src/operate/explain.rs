@@ -23,7 +23,7 @@ const NEVER_QUEUED: &str = "It was a bulk mail, and a pause, a hold or the rate 
 const SENT_AGAIN: &str = "An operator sent it again. Its id now has the state of the new mail, so look at that one.";
 
 /// Explains one mail.
-pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Explained, Failure> {
+pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Explained, Failure> {
     let Context { world, config, .. } = context;
     let id = context.mail_id()?;
     let now = world.now();

@@ -6,7 +6,7 @@ use crate::ports::database::DatabaseError;
 use crate::ports::{Log as _, World};
 
 /// Logs a database failure and returns its response. For every transient failure, the advice is to repeat the same request.
-pub(crate) fn database_failed<W: World>(world: &W, error: &DatabaseError) -> Response {
+pub(crate) fn database_failed(world: &impl World, error: &DatabaseError) -> Response {
     let line = if *error == DatabaseError::Full {
         LogCode::DatabaseFull
     } else {

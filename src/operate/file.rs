@@ -28,7 +28,7 @@ struct FileArguments {
 }
 
 /// Logs the access, and responds with the file.
-pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<MailFile, Failure> {
+pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<MailFile, Failure> {
     let id = context.mail_id()?;
     let FileArguments { position, note } = context.request.json_body()?;
     let attribution = context.attribution(note.as_deref())?;

@@ -32,7 +32,7 @@ const ROUND_ROWS: u8 = 101;
 const ROUNDS_MAX: usize = 10;
 
 /// Logs the search, and responds with a page of mails.
-pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<WordSearchResults, Failure> {
+pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<WordSearchResults, Failure> {
     let Context { world, config, .. } = context;
     let arguments: SearchArguments = context.request.json_body()?;
     let cursor = arguments.after.as_deref().unwrap_or_default();
@@ -127,8 +127,8 @@ impl Listed {
 
 /// Scans from `filter.before` down to `scan_floor` for mails that have all the words and are not among `exact`. It
 /// stops early once it has more than `limit` of them. Each word has two spellings, so that `Müller` finds `mueller`.
-async fn scan<W: World>(
-    context: &Context<'_, W>,
+async fn scan(
+    context: &Context<'_, impl World>,
     words: &[[String; 2]],
     mut filter: Filter<'_>,
     scan_floor: i64,

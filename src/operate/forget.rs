@@ -39,7 +39,7 @@ struct ForgetArguments {
 }
 
 /// Removes a person's data.
-pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Forgotten, Failure> {
+pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Forgotten, Failure> {
     let Context { world, config, .. } = context;
     let arguments: ForgetArguments = context.request.json_body()?;
     let address = match (&arguments.address, &arguments.recipient_hash) {
@@ -140,8 +140,8 @@ fn warning(erasure: &Erasure, cancels_waiting: bool, are_files_gone: bool) -> Op
 }
 
 /// The address with this hash, if a stored mail has it.
-pub(crate) async fn stored_address_of<W: World>(
-    world: &W,
+pub(crate) async fn stored_address_of(
+    world: &impl World,
     config: &Config,
     hash: &str,
 ) -> Result<Option<Address>, DatabaseError> {

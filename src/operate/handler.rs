@@ -148,7 +148,7 @@ impl Failure {
     }
 
     /// Converts the failure to an HTTP response, for endpoints outside the operators' API.
-    pub(crate) fn respond<W: World>(self, world: &W) -> Response {
+    pub(crate) fn respond(self, world: &impl World) -> Response {
         match self {
             Self::Refused(response) => response,
             Self::Database(error) => database_failed(world, &error),

@@ -32,7 +32,7 @@ const MEMORY_WAIT_MAX: Duration = Duration::from_secs(10);
 const REFUSAL_SHOWN_FOR: Duration = Duration::from_secs(60);
 
 /// Responds with 200 if there are no troubles, and with 503 otherwise. Only operators get the details.
-pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Response {
+pub(crate) async fn respond(world: &impl World, config: &Config, request: &Request<'_>) -> Response {
     let mut health = health(world, config).await;
     let is_operator = bearer(request).is_some_and(|token| config.operators.tokens.admits(token));
     if !is_operator {
@@ -42,7 +42,7 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
 }
 
 /// Runs all checks, and returns the full report.
-pub(crate) async fn health<W: World>(world: &W, config: &Config) -> Health {
+pub(crate) async fn health(world: &impl World, config: &Config) -> Health {
     let now = world.now();
     let urgent = Vec::from_iter(config.policy.urgent_families());
     let stored = health_data(world.database(), &urgent, now).await;

@@ -9,12 +9,12 @@ use crate::mail::status::{Phase, Status};
 use crate::ports::World;
 
 /// The handler for operators. Requests from apps go through `run.rs`.
-pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<MailRecord, Failure> {
+pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<MailRecord, Failure> {
     mail_record(context.world, context.mail_id()?).await
 }
 
 /// Responds with a mail's state, attempts, state changes and provider events.
-pub(crate) async fn mail_record<W: World>(world: &W, id: &str) -> Result<MailRecord, Failure> {
+pub(crate) async fn mail_record(world: &impl World, id: &str) -> Result<MailRecord, Failure> {
     let history = inspect::mail_history(world.database(), id)
         .await?
         .ok_or_else(no_such_intent)?;

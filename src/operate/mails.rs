@@ -7,7 +7,7 @@ use crate::http::responses::{Paged, Time, responses};
 use crate::ports::World;
 
 /// Lists mails.
-pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Paged<Mail>, Failure> {
+pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Paged<Mail>, Failure> {
     let Context {
         world, config, request, ..
     } = context;

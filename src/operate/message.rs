@@ -67,7 +67,7 @@ impl TextSource {
 }
 
 /// Logs the access, and responds with the mail.
-pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<ShownMessage, Failure> {
+pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<ShownMessage, Failure> {
     let Context { world, config, .. } = context;
     let id = context.mail_id()?;
     let note = context.only_note()?;

@@ -75,7 +75,7 @@ const UNSENT: [(&str, &str, &str); 2] = [
 ];
 
 /// Responds with the metrics.
-pub(crate) async fn show<W: World>(world: &W, config: &Config) -> Result<Response, DatabaseError> {
+pub(crate) async fn show(world: &impl World, config: &Config) -> Result<Response, DatabaseError> {
     let now = world.now();
     let metrics = metrics(world.database(), now, config.policy.is_held_by_family()).await?;
     Ok(Response {

@@ -23,7 +23,7 @@ const UNTIL_MS_MAX: i64 = 90 * 86_400_000;
 /// The length limit for a scope in a request. Every family's name is shorter.
 const SCOPE_BYTES_MAX: usize = 64;
 
-pub(crate) async fn list<W: World>(Context { world, .. }: Context<'_, W>) -> Result<Items<ShownPause>, Failure> {
+pub(crate) async fn list(Context { world, .. }: Context<'_, impl World>) -> Result<Items<ShownPause>, Failure> {
     let now = world.now();
     let pauses = pauses::list(world.database()).await?;
     Ok(Items {
@@ -40,7 +40,7 @@ struct PauseArguments {
     note: Option<String>,
 }
 
-pub(crate) async fn set<W: World>(context: Context<'_, W>) -> Result<PauseSet, Failure> {
+pub(crate) async fn set(context: Context<'_, impl World>) -> Result<PauseSet, Failure> {
     let now = context.world.now();
     let arguments: PauseArguments = context.request.json_body()?;
     known_family(context.config, Some(&arguments.scope))?;
@@ -78,7 +78,7 @@ pub(crate) async fn set<W: World>(context: Context<'_, W>) -> Result<PauseSet, F
 }
 
 /// Lifts the pause whose scope is the URL's path parameter.
-pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Done<PauseLifted>, Failure> {
+pub(crate) async fn lift(context: Context<'_, impl World>) -> Result<Done<PauseLifted>, Failure> {
     let now = context.world.now();
     let note = note(context.only_note()?)?;
     // Browsers and clients may percent-encode `*` and `:`.

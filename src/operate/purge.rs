@@ -41,7 +41,7 @@ struct PurgeArguments {
 }
 
 /// Cancels the mails that the request selects.
-pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Purged, Failure> {
+pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Purged, Failure> {
     let Context { world, config, .. } = context;
     context.require_main_queue()?;
     let arguments: PurgeArguments = context.request.json_body()?;

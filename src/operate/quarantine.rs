@@ -32,8 +32,8 @@ const MAIL_PREFIX: &str = "row-";
 /// The corresponding prefix for a letterbox row.
 const LETTERBOX_PREFIX: &str = "box-";
 
-pub(crate) async fn list<W: World>(
-    Context { world, request, .. }: Context<'_, W>,
+pub(crate) async fn list(
+    Context { world, request, .. }: Context<'_, impl World>,
 ) -> Result<Paged<Quarantined>, Failure> {
     let page = Page::of(request)?;
     let state = match request.parameter("state") {
@@ -59,7 +59,7 @@ pub(crate) async fn list<W: World>(
     ))
 }
 
-pub(crate) async fn show<W: World>(context: Context<'_, W>) -> Result<QuarantinedWithBody, Failure> {
+pub(crate) async fn show(context: Context<'_, impl World>) -> Result<QuarantinedWithBody, Failure> {
     let name = entry_name(context.path_parameter)?;
     let attribution = context.attribution(None)?;
     let EntryWithBody { entry, body } = quarantine::show(context.world.database(), name, &attribution)
@@ -71,7 +71,7 @@ pub(crate) async fn show<W: World>(context: Context<'_, W>) -> Result<Quarantine
     })
 }
 
-pub(crate) async fn discard<W: World>(context: Context<'_, W>) -> Result<Quarantined, Failure> {
+pub(crate) async fn discard(context: Context<'_, impl World>) -> Result<Quarantined, Failure> {
     let name = entry_name(context.path_parameter)?;
     let note = required_note(context.only_note()?)?;
     let attribution = context.attribution(Some(&note))?;
@@ -94,7 +94,7 @@ struct DiscardManyArguments {
     note: Option<String>,
 }
 
-pub(crate) async fn discard_many<W: World>(context: Context<'_, W>) -> Result<Discarded, Failure> {
+pub(crate) async fn discard_many(context: Context<'_, impl World>) -> Result<Discarded, Failure> {
     let arguments: DiscardManyArguments = context.request.json_body()?;
     let note = required_note(arguments.note)?;
     let (source, reason) = (arguments.source.as_deref(), arguments.reason.as_deref());
@@ -118,7 +118,7 @@ pub(crate) async fn discard_many<W: World>(context: Context<'_, W>) -> Result<Di
 }
 
 /// Processes an entry again, in the way that fits its source.
-pub(crate) async fn replay<W: World>(context: Context<'_, W>) -> Result<Done<ReplayedInput>, Failure> {
+pub(crate) async fn replay(context: Context<'_, impl World>) -> Result<Done<ReplayedInput>, Failure> {
     let Context { world, config, .. } = context;
     let name = entry_name(context.path_parameter)?;
     let note = context.only_note()?;
@@ -155,8 +155,8 @@ pub(crate) async fn replay<W: World>(context: Context<'_, W>) -> Result<Done<Rep
 
 /// Replays a queue message (an *envelope*, which carries a mail's id). It fails if the message still cannot be parsed,
 /// or if that mail does not exist.
-async fn replay_envelope<W: World>(
-    world: &W,
+async fn replay_envelope(
+    world: &impl World,
     name: &str,
     body: &str,
     attribution: &Attribution<'_>,
@@ -168,8 +168,8 @@ async fn replay_envelope<W: World>(
 
 /// Replays a provider's event, whose signature was checked when it arrived. The event is recorded before the entry is
 /// closed, so a crash in between leaves an entry that can be replayed again and an event that is then a duplicate.
-async fn replay_event<W: World>(
-    world: &W,
+async fn replay_event(
+    world: &impl World,
     config: &Config,
     entry: &Entry,
     body: &[u8],
@@ -203,8 +203,8 @@ async fn replay_event<W: World>(
 }
 
 /// Replays an unreadable stored mail by retrying it. The mail's change of state closes the entry.
-async fn replay_mail<W: World>(
-    world: &W,
+async fn replay_mail(
+    world: &impl World,
     config: &Config,
     entry: &Entry,
     attribution: &Attribution<'_>,
@@ -227,8 +227,8 @@ async fn replay_mail<W: World>(
 
 /// Replays an invalid letterbox row by *adopting* it: recording its current content as a mail. That also closes the
 /// entry.
-async fn replay_letterbox_row<W: World>(
-    world: &W,
+async fn replay_letterbox_row(
+    world: &impl World,
     config: &Config,
     entry: &Entry,
     attribution: &Attribution<'_>,

@@ -14,7 +14,7 @@ use crate::mail::time::Millis;
 use crate::ports::World;
 
 /// Lists the queues with their settings, and the settings of each family (kind of mail).
-pub(crate) async fn list<W: World>(Context { config, .. }: Context<'_, W>) -> Result<Items<Queue>, Failure> {
+pub(crate) async fn list(Context { config, .. }: Context<'_, impl World>) -> Result<Items<Queue>, Failure> {
     let ms = |duration: Duration| duration.as_millis().saturating_as::<u64>();
     let timing = &config.timing;
     let families = config
@@ -49,13 +49,13 @@ pub(crate) async fn list<W: World>(Context { config, .. }: Context<'_, W>) -> Re
 }
 
 /// Returns the statistics of the queue that the URL's path names.
-pub(crate) async fn stats<W: World>(context: Context<'_, W>) -> Result<QueueStats, Failure> {
+pub(crate) async fn stats(context: Context<'_, impl World>) -> Result<QueueStats, Failure> {
     context.require_main_queue()?;
     count(context.world, Counted::Everything).await
 }
 
 /// Counts mails by state. `counted` selects which counts are computed.
-pub(crate) async fn count<W: World>(world: &W, counted: Counted) -> Result<QueueStats, Failure> {
+pub(crate) async fn count(world: &impl World, counted: Counted) -> Result<QueueStats, Failure> {
     let now = world.now();
     let (stats, families) = figures::stats(world.database(), counted, now).await?;
     // To stay cheap, the query stops reading each kind of row just past `COUNT_MAX`. These are the numbers of rows
@@ -102,7 +102,7 @@ pub(crate) async fn count<W: World>(world: &W, counted: Counted) -> Result<Queue
 }
 
 /// Lists a page of dead letters, optionally filtered by class and family.
-pub(crate) async fn dead_letters<W: World>(context: Context<'_, W>) -> Result<Paged<DeadMail>, Failure> {
+pub(crate) async fn dead_letters(context: Context<'_, impl World>) -> Result<Paged<DeadMail>, Failure> {
     let Context { config, request, .. } = context;
     context.require_main_queue()?;
     let page = Page::of(request)?;

@@ -22,7 +22,7 @@ pub(crate) const DAYS_MAX: i64 = 366;
 type ByDay = BTreeMap<i64, Counts>;
 
 /// Responds with the rates.
-pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Rates, Failure> {
+pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Rates, Failure> {
     let Context {
         world, config, request, ..
     } = context;

@@ -22,7 +22,7 @@ const HOURS_DEFAULT: u32 = 24;
 const HOURS_MAX: u32 = 168;
 
 /// Lists the reconciliation results of the newest days. There are never many, so the list has only one page.
-pub(crate) async fn list<W: World>(context: Context<'_, W>) -> Result<Items<ReconciledDay>, Failure> {
+pub(crate) async fn list(context: Context<'_, impl World>) -> Result<Items<ReconciledDay>, Failure> {
     let page = Page::of(context.request)?;
     let days = days(context.world.database(), page.limit.saturating_as()).await?;
     let items = days
@@ -46,7 +46,7 @@ pub(crate) async fn list<W: World>(context: Context<'_, W>) -> Result<Items<Reco
 }
 
 /// Lists each difference that a day's reconciliation found.
-pub(crate) async fn differences<W: World>(context: Context<'_, W>) -> Result<Differences, Failure> {
+pub(crate) async fn differences(context: Context<'_, impl World>) -> Result<Differences, Failure> {
     let day = context.path_parameter;
     let page = Page::of(context.request)?;
     let found = match midnight(day) {
@@ -99,7 +99,7 @@ fn midnight(day: &str) -> Option<Millis> {
 }
 
 /// Accepts a day's missing rows after an operator has looked into them. It ends the alarm and restores nothing.
-pub(crate) async fn accept<W: World>(context: Context<'_, W>) -> Result<MissingAccepted, Failure> {
+pub(crate) async fn accept(context: Context<'_, impl World>) -> Result<MissingAccepted, Failure> {
     let day = context.path_parameter;
     let note = required_note(context.only_note()?)?;
     let attribution = context.attribution(Some(&note))?;
@@ -116,8 +116,8 @@ pub(crate) async fn accept<W: World>(context: Context<'_, W>) -> Result<MissingA
 }
 
 /// Lists mails that the provider accepted at least `hours` ago, and for which it has reported no final event.
-pub(crate) async fn undelivered<W: World>(
-    Context { world, request, .. }: Context<'_, W>,
+pub(crate) async fn undelivered(
+    Context { world, request, .. }: Context<'_, impl World>,
 ) -> Result<Paged<UndeliveredMail>, Failure> {
     let page = Page::of(request)?;
     let Ok(hours @ 1..=HOURS_MAX) = request

@@ -10,7 +10,7 @@ use crate::http::responses::{Items, Time, responses};
 use crate::mail::codes::RefusalCode;
 use crate::ports::World;
 
-pub(crate) async fn list<W: World>(Context { world, .. }: Context<'_, W>) -> Result<Items<ListedReplay>, Failure> {
+pub(crate) async fn list(Context { world, .. }: Context<'_, impl World>) -> Result<Items<ListedReplay>, Failure> {
     let latest = latest(world.database()).await?;
     let items = latest
         .iter()
@@ -34,7 +34,7 @@ fn figures(totals: &Totals) -> ReplayTotals {
     }
 }
 
-pub(crate) async fn show<W: World>(context: Context<'_, W>) -> Result<ReplaySummary, Failure> {
+pub(crate) async fn show(context: Context<'_, impl World>) -> Result<ReplaySummary, Failure> {
     let batch = context.path_parameter;
     let totals = totals(context.world.database(), batch).await?;
     if totals.is_empty() {

@@ -80,7 +80,7 @@ impl RetryArguments {
     }
 }
 
-pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<RetriedMails, Failure> {
+pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<RetriedMails, Failure> {
     context.require_main_queue()?;
     let arguments: RetryArguments = context.request.json_body()?;
     let attribution = context.attribution(arguments.note.as_deref())?;
@@ -96,8 +96,8 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Retried
     }
 }
 
-async fn retry_dead_letters<W: World>(
-    context: &Context<'_, W>,
+async fn retry_dead_letters(
+    context: &Context<'_, impl World>,
     arguments: &RetryArguments,
     attribution: Attribution<'_>,
 ) -> Result<RetriedMails, Failure> {
@@ -152,7 +152,7 @@ struct Selection {
 
 /// Selects dead letters in the one way that the request names. An empty request is invalid, so that nobody retries
 /// everything by accident.
-async fn select<W: World>(context: &Context<'_, W>, arguments: &RetryArguments) -> Result<Selection, Failure> {
+async fn select(context: &Context<'_, impl World>, arguments: &RetryArguments) -> Result<Selection, Failure> {
     let database = context.world.database();
     let (class, family) = (arguments.class, arguments.family.as_deref());
     let has_filter = class.is_some() || family.is_some() || arguments.limit.is_some();
@@ -190,8 +190,8 @@ async fn select<W: World>(context: &Context<'_, W>, arguments: &RetryArguments) 
 }
 
 /// Retries the next page of matching mails. `status` is `Canceled` for purged mails, or `Failed`.
-async fn retry_ended<W: World>(
-    context: &Context<'_, W>,
+async fn retry_ended(
+    context: &Context<'_, impl World>,
     status: Status,
     arguments: &RetryArguments,
     attribution: Attribution<'_>,

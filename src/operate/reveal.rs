@@ -18,7 +18,7 @@ struct ListArguments {
 }
 
 /// Logs the access, and responds with the recipients of one mail.
-pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Revealed, Failure> {
+pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Revealed, Failure> {
     let (world, config, id) = (context.world, context.config, context.path_parameter);
     let note = context.only_note()?;
     let attribution = context.attribution(note.as_deref())?;
@@ -40,7 +40,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Reveale
 }
 
 /// Logs the access once, and responds with the recipients and the subject of each mail.
-pub(crate) async fn list<W: World>(context: Context<'_, W>) -> Result<Items<RevealedMail>, Failure> {
+pub(crate) async fn list(context: Context<'_, impl World>) -> Result<Items<RevealedMail>, Failure> {
     let ListArguments { ids, note } = context.request.json_body()?;
     if !are_mail_ids(&ids) {
         return Err(Failure::refused(RefusalCode::IdsInvalid, "Send 1 to 100 ids of mails."));

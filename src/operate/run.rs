@@ -30,8 +30,8 @@ pub(crate) type Outcome = Result<Done<OperationResponse>, Response>;
 
 /// Runs an operator's request, or its dry run if the body has `dryRun`. `path_parameter` is the variable part of the
 /// URL's path, such as a mail's id.
-pub(crate) async fn operate<W: World>(
-    world: &W,
+pub(crate) async fn operate(
+    world: &impl World,
     config: &Config,
     request: &Request<'_>,
     operator: &Operator,
@@ -65,7 +65,7 @@ pub(crate) async fn operate<W: World>(
 }
 
 /// Runs an operation for the dashboard or `/mcp`.
-pub(crate) async fn run_call<W: World>(world: &W, config: &Config, operator: &Operator, call: &Call) -> Outcome {
+pub(crate) async fn run_call(world: &impl World, config: &Config, operator: &Operator, call: &Call) -> Outcome {
     let request = Request {
         method: call.method.as_str(),
         path: &call.path,
@@ -111,8 +111,8 @@ pub(crate) fn to_response(outcome: Outcome, accept: Option<&str>) -> Response {
 }
 
 /// Runs an operation for an app, which may only read a mail's history or cancel a mail.
-pub(crate) async fn run_for_app<W: World>(
-    world: &W,
+pub(crate) async fn run_for_app(
+    world: &impl World,
     config: &Config,
     request: &Request<'_>,
     operation: &Operation,
@@ -138,8 +138,8 @@ pub(crate) async fn run_for_app<W: World>(
 pub(super) struct NoArguments {}
 
 /// Cancels a mail for an app. Like an operator, the app may request a dry run.
-async fn cancel_for_app<W: World>(
-    world: &W,
+async fn cancel_for_app(
+    world: &impl World,
     request: &Request<'_>,
     operation: &Operation,
     id: &str,

@@ -100,7 +100,7 @@ impl SearchArguments {
 /// - More mails were found than fit. The queries read one extra row to show that.
 /// - Without a search text, a request scans only a bounded range of mails, and older ones remain. So even an empty page
 ///   may have a next one. `unscanned_below` is the sequence number at which the scan stopped.
-pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundMails, Failure> {
+pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<FoundMails, Failure> {
     let Context { world, config, .. } = context;
     let arguments: SearchArguments = context.request.json_body()?;
     if arguments.note.is_some() {
@@ -144,8 +144,8 @@ pub(super) struct Matches {
 }
 
 /// Returns the mails whose address, id or key is exactly this text.
-pub(super) async fn exact_matches<W: World>(
-    world: &W,
+pub(super) async fn exact_matches(
+    world: &impl World,
     config: &Config,
     text: &str,
     filter: Filter<'_>,

@@ -60,7 +60,7 @@ enum Audience {
 }
 
 /// Sends a mail again.
-pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<NewCopy>, Failure> {
+pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Done<NewCopy>, Failure> {
     let Context { world, config, .. } = context;
     let id = context.mail_id()?;
     let arguments: SendAgainArguments = context.request.json_body()?;
@@ -160,7 +160,7 @@ fn choose_audience(config: &Config, to: Option<Address>, hash: Option<String>) -
 
 /// Builds the copy's deduplication key from the original's id and the `orderId` (`operation_id`), so that a repeated
 /// request finds the same copy. Without an `orderId` a random id is used, so every request makes a new copy.
-fn copy_key<W: World>(context: &Context<'_, W>, id: &str) -> Identity {
+fn copy_key(context: &Context<'_, impl World>, id: &str) -> Identity {
     let operation_id = context
         .operation_id
         .map_or_else(|| request_id(context.world.random()), str::to_owned);
@@ -238,7 +238,7 @@ pub(crate) enum CanSendAgain {
 }
 
 impl CanSendAgain {
-    pub(crate) fn of<W: World>(world: &W, config: &Config, mail: &Original, now: Millis) -> Self {
+    pub(crate) fn of(world: &impl World, config: &Config, mail: &Original, now: Millis) -> Self {
         match check_sendable(world, config, mail, now) {
             Ok((family, content)) if config.policy.has_secrets(family.name, &content) => Self::ToItsRecipients,
             Ok(_) => Self::ToAnybody,
@@ -249,8 +249,8 @@ impl CanSendAgain {
 
 /// Checks that a mail can be sent again, and returns its family's settings and its content. Suppressions are not
 /// checked here.
-fn check_sendable<'a, W: World>(
-    world: &W,
+fn check_sendable<'a>(
+    world: &impl World,
     config: &'a Config,
     source_mail: &Original,
     now: Millis,
@@ -284,8 +284,8 @@ fn check_sendable<'a, W: World>(
 }
 
 /// Predicts which recipients of the copy will be left out because of a suppression or `ALLOWED_RECIPIENTS`.
-async fn predict_recipients<W: World>(
-    world: &W,
+async fn predict_recipients(
+    world: &impl World,
     config: &Config,
     id: &str,
     content: &MailContent,
@@ -366,8 +366,8 @@ fn copy_intent(
 
 /// Builds the copy's database row. It belongs to the original's app, and its size includes the attachments, which SQL
 /// copies.
-fn new_row<W: World>(
-    world: &W,
+fn new_row(
+    world: &impl World,
     config: &Config,
     source_mail: &Original,
     intent: Intent,

@@ -22,7 +22,7 @@ use crate::ports::World;
 const SHARED_ENDPOINT: &str = "";
 
 /// Responds with the timeline.
-pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Timeline, Failure> {
+pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Timeline, Failure> {
     let data = timeline_data(context.world.database(), context.mail_id()?).await?;
     Ok(timeline(&data.ok_or_else(no_such_intent)?, context.config))
 }

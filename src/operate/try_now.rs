@@ -18,7 +18,7 @@ struct TryNowArguments {
 }
 
 /// Ends the backoff of the selected mails.
-pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Woken>, Failure> {
+pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Done<Woken>, Failure> {
     context.require_main_queue()?;
     let TryNowArguments { family, ids, note } = context.request.json_body()?;
     if !ids.as_deref().is_none_or(are_mail_ids) {

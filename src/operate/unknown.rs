@@ -28,7 +28,7 @@ use crate::ports::subrequests::CONSUMER_COST;
 /// The time limit of a look-up. It allows for waiting on the rate limit, and for a few calls that time out.
 const LOOK_UP_TIME_MAX: Duration = Duration::from_secs(90);
 
-pub(crate) async fn list<W: World>(context: Context<'_, W>) -> Result<Paged<UnknownMail>, Failure> {
+pub(crate) async fn list(context: Context<'_, impl World>) -> Result<Paged<UnknownMail>, Failure> {
     let page = Page::of(context.request)?;
     let after = page.after_seq().ok_or_else(query_invalid)?;
     let rows = unknown::unknown(context.world.database(), after, page.rows_max()).await?;
@@ -113,7 +113,7 @@ fn to_stored_form(id: String) -> String {
 }
 
 /// Stores a verdict. For `send_again`, this records a new mail with the same content.
-pub(crate) async fn resolve<W: World>(context: Context<'_, W>) -> Result<Done<Resolved>, Failure> {
+pub(crate) async fn resolve(context: Context<'_, impl World>) -> Result<Done<Resolved>, Failure> {
     let Context { world, config, .. } = context;
     let id = context.mail_id()?;
     let verdict = &Verdict::parse(context.request)?;
@@ -222,7 +222,7 @@ fn verdict_response(id: &str, verdict: &Verdict, new_mail: Option<NewMail>, appl
 
 /// Handles a verdict on a mail that is already resolved or not unknown. A repeated verdict gets the same response, and
 /// any other is refused.
-async fn respond_to_late_verdict<W: World>(world: &W, id: &str, verdict: &Verdict) -> Result<Done<Resolved>, Failure> {
+async fn respond_to_late_verdict(world: &impl World, id: &str, verdict: &Verdict) -> Result<Done<Resolved>, Failure> {
     let (row, new_mail) = unknown::verdict_state(world.database(), id)
         .await?
         .ok_or_else(no_such_intent)?;
@@ -246,7 +246,7 @@ fn not_unknown(status: Status, cause: &str) -> Failure {
 }
 
 /// Looks one mail up at the provider.
-pub(crate) async fn look_up<W: World>(context: Context<'_, W>) -> Result<LookedUp, Failure> {
+pub(crate) async fn look_up(context: Context<'_, impl World>) -> Result<LookedUp, Failure> {
     let Context {
         world, config, request, ..
     } = context;

@@ -11,7 +11,7 @@ use crate::mail::app_event::{AppEventType, event_id, parse_event_id};
 use crate::ports::World;
 
 /// `GET /v1/webhook/undelivered`
-pub(crate) async fn undelivered<W: World>(context: Context<'_, W>) -> Result<Paged<UndeliveredEvent>, Failure> {
+pub(crate) async fn undelivered(context: Context<'_, impl World>) -> Result<Paged<UndeliveredEvent>, Failure> {
     let page = Page::of(context.request)?;
     let after = page.after_seq().ok_or_else(query_invalid)?;
     let rows = deliveries::undelivered(context.world.database(), after, page.rows_max()).await?;
@@ -41,7 +41,7 @@ struct RetryArguments {
 }
 
 /// `POST /v1/webhook/retry`
-pub(crate) async fn retry<W: World>(context: Context<'_, W>) -> Result<RetriedEvents, Failure> {
+pub(crate) async fn retry(context: Context<'_, impl World>) -> Result<RetriedEvents, Failure> {
     let arguments: RetryArguments = context.request.json_body()?;
     let invalid_id =
         || Failure::invalid_selection("Send the id of an event, which begins with evt_, or none for all events.");

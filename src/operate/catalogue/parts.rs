@@ -33,7 +33,7 @@ macro_rules! operations {
         $(shown!($kind, $name, $variant, $response);)*
 
         /// Calls the handler of an operation.
-        pub(crate) async fn handle<W: World>(operation: &Operation, context: Context<'_, W>) -> Result<Done<OperationResponse>, Failure> {
+        pub(crate) async fn handle(operation: &Operation, context: Context<'_, impl World>) -> Result<Done<OperationResponse>, Failure> {
             match operation.name {
                 $($name => Ok(Done::<$response>::from($handler(context).await?).map(OperationResponse::$variant)),)*
                 _ => Err(Response::no_such_endpoint().into()),

@@ -51,7 +51,7 @@ pub(crate) enum Class {
 const DEAD_CATEGORIES: [&str; 2] = ["pipeline", "recipient"];
 
 /// Lists the causes, and adds a last entry if alarms cannot be posted.
-pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Items<Holdup>, Failure> {
+pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Items<Holdup>, Failure> {
     let Context { world, config, .. } = context;
     let (database, now) = (world.database(), world.now());
     let (groups, refused) = try_join(causes(database, now), refusals::list_recent(database, now)).await?;
