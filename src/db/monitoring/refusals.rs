@@ -21,24 +21,32 @@ const KEPT_ROWS_MAX: i64 = 10_000;
 const SHOWN_ROWS_MAX: i64 = 20;
 
 /// The refusals of one app with one code.
-#[allow(missing_docs, reason = "the fields are columns, documented in the migrations")]
 #[derive_with(row)]
 pub struct Refused {
+    /// The app's name.
     pub app: String,
+    /// The error code.
     pub code: String,
+    /// How many mails or requests were refused since `first_at`.
     pub count: i64,
+    /// When the first was refused (Unix ms). Counting starts again after `SHOWN_FOR` without a refusal.
     pub first_at: i64,
+    /// When the latest was refused (Unix ms).
     pub last_at: i64,
 }
 
 /// The refusals of mails to one recipient, by app, family and code.
-#[allow(missing_docs, reason = "the fields are columns, documented in the migrations")]
 #[derive_with(row)]
 pub struct RefusedFor {
+    /// The app's name.
     pub app: String,
+    /// The requested family (kind of mail); empty if the project has no such family.
     pub family: String,
+    /// The error code.
     pub code: String,
+    /// How often such a mail was refused.
     pub count: i64,
+    /// When that last happened (Unix ms).
     pub last_at: i64,
 }
 

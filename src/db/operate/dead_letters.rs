@@ -32,19 +32,21 @@ string_enum! {
 words!(DeadClass);
 
 /// A dead letter.
-#[allow(
-    missing_docs,
-    reason = "the fields are the columns of the outbox, documented in the migration"
-)]
 #[derive_with(row)]
 pub struct DeadLetter {
+    /// The mail's id.
     pub id: String,
+    /// Its position in the order in which mails were recorded.
     pub seq: i64,
+    /// Its kind of mail, such as a password reset.
     pub family: String,
+    /// Where the fault lies.
     pub dead_class: DeadClass,
     /// The reason code with which it became a dead letter.
     pub cause: String,
+    /// The code of the last error.
     pub last_error: Option<String>,
+    /// The attempts that counted against its family's retry limit.
     pub attempt_count: u32,
     /// When the mail's row last changed (Unix ms).
     pub updated_at: i64,

@@ -122,10 +122,11 @@ struct Mentions {
 }
 
 /// A waiting mail that was stopped. It is `unknown` if it may have gone out, and otherwise `canceled`.
-#[allow(missing_docs, reason = "the fields are the columns of the outbox")]
 #[derive_with(row)]
 pub struct Stopped {
+    /// The mail's id.
     pub id: String,
+    /// Its state now.
     pub status: Status,
 }
 

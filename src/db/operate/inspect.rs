@@ -16,12 +16,9 @@ pub(super) const HISTORY_ROWS_MAX: i64 = 200;
 
 /// A mail's row, without personal data. "Intent" is the API's word for a requested mail. Times are in Unix ms.
 #[derive(Clone, Debug)]
-#[allow(
-    missing_docs,
-    reason = "the fields are the columns of the outbox, documented in the migration"
-)]
 #[derive_with(row)]
 pub struct IntentRow {
+    /// The mail's id.
     pub id: String,
     /// Its position in the order in which mails were recorded.
     pub seq: i64,
@@ -29,6 +26,7 @@ pub struct IntentRow {
     pub family: String,
     /// The number that an app raises to send another mail with the same idempotency key.
     pub revision: u32,
+    /// Sealpost's own state of the mail, such as `retry` or `sent`.
     pub status: Status,
     /// The code of the reason for its status.
     pub cause: String,
@@ -36,7 +34,9 @@ pub struct IntentRow {
     pub dead_class: Option<String>,
     /// The result that the provider reported after accepting the mail, such as `delivered` or `bounced`.
     pub delivery: Option<String>,
+    /// When that result occurred.
     pub delivery_at: Option<i64>,
+    /// For a bounce: its kind, such as `permanent`.
     pub delivery_detail: Option<String>,
     /// Its number in a chain of operators' resends; 0 for the original.
     pub resend: u32,
@@ -48,25 +48,37 @@ pub struct IntentRow {
     pub batch_id: Option<String>,
     /// When an operator resolved its unknown outcome.
     pub resolved_at: Option<i64>,
+    /// The attempts that count against its family's retry limit.
     pub attempt_count: u32,
     /// How often it was queued.
     pub publish_count: u32,
     /// How often a Worker picked it up for sending.
     pub claim_count: u32,
+    /// When it is tried next; `None` also while it waits for its app's daily quota.
     pub next_attempt_at: Option<i64>,
+    /// The earliest time for sending.
     pub not_before: Option<i64>,
+    /// The deadline, after which it expires unsent.
     pub not_after: Option<i64>,
+    /// The provider that its request was made for, which may be the fallback.
     pub provider: Option<String>,
+    /// The provider's id of the mail.
     pub provider_message_id: Option<String>,
+    /// The code of the last error.
     pub last_error: Option<String>,
+    /// When it was recorded.
     pub created_at: i64,
+    /// When its row last changed.
     pub updated_at: i64,
     /// When it reached a final state.
     pub settled_at: Option<i64>,
+    /// The app that submitted it, if that was stored.
     pub app: Option<String>,
     /// Prefixes of the hashes of its app's tokens, which identify the app after a rename.
     pub app_tokens: Vec<String>,
+    /// How many recipients the app named.
     pub recipients: usize,
+    /// How many of them do not get it, for example because they are suppressed.
     pub recipients_left_out: usize,
     /// How many of the left-out recipients were over `max_per_recipient`.
     pub recipients_limited: usize,
@@ -88,48 +100,52 @@ pub struct IntentRow {
 }
 
 /// One call to the provider.
-#[allow(
-    missing_docs,
-    reason = "the fields are the columns of attempts, documented in the migration"
-)]
 #[derive_with(row)]
 pub struct AttemptRow {
+    /// The attempt's id.
     pub id: String,
+    /// When it was recorded, which is before the call (Unix ms).
     pub opened_at: i64,
+    /// When its outcome was stored (Unix ms).
     pub closed_at: Option<i64>,
+    /// `None` until then.
     pub outcome: Option<Outcome>,
+    /// The status of the provider's response, if one arrived.
     pub http_status: Option<u16>,
+    /// The error code, if the call failed.
     pub error: Option<String>,
+    /// The provider that was called. Releases before 0.5.0 did not store it.
     pub provider: Option<String>,
     /// False for an SMTP session that ended before the step at which the server can accept the mail.
     pub was_offered: bool,
 }
 
 /// One change of state.
-#[allow(
-    missing_docs,
-    reason = "the fields are the columns of events, documented in the migration"
-)]
 #[derive_with(row)]
 pub struct EventRow {
+    /// The state before; `None` for the recording of the mail.
     pub from_status: Option<Status>,
+    /// The state afterwards, which may be the same.
     pub to_status: Status,
+    /// The reason code for the change.
     pub cause: String,
+    /// The name of the replay (a resubmission of many mails) that caused it, if any.
     pub replay_batch: Option<String>,
+    /// When it happened (Unix ms).
     pub at: i64,
 }
 
 /// One event that the provider reported, such as a delivery or a bounce.
 #[derive(Clone, Debug)]
-#[allow(
-    missing_docs,
-    reason = "the fields are the columns of receipts, documented in the migration"
-)]
 #[derive_with(row)]
 pub struct ProviderEventRow {
+    /// Such as `delivered` or `bounced`.
     pub event_type: String,
+    /// For a bounce: `permanent`, `transient` or `undetermined`.
     pub detail: Option<String>,
+    /// When it happened, by the provider's clock (Unix ms).
     pub at: i64,
+    /// When it arrived, by our clock (Unix ms).
     pub received_at: i64,
     /// For a bounce: true if it is certainly a rejection, and not an out-of-office reply.
     pub is_refusal: bool,

@@ -18,11 +18,13 @@ pub enum MailList {
 }
 
 /// One mail.
-#[allow(missing_docs, reason = "the fields are the columns, documented in the migration")]
 #[derive_with(row)]
 pub struct ListedMail {
+    /// The mail's id.
     pub id: String,
+    /// Its position in the order in which mails were recorded.
     pub seq: i64,
+    /// Its kind of mail, such as a password reset.
     pub family: String,
     /// Sealpost's own state of the mail, such as `retry` or `sent`.
     pub status: String,
@@ -30,6 +32,7 @@ pub struct ListedMail {
     pub cause: String,
     /// The result that the provider reported, such as `delivered` or `bounced`.
     pub delivery: Option<String>,
+    /// When it was recorded (Unix ms).
     pub created_at: i64,
     /// Not to be sent before (Unix ms).
     pub waits_until: Option<i64>,
@@ -40,12 +43,15 @@ pub struct ListedMail {
 }
 
 /// An entry in the list of one recipient's latest mails.
-#[allow(missing_docs, reason = "the fields are the columns, documented in the migration")]
 #[derive_with(row)]
 pub struct RecentMail {
+    /// The mail's id.
     pub id: String,
+    /// Its kind of mail, such as a password reset.
     pub family: String,
+    /// The reason code for its state.
     pub cause: String,
+    /// When it was recorded (Unix ms).
     pub created_at: i64,
     /// The mail's outcome for each of its recipients.
     pub outcomes: RecipientResults,

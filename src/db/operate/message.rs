@@ -15,45 +15,59 @@ use crate::ports::database::{Database, DatabaseError, Statement};
 pub(super) const LISTED_DATA_BYTES_MAX: i64 = 40_000;
 
 /// A mail with its content, to be shown or sent again. It has no `Debug`, because it is personal data.
-#[allow(missing_docs, reason = "the fields are the columns of the outbox")]
 #[derive_with(row)]
 pub struct Original {
+    /// Its id, family and template, and its content unless that has been deleted.
     pub stored: StoredMail,
+    /// Its current state.
     pub status: Status,
     /// The code of the reason for its status.
     pub cause: String,
+    /// The app that submitted it, if that was stored.
     pub app: Option<String>,
+    /// The hash of its first recipient.
     pub recipient_hash: String,
+    /// The earliest time for sending (Unix ms).
     pub not_before: Option<i64>,
+    /// The deadline for sending (Unix ms), which binds a copy too.
     pub not_after: Option<i64>,
+    /// The size of its content and attachments together.
     pub content_bytes: usize,
 }
 
 /// A new mail that was created when an operator sent the original again.
-#[allow(missing_docs, reason = "the fields are the columns of the outbox")]
 #[derive_with(row)]
 pub struct CopyRow {
+    /// The copy's own id.
     pub id: String,
+    /// Its sequence number.
     pub seq: i64,
+    /// Its current state.
     pub status: Status,
+    /// The hash of its first recipient.
     pub recipient_hash: String,
+    /// Contains the hash of its deduplication key, by which a repeated request finds the copy.
     pub idempotency_key: String,
+    /// When it was recorded (Unix ms).
     pub created_at: i64,
     /// The copy's number of recipients minus one; `None` if the original has a single recipient.
     pub further_recipients: Option<i64>,
 }
 
 /// A file of a mail. It has no `Debug`, because it is personal data.
-#[allow(missing_docs, reason = "the fields are the columns of operate/files")]
 #[derive_with(row)]
 pub struct FileRow {
+    /// Its position among the mail's files, from 0.
     pub position: usize,
+    /// The file name, which may contain a one-time code.
     pub name: String,
+    /// The content type, if the app gave one.
     pub content_type: Option<String>,
     bytes: Option<i64>,
     /// The file as a quoted base64 string, if it is so long that it is kept outside its row, where SQL cannot measure
     /// it.
     long_content: Option<String>,
+    /// Whether it has a content id, by which the HTML can embed it.
     pub inline: bool,
 }
 
@@ -70,12 +84,13 @@ impl FileRow {
 
 /// A provider's or mail server's own message about a mail, such as a bounce reason. It has no `Debug`, because it is
 /// personal data.
-#[allow(missing_docs, reason = "the fields are the columns of operate/reports")]
 #[derive_with(row)]
 pub struct ReportRow {
+    /// When the attempt ended, or the event happened (Unix ms).
     pub at: i64,
     /// `attempt` for the response to a send, and otherwise the type of the provider event.
     pub kind: String,
+    /// The provider that it came from, if that was stored.
     pub provider: Option<String>,
     /// The response's text, for an attempt.
     pub reply: Option<String>,
@@ -87,12 +102,13 @@ pub struct ReportRow {
 const REPORTS_MAX: i64 = 50;
 
 /// An event that is reported to the app, with the state of its webhook delivery.
-#[allow(missing_docs, reason = "the fields are the columns of operate/app_events")]
 #[derive_with(row)]
 pub struct AppEventRow {
     /// The type of the provider event if `is_provider_event` is set, and otherwise the mail's new state.
     pub word: String,
+    /// False for a change of the mail's state.
     pub is_provider_event: bool,
+    /// When the event was recorded (Unix ms).
     pub at: i64,
     /// Whether a webhook is configured, and already was when the event happened.
     pub is_for_webhook: bool,
@@ -100,6 +116,7 @@ pub struct AppEventRow {
     pub is_done: bool,
     /// Whether posting failed, and will not be retried.
     pub is_given_up: bool,
+    /// Why the last post failed, as long as the app has not accepted the event.
     pub last_error: Option<String>,
 }
 
@@ -208,9 +225,9 @@ fn reveal_line(action: &'static str, id: &str, by: &Attribution<'_>) -> Statemen
 }
 
 /// A mail with as much of its content as a list needs. It has no `Debug`, because it is personal data.
-#[allow(missing_docs, reason = "the fields are the columns of operate/reveal_mails")]
 #[derive_with(row)]
 pub struct ListedContent {
+    /// The mail. Its content has no HTML and text.
     pub mail: StoredMail,
     /// Whether its template data, if it has any, were too large to be read.
     pub is_cut: Option<bool>,

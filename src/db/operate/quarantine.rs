@@ -70,13 +70,10 @@ string_enum! {
 words!(State);
 
 /// An entry without its body.
-#[allow(
-    missing_docs,
-    reason = "the fields are the columns of parking, documented in the migrations"
-)]
 #[derive_with(row)]
 pub struct Entry {
-    /// The entry's id: the SHA-256 of its source, reason and whole body, in hex.
+    /// The entry's id: the SHA-256 of its source, reason and whole body, in hex. For a stored mail it is `row-` and the
+    /// mail's id instead, and for a letterbox row `box-` and the row's id.
     pub hash: String,
     /// The kind of input, such as `queue`.
     pub source: String,

@@ -26,15 +26,17 @@ use crate::provider;
 const WINDOW_ROWS: i64 = 100_000;
 
 /// One mail.
-#[allow(missing_docs, reason = "the fields are the columns of the fragment found_mail")]
 #[derive_with(row)]
 pub struct FoundRow {
+    /// The mail's id.
     pub id: String,
     /// Its sequence number, which is also the page cursor.
     pub seq: i64,
+    /// Its kind of mail, such as a password reset.
     pub family: String,
     /// The reason code for its current state.
     pub cause: String,
+    /// When it was recorded (Unix ms).
     pub created_at: i64,
     /// When it reached a final state (Unix ms).
     pub settled_at: Option<i64>,
@@ -139,11 +141,13 @@ pub async fn newest(
 
 /// A mail that matches (`is_match`), or one without a search text, which the caller must check. It has no `Debug`,
 /// because it is personal data.
-#[allow(missing_docs, reason = "the fields are the columns of operate/search_text")]
 #[derive_with(row)]
 pub struct Candidate {
+    /// The mail. Its content is loaded only if it has no search text.
     pub mail: StoredMail,
+    /// Its sequence number.
     pub seq: i64,
+    /// True if SQL has found all the words in its search text.
     pub is_match: bool,
 }
 
