@@ -37,6 +37,7 @@ pub(crate) mod run;
 pub(crate) mod search;
 mod search_keys;
 pub(crate) mod send_again;
+mod sendable;
 pub(crate) mod suppressions;
 pub(crate) mod timeline;
 pub(crate) mod tokens;

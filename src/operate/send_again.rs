@@ -5,12 +5,13 @@
 //! letter (it could not be sent, and waits for an operator), the copy replaces it. The steps are:
 //!
 //! 1. If the request repeats an `orderId` (the operator's idempotency key), return the copy that was made for it.
-//! 2. Check that the original may still be sent, and build the copy as if its app had submitted it.
+//! 2. Check that the original may still be sent (`sendable.rs`), and build the copy as if its app had submitted it.
 //! 3. Record the copy. That transaction fails if the original has changed since it was read.
 
 use serde::Deserialize;
 
 use super::handler::{Context, Done, Failure, no_such_intent};
+use super::sendable::{CONTENT_GONE, Obstacle, check_sendable};
 use crate::config::Config;
 use crate::db::facts::read_for_mails;
 use crate::db::intake::record::NewIntent;
@@ -23,17 +24,19 @@ use crate::http::responses::{ProblemDocument, responses};
 use crate::mail::codes::{Cause, RefusalCode};
 use crate::mail::family::Family;
 use crate::mail::id::{UUID, is_uuid, request_id};
-use crate::mail::intent::{FamilyLookup as _, Intent, Window};
+use crate::mail::intent::{Intent, Window};
 use crate::mail::message::address::{self, Address};
 use crate::mail::message::content::MailContent;
 use crate::mail::message::headers::MESSAGE_ID;
 use crate::mail::proof::identity::{Identity, KeyValue};
 use crate::mail::proof::keys::{business_key, recipient_hash};
-use crate::mail::status::{Phase, Status};
+use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::pipeline::intake::{Families, build_response, new_intents};
+use crate::pipeline::intake::{build_response, new_intents};
 use crate::ports::World;
 use crate::ports::database::DatabaseError;
+
+pub(crate) use super::sendable::CanSendAgain;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
@@ -45,9 +48,6 @@ struct SendAgainArguments {
     /// The operator's comment for the log.
     note: Option<String>,
 }
-
-/// Why a mail is not sent again: the error code, and the message for the operator.
-type Obstacle = (RefusalCode, &'static str);
 
 /// Whom the operator has chosen to get the copy.
 enum Audience {
@@ -227,62 +227,6 @@ fn readdress(
     Ok(is_new)
 }
 
-/// To whom a mail can be sent again. Suppressions are not considered here.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum CanSendAgain {
-    ToAnybody,
-    /// Not to another address, because the mail has a one-time code or its family is sensitive.
-    ToItsRecipients,
-    /// To nobody, for this reason. The reason is empty if the mail could not be read.
-    No(&'static str),
-}
-
-impl CanSendAgain {
-    pub(crate) fn of(world: &impl World, config: &Config, mail: &Original, now: Millis) -> Self {
-        match check_sendable(world, config, mail, now) {
-            Ok((family, content)) if config.policy.has_secrets(family.name, &content) => Self::ToItsRecipients,
-            Ok(_) => Self::ToAnybody,
-            Err((_, why)) => Self::No(why),
-        }
-    }
-}
-
-/// Checks that a mail can be sent again, and returns its family's settings and its content. Suppressions are not
-/// checked here.
-fn check_sendable<'a>(
-    world: &impl World,
-    config: &'a Config,
-    source_mail: &Original,
-    now: Millis,
-) -> Result<(&'a Family, MailContent), Obstacle> {
-    if source_mail.status.phase() == Phase::Open {
-        return Err(UNFINISHED);
-    }
-    if source_mail.status == Status::Unknown {
-        return Err(OUTCOME_UNKNOWN);
-    }
-    let content =
-        MailContent::from_json(source_mail.stored.content.as_deref().ok_or(CONTENT_GONE)?).map_err(|_| UNREADABLE)?;
-    if source_mail.not_after.is_some_and(|end| end <= now.get()) {
-        return Err(TOO_LATE);
-    }
-    let family = config.policy.family(&source_mail.stored.family).ok_or(NOT_SENDABLE)?;
-    // The configuration may have changed since the original was sent, so validate the mail as if its app submitted it
-    // today. `shape` holds the family's rules for that app. Attachments (the empty slice) are not checked.
-    let app_config = source_mail.app.as_deref().map(|app| config.for_app(app));
-    let families = Families::of(world, app_config.as_ref().unwrap_or(config));
-    let shape = families.shape(family.name).ok_or(NOT_SENDABLE)?;
-    let is_valid = shape.has_template == source_mail.stored.template.is_some()
-        && !shape.is_forbidden
-        && families.allows_sender(shape, &content.head)
-        && families.invalid_data(shape, &content, &[]).is_none();
-    if is_valid {
-        Ok((family, content))
-    } else {
-        Err(NOT_SENDABLE)
-    }
-}
-
 /// Predicts which recipients of the copy will be left out because of a suppression or `ALLOWED_RECIPIENTS`.
 async fn predict_recipients(
     world: &impl World,
@@ -390,14 +334,6 @@ fn new_row(
     })
 }
 
-const UNFINISHED: Obstacle = (
-    RefusalCode::NotFinished,
-    "This mail is still on its way. Wait for it, or cancel it first.",
-);
-const OUTCOME_UNKNOWN: Obstacle = (
-    RefusalCode::NotFinished,
-    "Nobody knows whether this mail went out. Resolve it: the verdict send_again sends it once more.",
-);
 const CHANGED: Obstacle = (
     RefusalCode::NotFinished,
     "The state of this mail has just changed, perhaps because somebody retried it or sent it again. Look at it first.",
@@ -405,22 +341,6 @@ const CHANGED: Obstacle = (
 const REPLACED: Obstacle = (
     RefusalCode::AlreadySentAgain,
     "This dead letter was sent again before, and that mail takes its place. If the recipient needs one more, send that mail again.",
-);
-const CONTENT_GONE: Obstacle = (
-    RefusalCode::ContentGone,
-    "The text of this mail is no longer stored. The app has to send it anew.",
-);
-const UNREADABLE: Obstacle = (
-    RefusalCode::ContentUnreadable,
-    "The stored text of this mail cannot be read. The app has to send it anew.",
-);
-const TOO_LATE: Obstacle = (
-    RefusalCode::WindowClosed,
-    "The time in which this mail could be sent is over. The app has to send a new one.",
-);
-const NOT_SENDABLE: Obstacle = (
-    RefusalCode::NotSendable,
-    "This mail no longer fits its family, its template, its provider or the rules of its app. The app has to send it anew.",
 );
 const HAS_SECRET: Obstacle = (
     RefusalCode::SecretForOtherRecipient,

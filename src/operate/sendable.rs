@@ -1,0 +1,97 @@
+//! Checks whether a mail can be sent again as a copy. `send_again.rs` checks before it records one, and a mail's page
+//! checks so that it offers only what would work.
+
+use crate::config::Config;
+use crate::db::operate::message::Original;
+use crate::mail::codes::RefusalCode;
+use crate::mail::family::Family;
+use crate::mail::intent::FamilyLookup as _;
+use crate::mail::message::content::MailContent;
+use crate::mail::status::{Phase, Status};
+use crate::mail::time::Millis;
+use crate::pipeline::intake::Families;
+use crate::ports::World;
+
+/// Why a mail is not sent again: the error code, and the message for the operator.
+pub(super) type Obstacle = (RefusalCode, &'static str);
+
+/// To whom a mail can be sent again. Suppressions are not considered here.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum CanSendAgain {
+    ToAnybody,
+    /// Not to another address, because the mail has a one-time code or its family is sensitive.
+    ToItsRecipients,
+    /// To nobody, for this reason. The reason is empty if the mail could not be read.
+    No(&'static str),
+}
+
+impl CanSendAgain {
+    pub(crate) fn of(world: &impl World, config: &Config, mail: &Original, now: Millis) -> Self {
+        match check_sendable(world, config, mail, now) {
+            Ok((family, content)) if config.policy.has_secrets(family.name, &content) => Self::ToItsRecipients,
+            Ok(_) => Self::ToAnybody,
+            Err((_, why)) => Self::No(why),
+        }
+    }
+}
+
+/// Checks that a mail can be sent again, and returns its family's settings and its content. Suppressions are not
+/// checked here.
+pub(super) fn check_sendable<'a>(
+    world: &impl World,
+    config: &'a Config,
+    source_mail: &Original,
+    now: Millis,
+) -> Result<(&'a Family, MailContent), Obstacle> {
+    if source_mail.status.phase() == Phase::Open {
+        return Err(UNFINISHED);
+    }
+    if source_mail.status == Status::Unknown {
+        return Err(OUTCOME_UNKNOWN);
+    }
+    let content =
+        MailContent::from_json(source_mail.stored.content.as_deref().ok_or(CONTENT_GONE)?).map_err(|_| UNREADABLE)?;
+    if source_mail.not_after.is_some_and(|end| end <= now.get()) {
+        return Err(TOO_LATE);
+    }
+    let family = config.policy.family(&source_mail.stored.family).ok_or(NOT_SENDABLE)?;
+    // The configuration may have changed since the original was sent, so validate the mail as if its app submitted it
+    // today. `shape` holds the family's rules for that app. Attachments (the empty slice) are not checked.
+    let app_config = source_mail.app.as_deref().map(|app| config.for_app(app));
+    let families = Families::of(world, app_config.as_ref().unwrap_or(config));
+    let shape = families.shape(family.name).ok_or(NOT_SENDABLE)?;
+    let is_valid = shape.has_template == source_mail.stored.template.is_some()
+        && !shape.is_forbidden
+        && families.allows_sender(shape, &content.head)
+        && families.invalid_data(shape, &content, &[]).is_none();
+    if is_valid {
+        Ok((family, content))
+    } else {
+        Err(NOT_SENDABLE)
+    }
+}
+
+const UNFINISHED: Obstacle = (
+    RefusalCode::NotFinished,
+    "This mail is still on its way. Wait for it, or cancel it first.",
+);
+const OUTCOME_UNKNOWN: Obstacle = (
+    RefusalCode::NotFinished,
+    "Nobody knows whether this mail went out. Resolve it: the verdict send_again sends it once more.",
+);
+pub(super) const CONTENT_GONE: Obstacle = (
+    RefusalCode::ContentGone,
+    "The text of this mail is no longer stored. The app has to send it anew.",
+);
+const UNREADABLE: Obstacle = (
+    RefusalCode::ContentUnreadable,
+    "The stored text of this mail cannot be read. The app has to send it anew.",
+);
+const TOO_LATE: Obstacle = (
+    RefusalCode::WindowClosed,
+    "The time in which this mail could be sent is over. The app has to send a new one.",
+);
+const NOT_SENDABLE: Obstacle = (
+    RefusalCode::NotSendable,
+    "This mail no longer fits its family, its template, its provider or the rules of its app. The app has to send it anew.",
+);
