@@ -55,7 +55,7 @@ pub async fn mark_used(database: &impl Database, id: &str, now: Millis) -> Resul
 
 /// Whether this id has been marked as used.
 pub async fn is_used(database: &impl Database, id: &str) -> Result<bool, DatabaseError> {
-    Ok(read_first::<()>(database, query!("operate/is_over", id))
+    Ok(read_first::<()>(database, query!("operate/is_id_used", id))
         .await?
         .is_some())
 }
