@@ -93,6 +93,7 @@ pub(super) async fn suppressions(context: &PageContext<'_, impl World>, items: &
                 "Show addresses"
             ))
         }
+        (revealed.alert)
         (table(&columns, items, "Nobody is suppressed.", &cells))
     }
 }
