@@ -47,6 +47,7 @@ impl<'a, W: World> OperationWorld<'a, W> {
     /// Like [`database_failed`], for an operation. If the outcome is unknown the advice differs, because repeating a
     /// bulk operation without an id would affect further mails.
     pub(crate) fn failed(&self, error: &DatabaseError) -> Response {
+        // The database refused the transaction because its `orderId` had been used before.
         if error.refused_by() == Some(OPERATION_ID) {
             return already_applied();
         }

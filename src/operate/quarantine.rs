@@ -13,7 +13,7 @@ use super::quarantined_body::{PROVIDER_EVENT, STORED_MAIL, without_secrets};
 use super::retry_dead;
 use crate::config::Config;
 use crate::db::operate::operator_log::Attribution;
-use crate::db::operate::quarantine::{self, Entry, EntryWithBody, State};
+use crate::db::operate::quarantine::{self, Closed, Entry, EntryFilter, EntryWithBody, State};
 use crate::http::lists::{Page, is_sha256, query_invalid, required_note, selection, selection_hash};
 use crate::http::responses::{Paged, Time, responses};
 use crate::mail::codes::RefusalCode;
@@ -75,14 +75,12 @@ pub(crate) async fn discard(context: Context<'_, impl World>) -> Result<Quaranti
     let name = entry_name(context.path_parameter)?;
     let note = required_note(context.only_note()?)?;
     let attribution = context.attribution(Some(&note))?;
-    let (entry, was_open) = quarantine::discard(context.world.database(), name, &attribution)
-        .await?
-        .ok_or_else(no_such_entry)?;
-    // An entry is *closed* once it has been replayed or discarded.
-    if !was_open {
-        return Err(entry_closed());
+    match quarantine::discard(context.world.database(), name, &attribution).await? {
+        None => Err(no_such_entry()),
+        // An entry is *closed* once it has been replayed or discarded.
+        Some(Closed::Earlier) => Err(entry_closed()),
+        Some(Closed::Now(entry)) => Ok(describe_entry(&entry)),
     }
-    Ok(describe_entry(&entry))
 }
 
 #[derive(Deserialize)]
@@ -108,12 +106,12 @@ pub(crate) async fn discard_many(context: Context<'_, impl World>) -> Result<Dis
     // The operator log records the filter, as JSON.
     let selection = selection(json!({ "source": source, "reason": reason, "limit": limit }));
     let attribution = context.attribution(Some(&note))?.with_selection(&selection);
-    let (hashes, more) =
-        quarantine::discard_many(context.world.database(), source, reason, limit, &attribution).await?;
+    let filter = EntryFilter { source, reason };
+    let discarded = quarantine::discard_many(context.world.database(), filter, limit, &attribution).await?;
     Ok(Discarded {
-        discarded: hashes.len(),
-        more,
-        mark: selection_hash(hashes),
+        discarded: discarded.hashes.len(),
+        more: discarded.more,
+        mark: selection_hash(discarded.hashes),
     })
 }
 

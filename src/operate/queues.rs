@@ -7,7 +7,7 @@ use az::SaturatingAs;
 
 use super::handler::{Context, Failure, MAIN_QUEUE, time};
 use crate::db::monitoring::figures::{self, COUNT_MAX, Counted};
-use crate::db::operate::dead_letters::{self, DeadClass, DeadLetter};
+use crate::db::operate::dead_letters::{self, DeadClass, DeadLetter, Filter};
 use crate::http::lists::{self, Page, query_invalid};
 use crate::http::responses::{Items, Paged, Time, responses};
 use crate::mail::time::Millis;
@@ -115,14 +115,11 @@ pub(crate) async fn dead_letters(context: Context<'_, impl World>) -> Result<Pag
     // Search even for a family that this version does not define, because a removed family is a common cause of dead
     // letters. It is refused below only if nothing is found.
     let family = request.parameter("family");
-    let dead_letters = dead_letters::dead_letters(
-        context.world.database(),
+    let filter = Filter {
         class,
-        family.as_deref(),
-        after,
-        page.rows_max(),
-    )
-    .await?;
+        family: family.as_deref(),
+    };
+    let dead_letters = dead_letters::dead_letters(context.world.database(), filter, after, page.rows_max()).await?;
     lists::refuse_unknown_family(config, family.as_deref(), dead_letters.len())?;
     Ok(page.respond(
         &dead_letters,

@@ -4,8 +4,8 @@
 //! The endpoint can also retry mails that have *ended*: an operator canceled them in bulk (scope `purged`), or they
 //! failed (scope `failed`). Each mail keeps its row, and so its id and dates.
 //!
-//! This module parses the request and selects a page of mails; `dead_letters.rs` retries them. A repeated request
-//! selects only mails that have not been retried.
+//! This module parses the request and selects a page of mails; `dead_letters.rs` retries them in one write. After a
+//! crash either all of them are retried or none, and a repeated request selects only mails that have not been retried.
 
 use serde::Deserialize;
 use serde_json::json;
@@ -13,7 +13,7 @@ use serde_json::json;
 use super::dead_letters::{STAYS_ENDED, retry};
 use super::handler::{Context, Failure, are_mail_ids, optional_time};
 use crate::config::{Role, is_name};
-use crate::db::operate::dead_letters::{DeadClass, Ended, RetryDecision, id_of, next_dead, next_ended};
+use crate::db::operate::dead_letters::{DeadClass, Ended, Filter, RetryDecision, id_of, next_dead, next_ended};
 use crate::db::operate::operator_log::Attribution;
 use crate::http::lists::{self, refuse_unknown_family};
 use crate::http::responses::{OrNull, Time, responses};
@@ -166,7 +166,7 @@ async fn select(context: &Context<'_, impl World>, arguments: &RetryArguments) -
         (None, None) if has_filter && (1..=RETRIES_MAX).contains(&limit) => {
             let templates = context.config.policy.known_templates();
             // Read one extra row to detect another page.
-            let mut mails = next_dead(database, class, family, after, limit + 1, templates).await?;
+            let mut mails = next_dead(database, Filter { class, family }, after, limit + 1, templates).await?;
             let has_more = mails.len() > limit;
             mails.truncate(limit);
 

@@ -31,6 +31,14 @@ string_enum! {
 // Lets a database column be read as a `DeadClass`.
 words!(DeadClass);
 
+/// Optional filters for dead letters.
+pub struct Filter<'a> {
+    /// Only this class.
+    pub class: Option<DeadClass>,
+    /// Only this family (kind of mail).
+    pub family: Option<&'a str>,
+}
+
 /// A dead letter.
 #[derive_with(row)]
 pub struct DeadLetter {
@@ -52,11 +60,10 @@ pub struct DeadLetter {
     pub updated_at: i64,
 }
 
-/// Lists dead letters after this sequence number, the oldest first, optionally of one class or family (kind of mail).
+/// Lists dead letters after this sequence number, the oldest first.
 pub async fn dead_letters(
     database: &impl Database,
-    class: Option<DeadClass>,
-    family: Option<&str>,
+    filter: Filter<'_>,
     after_seq: i64,
     rows_max: i64,
 ) -> Result<Vec<DeadLetter>, DatabaseError> {
@@ -65,8 +72,8 @@ pub async fn dead_letters(
         query!(
             "operate/dead_letters",
             after_seq,
-            class = class.map(DeadClass::as_str),
-            family,
+            class = filter.class.map(DeadClass::as_str),
+            family = filter.family,
             rows_max
         ),
     )
@@ -89,8 +96,7 @@ pub struct Chosen {
 /// templates and their versions as JSON.
 pub async fn next_dead(
     database: &impl Database,
-    class: Option<DeadClass>,
-    family: Option<&str>,
+    filter: Filter<'_>,
     after_seq: i64,
     rows_max: usize,
     known_templates: &str,
@@ -100,8 +106,8 @@ pub async fn next_dead(
     let next = query!(
         "operate/next_dead",
         after_seq,
-        class = class.map(DeadClass::as_str),
-        family,
+        class = filter.class.map(DeadClass::as_str),
+        family = filter.family,
         looked_at_max = COUNT_MAX,
         known_templates,
         lasting_causes = json(&lasting_causes),

@@ -289,19 +289,14 @@ async fn search_inputs(database: &impl Database, request: ErasureRequest<'_>) ->
             bytes_max = PAGE_BYTES_MAX
         );
         let mut page_bytes = 0;
-        for Text {
-            kind,
-            id,
-            edits,
-            bytes,
-            text,
-        } in read_all(database, page).await?
-        {
-            page_bytes += bytes;
-            if request.address.is_in(&text) {
+        let texts: Vec<Text> = read_all(database, page).await?;
+        for candidate in texts {
+            page_bytes += candidate.bytes;
+            let (kind, id) = (candidate.kind, candidate.id);
+            if request.address.is_in(&candidate.text) {
                 match kind.as_str() {
                     "parked" => found.quarantined.push(id.clone()),
-                    "refused" => found.invalid_letterbox_rows.push((id.clone(), edits)),
+                    "refused" => found.invalid_letterbox_rows.push((id.clone(), candidate.edits)),
                     "waiting" => found.waiting_letterbox_rows += 1,
                     // The remaining kind is a form notification.
                     _ => found.mails_to_erase.push(id.clone()),

@@ -82,17 +82,13 @@ pub struct MailFilter<'a> {
 pub async fn mails(
     database: &impl Database,
     which: MailList,
-    MailFilter {
-        family,
-        cause,
-        from,
-        until,
-    }: MailFilter<'_>,
+    filter: MailFilter<'_>,
     (after, after_seq): (i64, i64),
     rows_max: i64,
 ) -> Result<Vec<ListedMail>, DatabaseError> {
-    let from = from.map_or(0, Millis::get);
-    let until = until.map_or(i64::MAX, Millis::get);
+    let MailFilter { family, cause, .. } = filter;
+    let from = filter.from.map_or(0, Millis::get);
+    let until = filter.until.map_or(i64::MAX, Millis::get);
     let list = match which {
         MailList::Waiting => query!("operate/waiting_mails", after, after_seq, family, cause, rows_max),
         MailList::Sent => query!("operate/sent_mails", after, after_seq, family, rows_max, from, until),

@@ -128,8 +128,8 @@ pub async fn lines(
 ) -> Result<Vec<Linked>, DatabaseError> {
     let without = json(&without);
     let list = match start {
-        Start::Before(after_seq) => query!("operate/newest_log_entries", after_seq, without, rows_max),
-        Start::After(after_seq) => query!("operate/oldest_log_entries", after_seq, without, rows_max),
+        Start::Before(seq) => query!("operate/newest_log_entries", after_seq = seq, without, rows_max),
+        Start::After(seq) => query!("operate/oldest_log_entries", after_seq = seq, without, rows_max),
     };
     read_all(database, list).await
 }

@@ -197,21 +197,39 @@ pub async fn mark_replayed(
     transaction.run(database).await?.first(&entry)
 }
 
-/// Deletes an entry's body, and keeps its metadata. Returns the entry and whether it was still open, or `None` if there
-/// is no such entry.
+/// The result of discarding one entry.
+pub enum Closed {
+    /// This operation discarded the entry.
+    Now(Box<Entry>),
+    /// The entry had already been discarded or replayed.
+    Earlier,
+}
+
+/// Deletes an entry's body, and keeps its metadata. Returns `None` if there is no such entry.
 pub async fn discard(
     database: &impl Database,
     hash: &str,
     by: &Attribution<'_>,
-) -> Result<Option<(Entry, bool)>, DatabaseError> {
+) -> Result<Option<Closed>, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
     let closed = close(&mut transaction, hash, State::Discarded, None, by);
-    let entry = transaction.fetch(entry_with_body(hash));
-    transaction.add(query!("operate/cancel_discarded", now = by.now));
+    let entry = transaction.fetch::<Entry>(entry_with_body(hash));
+    transaction.add(cancel_discarded_mails(by));
 
     let results = transaction.run(database).await?;
     let was_open = results.first(&closed)?.is_some();
-    Ok(results.first(&entry)?.map(|entry| (entry, was_open)))
+    Ok(results.first(&entry)?.map(|entry| {
+        if was_open {
+            Closed::Now(Box::new(entry))
+        } else {
+            Closed::Earlier
+        }
+    }))
+}
+
+/// Cancels the mails of discarded entries, so that neither a retry nor a later release that can read them sends them.
+fn cancel_discarded_mails(by: &Attribution<'_>) -> Statement {
+    query!("operate/cancel_discarded", now = by.now)
 }
 
 /// Adds the statements that give an open entry this state. The handle has the entry if they closed it.
@@ -228,17 +246,31 @@ fn close(
     transaction.fetch(query!("operate/close_entry", hash, state, mail_id, now = by.now))
 }
 
-/// Discards the oldest open entries, and logs each one. They can be limited to one `source`, such as `queue`, and to
-/// one `reason` code. Returns their hashes, and whether more open entries match.
-///
-/// If the operation is repeated after a lost response, it discards the next ones.
+/// Selects the open entries to discard.
+pub struct EntryFilter<'a> {
+    /// Only entries from this source, such as `queue`.
+    pub source: Option<&'a str>,
+    /// Only entries with this reason code.
+    pub reason: Option<&'a str>,
+}
+
+/// The result of discarding many entries.
+pub struct Discarded {
+    /// The hashes that identify the discarded entries.
+    pub hashes: Vec<String>,
+    /// Whether more open entries match the filter.
+    pub more: bool,
+}
+
+/// Discards the oldest open entries that match the filter, and logs each one. If the operation is repeated after a lost
+/// response, it discards the next ones.
 pub async fn discard_many(
     database: &impl Database,
-    source: Option<&str>,
-    reason: Option<&str>,
+    filter: EntryFilter<'_>,
     rows_max: usize,
     by: &Attribution<'_>,
-) -> Result<(Vec<String>, bool), DatabaseError> {
+) -> Result<Discarded, DatabaseError> {
+    let EntryFilter { source, reason } = filter;
     let mut transaction = TransactionBuilder::write();
     transaction.add(log_query!(
         "operate/log_discard_many",
@@ -250,8 +282,11 @@ pub async fn discard_many(
     ));
     let hashes = transaction.fetch(query!("operate/discard_many", source, reason, rows_max, now = by.now));
     let more = transaction.fetch(query!("operate/more_quarantined", source, reason));
-    transaction.add(query!("operate/cancel_discarded", now = by.now));
+    transaction.add(cancel_discarded_mails(by));
 
     let results = transaction.run(database).await?;
-    Ok((results.all(&hashes)?, results.one(&more)?))
+    Ok(Discarded {
+        hashes: results.all(&hashes)?,
+        more: results.one(&more)?,
+    })
 }
