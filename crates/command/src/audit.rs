@@ -40,11 +40,11 @@ pub(super) fn arguments() -> [Arg; 2] {
 /// Verifies the whole log, and returns the exit code.
 pub(super) async fn verify(invocation: &Invocation<'_, impl Host>) -> anyhow::Result<u8> {
     let host = invocation.host;
-    // The link given as `--since`, until a line with it is found.
-    let mut missing_link = invocation.matches.get_one::<String>(SINCE);
-    let (mut last_seq, mut last_link) = (0, BEGINNING.to_owned());
-    // How many lines have a link, and how many have none yet.
-    let (mut linked, mut unlinked) = (0_u64, 0_u64);
+    let mut chain = Chain {
+        last_link: BEGINNING.to_owned(),
+        missing_link: invocation.matches.get_one(SINCE),
+        ..Chain::default()
+    };
     let mut arguments = Map::new();
     arguments.insert("first".to_owned(), "oldest".into());
     arguments.insert("limit".to_owned(), PAGE_LINES.into());
@@ -56,37 +56,21 @@ pub(super) async fn verify(invocation: &Invocation<'_, impl Host>) -> anyhow::Re
         }
         let items = page.body.get("items").and_then(Value::as_array);
         for item in items.context("the response has no lines of the log")? {
-            let line = parse_line(item)
-                .context("a line of the log has an unexpected format: is this command as new as the Worker?")?;
-            let (seq, time) = (line.seq, Millis::new(line.at));
-            // A gap in the numbers proves a deletion, because a rolled-back operation uses up no number.
-            let gap = seq - last_seq - 1;
-            if gap != 0 {
-                host.print_line(&format!(
-                    "broken before line {seq} of {time}: {gap} before it were taken out"
-                ));
+            if let Verdict::Broken(message) = chain.follow(item)? {
+                host.print_line(&message);
                 return Ok(BROKEN);
             }
-            last_seq = seq;
-            let Some(stored_link) = item.get("chain").and_then(Value::as_str) else {
-                unlinked += 1;
-                continue;
-            };
-            // Lines are linked in order, so a link after an unlinked line means that the relay ran between two pages.
-            anyhow::ensure!(unlinked == 0, "the log was linked while it was read; ask again");
-            last_link = link(&last_link, &line);
-            if last_link != stored_link {
-                host.print_line(&format!(
-                    "broken at line {seq} of {time}: it, or one before it, was changed or taken out"
-                ));
-                return Ok(BROKEN);
-            }
-            missing_link.take_if(|wanted| wanted.eq_ignore_ascii_case(stored_link));
-            linked += 1;
         }
         let Some(cursor) = page.next_cursor() else { break };
         arguments.insert("after".to_owned(), cursor);
     }
+    let Chain {
+        last_link,
+        missing_link,
+        linked,
+        unlinked,
+        ..
+    } = chain;
     if missing_link.is_some() {
         host.print_line("broken: no line has the link that you noted, so lines were taken out or written anew");
         return Ok(BROKEN);
@@ -100,6 +84,60 @@ pub(super) async fn verify(invocation: &Invocation<'_, impl Host>) -> anyhow::Re
         ));
     }
     Ok(DONE)
+}
+
+/// The part of the log that has been verified so far.
+#[derive(Default)]
+struct Chain<'a> {
+    last_seq: i64,
+    last_link: String,
+    /// The link given as `--since`, until a line with it is found.
+    missing_link: Option<&'a String>,
+    linked: u64,
+    /// The number of lines that have no link yet.
+    unlinked: u64,
+}
+
+enum Verdict {
+    Intact,
+    Broken(String),
+}
+
+impl Chain<'_> {
+    /// Verifies the next line.
+    fn follow(&mut self, item: &Value) -> anyhow::Result<Verdict> {
+        let line = parse_line(item)
+            .context("a line of the log has an unexpected format: is this command as new as the Worker?")?;
+        let (seq, time) = (line.seq, Millis::new(line.at));
+        // A gap in the numbers proves a deletion, because a rolled-back operation uses up no number.
+        let gap = seq - self.last_seq - 1;
+        if gap != 0 {
+            return Ok(Verdict::Broken(format!(
+                "broken before line {seq} of {time}: {gap} before it were taken out"
+            )));
+        }
+        self.last_seq = seq;
+        let Some(stored_link) = item.get("chain").and_then(Value::as_str) else {
+            self.unlinked += 1;
+            return Ok(Verdict::Intact);
+        };
+        // Lines are linked in order, so a link after an unlinked line means that the relay ran between two pages.
+        anyhow::ensure!(self.unlinked == 0, "the log was linked while it was read; ask again");
+        self.last_link = link(&self.last_link, &line);
+        if self.last_link != stored_link {
+            return Ok(Verdict::Broken(format!(
+                "broken at line {seq} of {time}: it, or one before it, was changed or taken out"
+            )));
+        }
+        if self
+            .missing_link
+            .is_some_and(|wanted| wanted.eq_ignore_ascii_case(stored_link))
+        {
+            self.missing_link = None;
+        }
+        self.linked += 1;
+        Ok(Verdict::Intact)
+    }
 }
 
 fn parse_line(item: &Value) -> Option<Line> {

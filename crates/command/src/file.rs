@@ -40,15 +40,7 @@ pub(super) async fn download(invocation: &Invocation<'_, impl Host>, call: &Call
         STANDARD.decode(content).ok().context(UNEXPECTED_FORMAT)?
     } else {
         let size = members.get("bytes").and_then(Value::as_u64).unwrap_or_default();
-        let reply = invocation
-            .exchange(call, "application/octet-stream", size.try_into()?)
-            .await?;
-        anyhow::ensure!(
-            reply.status == 200 && u64::try_from(reply.body.len()) == Ok(size),
-            "the Worker did not give the file ({}): R2 has lost it or failed, or the Worker is older than this command",
-            reply.status
-        );
-        reply.body
+        fetch_large_file(invocation, call, size).await?
     };
     if let Some(path) = path {
         invocation.host.save(path, &bytes).map_err(anyhow::Error::msg)?;
@@ -61,4 +53,16 @@ pub(super) async fn download(invocation: &Invocation<'_, impl Host>, call: &Call
         return Ok(DONE);
     }
     Ok(invocation.print_response(&response))
+}
+
+async fn fetch_large_file(invocation: &Invocation<'_, impl Host>, call: &Call, size: u64) -> anyhow::Result<Vec<u8>> {
+    let reply = invocation
+        .exchange(call, "application/octet-stream", size.try_into()?)
+        .await?;
+    anyhow::ensure!(
+        reply.status == 200 && u64::try_from(reply.body.len()) == Ok(size),
+        "the Worker did not give the file ({}): R2 has lost it or failed, or the Worker is older than this command",
+        reply.status
+    );
+    Ok(reply.body)
 }

@@ -119,11 +119,7 @@ impl<H: Host> Invocation<'_, H> {
         loop {
             match self.call(&call).await {
                 // `order_known` means that the Worker has already run an operation with this id.
-                Ok(response)
-                    if attempts > 1 && response.is_refused() && text(&response.body, "code") == "order_known" =>
-                {
-                    return Ok(Outcome::AppliedEarlier);
-                }
+                Ok(response) if attempts > 1 && response.has_code("order_known") => return Ok(Outcome::AppliedEarlier),
                 Ok(response) => return Ok(Outcome::Responded(response)),
                 // After a retry this error proves nothing, because an earlier attempt may have applied the change.
                 Err(error) if attempts == 1 && error.is::<NothingWritten>() => return Err(error),

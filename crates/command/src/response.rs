@@ -9,6 +9,16 @@ pub(super) struct Response {
 }
 
 impl Response {
+    /// Whether the Worker refuses with this code.
+    pub(super) fn has_code(&self, code: &str) -> bool {
+        self.is_refused() && text(&self.body, "code") == code
+    }
+
+    /// Whether the Worker refused a valid request because of its target's current state.
+    pub(super) const fn is_conflict(&self) -> bool {
+        self.status == 409
+    }
+
     /// Whether the Worker refused the request, so that nothing was changed.
     pub(super) fn is_refused(&self) -> bool {
         (400..500).contains(&self.status)

@@ -99,7 +99,7 @@ async fn resolve_each(
         match invocation.send_change(&arguments).await? {
             // A conflict with the mail's state concerns only this mail, so continue. Any other refusal would apply to
             // the remaining mails too.
-            Outcome::Responded(response) if response.status == 409 => {
+            Outcome::Responded(response) if response.is_conflict() => {
                 refused.push(json!({ "id": id, "refused": response.body.get("code") }));
             }
             Outcome::Responded(response) if response.is_refused() => {

@@ -92,26 +92,18 @@ async fn run_method(
     params: &Value,
 ) -> Result<Response, Refusal> {
     let modern = is_modern(request, method, params)?;
-    let mut response = Response::json(200, Value::Null);
-    response.body = match method {
-        "initialize" if !modern => initialize_result(params),
-        "server/discover" if modern => discover_result(),
-        "ping" if !modern => json!({}),
-        "tools/list" => tools(operator),
+    let mut response = match method {
+        "initialize" if !modern => Response::json(200, initialize_result(params)),
+        "server/discover" if modern => Response::json(200, discover_result()),
+        "ping" if !modern => Response::json(200, json!({})),
+        "tools/list" => Response::json(200, tools(operator)),
         "tools/call" => {
             let name = params.get("name").and_then(Value::as_str);
             let operation = offered_operations().find(|operation| Some(operation.name) == name);
             let operation = operation.ok_or(refusal(200, INVALID_PARAMS, "There is no such tool."))?;
             // A refused operation is still a tool's result, marked by `isError`, and not an error of the protocol.
-            let (Ok(called) | Err(called)) = call(world, config, operator, operation, params).await;
-            // Carry over the work that follows the response: queueing the mails that the operation has made due.
-            response.to_publish = called.to_publish;
-            response.publishes_due = called.publishes_due;
-            json!({
-                "content": [{ "type": "text", "text": called.body.to_string() }],
-                "structuredContent": called.body,
-                "isError": called.status >= 400,
-            })
+            let (Ok(response) | Err(response)) = call(world, config, operator, operation, params).await;
+            tool_result(response)
         }
         _ => {
             return Err(refusal(
@@ -248,6 +240,21 @@ async fn call(
             RefusalCode::ConfirmationInvalid,
             "The token in confirm has expired, is for another operation, or the result would now differ. Call the tool without it for a new dry run.",
         )),
+    }
+}
+
+/// Wraps an operation's response as a tool's result. Work that is to run after the response, such as queueing mails, is
+/// carried over.
+fn tool_result(response: Response) -> Response {
+    let result = json!({
+        "content": [{ "type": "text", "text": response.body.to_string() }],
+        "structuredContent": response.body,
+        "isError": response.status >= 400,
+    });
+    Response {
+        to_publish: response.to_publish,
+        publishes_due: response.publishes_due,
+        ..Response::json(200, result)
     }
 }
 
