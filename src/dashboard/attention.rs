@@ -25,7 +25,7 @@ use crate::operate::unknown::UnknownMail;
 use crate::operate::webhook::UndeliveredEvent;
 use crate::ports::World;
 
-/// The most dry runs for the buttons of the quarantine's list. Each costs a round trip or two.
+/// The most dry runs for the buttons of one page of the quarantine. Each costs a round trip or two.
 const DRY_RUNS_MAX: usize = 10;
 
 /// Renders a table of mails, below the form that reveals their recipients. `time` is the heading of the time column.
@@ -68,6 +68,7 @@ pub(super) async fn waiting(context: &PageContext<'_, impl World>, items: &[Mail
     }
     // `purge`, which cancels mails in bulk, cannot filter by cause. It would cancel more than this list shows.
     if cause.is_empty() && !items.is_empty() {
+        // The button appears only if a dry run shows that it would cancel something.
         actions.push(
             context
                 .button_if_effective("purge", &Fields::one("family", family), "Cancel all these")
@@ -191,11 +192,11 @@ fn source(entry: &Quarantined) -> &str {
 }
 
 /// Renders the buttons of a quarantined input. A dead letter (source `outbox`) only links to its mail's page, which has
-/// the actions. `dry_runs` counts the page's inputs that need a dry run; those beyond the limit get no "Read again".
+/// the actions. "Read again" needs a dry run, so it is left out once the page has no `dry_runs_left`.
 async fn quarantined_actions(
     context: &PageContext<'_, impl World>,
     entry: &Quarantined,
-    dry_runs: &mut usize,
+    dry_runs_left: &mut usize,
 ) -> Markup {
     if entry.source == "outbox" {
         return context
@@ -205,12 +206,13 @@ async fn quarantined_actions(
     if entry.state != State::Quarantined {
         return html! {};
     }
-    *dry_runs += 1;
     let hash = Fields::one("hash", &entry.hash);
-    html! {
-        @if *dry_runs <= DRY_RUNS_MAX { (context.button_if_effective("replay_parked", &hash, "Read again").await) }
-        (context.visit.button(&hash.url("discard_parked"), "Discard"))
+    let mut read_again = html! {};
+    if *dry_runs_left > 0 {
+        *dry_runs_left -= 1;
+        read_again = context.button_if_effective("replay_parked", &hash, "Read again").await;
     }
+    html! { (read_again) (context.visit.button(&hash.url("discard_parked"), "Discard")) }
 }
 
 /// Renders the quarantine: messages and events that Sealpost could not read. In URLs, this list is `parking`, and one
@@ -222,14 +224,15 @@ pub(super) async fn quarantine(context: &PageContext<'_, impl World>, items: &[Q
         ("replayed", "Processed"),
         ("discarded", "Discarded"),
     ];
-    let (mut rows, mut dry_runs) = (Vec::new(), 0);
+    let mut dry_runs_left = DRY_RUNS_MAX;
+    let mut rows = Vec::new();
     for entry in items {
         rows.push(vec![
             visit.link(&url("parked", &[("hash", &entry.hash)]), &plain(source(entry))),
             plain(&phrase(&entry.reason)),
             plain(&counted(entry.times, "time")),
             visit.when(entry.last_seen_at),
-            quarantined_actions(context, entry, &mut dry_runs).await,
+            quarantined_actions(context, entry, &mut dry_runs_left).await,
         ]);
     }
     html! {
@@ -246,6 +249,7 @@ pub(super) async fn quarantine(context: &PageContext<'_, impl World>, items: &[Q
 /// Renders one quarantined input.
 pub(super) async fn quarantined(context: &PageContext<'_, impl World>, input: &QuarantinedWithBody) -> Markup {
     let entry = &input.entry;
+    let mut dry_runs_left = DRY_RUNS_MAX;
     html! {
         div.card {
             (facts(&[
@@ -260,7 +264,7 @@ pub(super) async fn quarantined(context: &PageContext<'_, impl World>, input: &Q
                 pre { (input.body) }
             }
         }
-        (buttons(&[quarantined_actions(context, entry, &mut 0).await]))
+        (buttons(&[quarantined_actions(context, entry, &mut dry_runs_left).await]))
     }
 }
 

@@ -21,6 +21,7 @@ const DURATIONS: [(u64, &str); 6] = [
     (720, "30 days"),
 ];
 
+/// One labelled field. `name` is the request's parameter that it sets.
 pub(super) struct FormField<'a> {
     pub(super) name: &'a str,
     label: &'a str,
@@ -74,8 +75,8 @@ impl FormField<'_> {
         match self.input {
             // The first ten characters of a time are its date.
             Input::Date => self.input("date", value.get(..10).unwrap_or_default()),
-            // This type only holds the 16 characters of `2026-01-31T09:00`. It would discard a value with an offset, so
-            // a longer value gets a text input.
+            // A `datetime-local` input only holds the 16 characters of `2026-01-31T09:00`. It would discard a value
+            // with an offset, so a longer value gets a text input.
             Input::Time if value.len() <= 16 => self.input("datetime-local", value),
             Input::Reference | Input::Text | Input::Time => self.input("text", value),
             Input::Checkbox => html! {

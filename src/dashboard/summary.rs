@@ -87,13 +87,20 @@ fn configuration_tile(
         ),
         (mail_count, "undelivered", "mails without a report", Tone::Warn),
     ];
-    let read = lists.iter().filter(|(count, ..)| count.is_some());
-    let with_entries = lists.iter().filter(|(count, ..)| count.is_some_and(|count| count > 0));
-    let Some(&(_, path, _, tone)) = with_entries.clone().chain(read).next() else {
+    let (mut first_read, mut first_with_entries) = (None, None);
+    let (mut total, mut descriptions) = (0_i64, Vec::new());
+    for (count, path, description, tone) in lists {
+        let Some(count) = count else { continue };
+        first_read = first_read.or(Some((path, tone)));
+        if count > 0 {
+            first_with_entries = first_with_entries.or(Some((path, tone)));
+            descriptions.push(description);
+        }
+        total += count;
+    }
+    let Some((path, tone)) = first_with_entries.or(first_read) else {
         return html! {};
     };
-    let total: i64 = lists.iter().filter_map(|(count, ..)| *count).sum();
-    let mut descriptions = Vec::from_iter(with_entries.map(|(_, _, description, _)| *description));
     if descriptions.is_empty() {
         descriptions.push("reports, input and events");
     }
