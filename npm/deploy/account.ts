@@ -1,6 +1,8 @@
 // Acts on the Cloudflare account through wrangler, for `deploy`, `check` and `token`: logs in, sets secrets, creates
 // queues and buckets, and uploads the Worker. Known errors in wrangler's output are replaced by a message with the
 // remedy.
+//
+// Each public method of `Account` is one action. They share `#run` and `#requireSuccess`, which end the class.
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';

@@ -5,8 +5,9 @@
 import { Failure, sayPart } from '../lib/say.mjs';
 import { PLACEHOLDER } from '../lib/settings.mjs';
 import { type Reply, throwUnreadable } from './api.ts';
-import { Environment, hostOf } from './environment.ts';
+import { Environment } from './environment.ts';
 import { replaceIn } from './toml.ts';
+import { hostOf } from './url.ts';
 
 export function lacksAddress(environment: Environment): boolean {
   return environment.variable('PUBLIC_URL')?.includes(PLACEHOLDER) ?? false;

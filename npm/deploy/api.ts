@@ -4,6 +4,9 @@
 // new one. So every `Reply` tells the two apart, and the methods for essential facts throw if the request fails.
 //
 // Each upload creates a version of a Worker. The newest one is usually the deployed one, but not after a rollback.
+//
+// The types of the replies come first, then `Api` with one method for each fact. `#request`, which ends the class,
+// sends every request.
 import { exchange } from '../lib/http.mjs';
 import { Failure } from '../lib/say.mjs';
 

@@ -4,13 +4,17 @@
 //
 // A common cause is a pause: the Worker or an operator has stopped sending for some scope, such as all mail or one
 // provider (`provider:resend`), until the pause is lifted.
+//
+// Start at `followMail` and `followEvents`. Below them, `isWaitingFutile` ends a wait early, `advice` explains a mail
+// that is stuck, and `endpointAdvice` an event that the app has refused.
 import { join, relative } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { root } from '../lib/paths.mjs';
 import { Failure, sayPart, seconds } from '../lib/say.mjs';
 import { withVariables } from '../lib/shell.mjs';
 import { explainMissingEvent, type MissingEvent } from './cloudflare-email.ts';
-import { deployedFilePath, type Environment } from './environment.ts';
+import { deployedFilePath } from './deployed-file.ts';
+import type { Environment } from './environment.ts';
 import { exampleValues, PROVIDER_SETUPS } from './provider-setups.ts';
 import { howToAllow } from './recipients.ts';
 import { requestJson } from './worker.ts';
@@ -118,8 +122,7 @@ export async function followMail(deployment: Deployment, id: string, recipient: 
     while (!stage.isPassed(mail)) {
       const mustGiveUp = Date.now() - started > waitMs || (await isWaitingFutile(deployment, mail));
       const isEventOverdue = mustGiveUp || Date.now() - started > CLOUDFLARE_EVENT_DUE_MS;
-      const lacksEvent = mail.status === 'sent' && !mail.delivery;
-      if (lacksEvent && isEventOverdue && (mail.provider ?? deployment.provider) === 'cloudflare') {
+      if (lacksCloudflareEvent(deployment, mail) && isEventOverdue) {
         missingEvent ??= await explainMissingEvent(deployment, recipient);
         // The recipient is a verified destination address.
         if (missingEvent.isExpected) return sayPart('delivered', `is not known: ${missingEvent.advice}`);
@@ -151,6 +154,10 @@ export async function followMail(deployment: Deployment, id: string, recipient: 
         );
     }
   }
+}
+
+function lacksCloudflareEvent({ provider }: Deployment, mail: Mail): boolean {
+  return mail.status === 'sent' && !mail.delivery && (mail.provider ?? provider) === 'cloudflare';
 }
 
 async function sayFallback(deployment: Deployment): Promise<void> {
@@ -300,20 +307,24 @@ async function pauseAdvice(deployment: Deployment, scope: string, knownReason?: 
  * `http_401` for a webhook, or `handler_missing` for an app that should have an `onEvent` method.
  */
 function endpointAdvice(environment: Environment, refusal: string): string {
-  const { handlers, webhooks, title } = environment;
-  if (refusal.includes('handler_') || webhooks.length === 0) {
-    const onlyHandler = handlers.length === 1 ? handlers[0] : undefined;
-    const { service = 'YOUR_APP', entrypoint = 'the entrypoint of its binding' } = onlyHandler ?? {};
-    const hint = refusal.includes('handler_missing')
-      ? `If it does, \`${environment.deployCommand}\` has not bound it yet: run that.`
-      : `If it does, onEvent threw or took too long, and \`npx wrangler tail ${service}\` shows why. It must also accept events about mails that the app did not send, such as this one.`;
-    return `The deployed Worker ${service} must export ${entrypoint} from its main module, with a method onEvent. ${hint}
-After that, \`npx sealpost retry-events --env ${title}\` sends the waiting events at once.`;
-  }
+  if (refusal.includes('handler_') || environment.webhooks.length === 0)
+    return handlerAdvice(environment, refusal.includes('handler_missing'));
   if (/http_40[013]|secret_missing/.test(refusal))
     return `The app must verify events with its secret: APP_WEBHOOK_SECRETS in ${deployedFilePath(environment)}.`;
   const zoneHint =
     'If the app is a Worker of the same zone, wrangler.toml needs compatibility_flags = ["global_fetch_strictly_public"], or a service binding APP_WEBHOOK.';
   const hasFlag = environment.config.compatibility_flags?.includes('global_fetch_strictly_public');
   return `Check APP_WEBHOOK_URL, and that the app is deployed.${hasFlag ? '' : ` ${zoneHint}`}`;
+}
+
+/** Advice for an app that receives events through its `onEvent` method, over a service binding. */
+function handlerAdvice(environment: Environment, isMissing: boolean): string {
+  const { handlers, title } = environment;
+  const onlyHandler = handlers.length === 1 ? handlers[0] : undefined;
+  const { service = 'YOUR_APP', entrypoint = 'the entrypoint of its binding' } = onlyHandler ?? {};
+  const hint = isMissing
+    ? `If it does, \`${environment.deployCommand}\` has not bound it yet: run that.`
+    : `If it does, onEvent threw or took too long, and \`npx wrangler tail ${service}\` shows why. It must also accept events about mails that the app did not send, such as this one.`;
+  return `The deployed Worker ${service} must export ${entrypoint} from its main module, with a method onEvent. ${hint}
+After that, \`npx sealpost retry-events --env ${title}\` sends the waiting events at once.`;
 }

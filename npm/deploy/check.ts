@@ -9,6 +9,8 @@
 //
 // It needs two tokens: an app's to send the mail, and an operator's to read its status. Each comes from the file that
 // `deploy` saved on this machine, or from an environment variable.
+//
+// Start at `checkStages`, which runs the stages in this order.
 import { randomUUID } from 'node:crypto';
 import { backupAge, closedAdvice, commandsFor } from '../backup/advice.ts';
 import type { State } from '../backup/state.ts';
@@ -18,7 +20,8 @@ import { compileProject } from '../lib/project.mjs';
 import { Failure, sayPart } from '../lib/say.mjs';
 import { type Deployment, followEvents, followMail, mainProviderPause, StageFailure } from './check-mail.ts';
 import { isCi } from './ci.ts';
-import { deployedFilePath, type Environment, findEnvironment, readDeployedFile } from './environment.ts';
+import { type DeployedFile, deployedFilePath, readDeployedFile } from './deployed-file.ts';
+import { type Environment, findEnvironment } from './environment.ts';
 import { PROVIDER_SETUPS, providersInUse } from './provider-setups.ts';
 import { addressIn, sayWhoGetsMail } from './recipients.ts';
 import { readSettings, type Settings, UNREADABLE_ADDRESS } from './settings.ts';
@@ -58,11 +61,7 @@ async function checkStages(
   { to, family: requestedFamily, wait = '0' }: Record<string, string>,
 ): Promise<void> {
   const deployedFile = readDeployedFile(environment);
-  // Both sources are tried, because a colleague may have revoked the token in this machine's file. A mail's events go
-  // to the app that sent it, so if apps have event handlers, the variable goes first and chooses whose handler is
-  // checked.
-  const appTokens = [deployedFile.producerToken, process.env.SEALPOST_PRODUCER_TOKEN].flatMap((token) => token || []);
-  if (environment.handlers.length > 0) appTokens.reverse();
+  const appTokens = appTokensToTry(environment, deployedFile);
   const operatorTokens = adminTokens(deployedFile);
   const missingToken = (kind: TokenKind): Failure =>
     new Failure(
@@ -112,6 +111,14 @@ async function checkStages(
     );
   }
   checkRelay(troubles);
+}
+
+/** Both sources are tried, because a colleague may have revoked the token in this machine's file. */
+function appTokensToTry({ handlers }: Environment, { producerToken: saved }: DeployedFile): string[] {
+  const passed = process.env.SEALPOST_PRODUCER_TOKEN;
+  // A mail's events go to the app that sent it. If apps have event handlers, the token from the environment therefore
+  // goes first, so that the user can choose whose handler is checked.
+  return (handlers.length > 0 ? [passed, saved] : [saved, passed]).flatMap((token) => token || []);
 }
 
 function checkRelay(troubles: string[]): void {

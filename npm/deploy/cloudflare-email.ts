@@ -1,6 +1,9 @@
 // Sets up Cloudflare Email Service during `deploy`: lets the sender's domain send, and subscribes a queue of the Worker
 // to its delivery events. Where the login does not allow that, the user gets instructions instead. `check` uses this
 // file to find out why no event has come.
+//
+// Start at `connectCloudflare`. Below it, `cloudflareSteps` words the instructions, and `explainMissingEvent` serves
+// `check`.
 import { Failure, sayPart } from '../lib/say.mjs';
 import { Account } from './account.ts';
 import { type Reply, throwUnreadable } from './api.ts';

@@ -16,6 +16,9 @@
 //   bkp_…   The backup with this id must be restored.
 //   any_…   The database was lost, and any backup must be restored.
 //   none_…  Nothing: the version starts without the earlier mails.
+//
+// Start at `planDatabase`, which tells the cases apart. Below it, `findSignOfDeletion` detects a deleted Worker,
+// `planMove` plans a move, and `explainRefusal` words the refusal of an unsafe one.
 import { randomBytes } from 'node:crypto';
 import { ANY_BACKUP, phaseOf } from '../backup/state.ts';
 import { Failure } from '../lib/say.mjs';

@@ -1,10 +1,8 @@
-// Reads one environment of wrangler.toml, such as production or staging, and formats commands for it. For each
-// environment, this machine also has a file with the secrets of its deployment, such as `.sealpost/deployed.json`.
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+// Reads one environment of wrangler.toml, such as production or staging, and formats commands for it. The class
+// `Environment` comes first; `findEnvironment` selects one by name, and `loadEnvFiles` loads its .env files.
 import { join, relative } from 'node:path';
 import type { Unstable_Config } from 'wrangler';
 import { findProject } from '../lib/folders.mjs';
-import { stackHome } from '../lib/paths.mjs';
 import { Failure } from '../lib/say.mjs';
 import { OF_WRANGLER, unreadFiles } from '../lib/unread.mjs';
 import { type Endpoint, endpointsOf } from '../lib/webhook.mjs';
@@ -221,34 +219,3 @@ export function loadEnvFiles(environmentName: string): string[] {
     if (OF_WRANGLER.test(variable)) process.env[variable] = value;
   return unreadFiles(name);
 }
-
-/** The secrets, and notes such as `workerUrl`. They may be stale if someone has since deployed from another machine. */
-export type DeployedFile = Record<string, string | undefined>;
-
-/** The path of an environment's file, relative to the working directory. */
-export function deployedFilePath({ name }: Environment): string {
-  return relative(process.cwd(), join(stackHome, `deployed${name && `-${name}`}.json`));
-}
-
-export function readDeployedFile(environment: Environment): DeployedFile {
-  const path = deployedFilePath(environment);
-  try {
-    // An editor may have added a byte order mark.
-    return existsSync(path) ? (JSON.parse(readFileSync(path, 'utf8').replace(/^\ufeff/, '')) as DeployedFile) : {};
-  } catch {
-    throw new Failure(
-      `${path} cannot be read as JSON. Repair it, or restore your copy: it has the secrets of ${environment.title}.`,
-    );
-  }
-}
-
-export function writeDeployedFile(environment: Environment, deployedFile: DeployedFile): void {
-  mkdirSync(stackHome, { recursive: true, mode: 0o700 });
-  writeFileSync(deployedFilePath(environment), `${JSON.stringify(deployedFile, null, 2)}\n`, { mode: 0o600 });
-}
-
-/** Removes surrounding white space and trailing slashes, so that a path can be appended. */
-export const trimUrl = (url: string | undefined): string | undefined => url?.trim().replace(/\/+$/, '');
-
-/** The host of a URL in a setting, or '' if that is missing or invalid. */
-export const hostOf = (url: string | null | undefined): string => URL.parse(url ?? '')?.hostname ?? '';

@@ -1,5 +1,8 @@
 // The first stage of `deploy`: reads all that its plan depends on from Cloudflare, the running Worker and this machine,
 // and changes nothing. A fact that cannot be read stops the command or stays undefined; it never counts as absent.
+//
+// `Facts` and `WorkerVersion` describe the result, and `readFacts` collects it. Below that, `findRunning` finds the
+// deployed version and asks it for its reports.
 import type { State } from '../backup/state.ts';
 import { endpointsOf } from '../lib/webhook.mjs';
 import type { Account } from './account.ts';
@@ -8,15 +11,10 @@ import { type Api, type Binding, isSealpost, type Queue } from './api.ts';
 import { type AppFacts, readAppFacts } from './app/facts.ts';
 import { isCi } from './ci.ts';
 import type { Turso } from './database.ts';
-import {
-  type DeployedFile,
-  databaseName,
-  type Environment,
-  filesAt,
-  readDeployedFile,
-  trimUrl,
-} from './environment.ts';
+import { type DeployedFile, readDeployedFile } from './deployed-file.ts';
+import { databaseName, type Environment, filesAt } from './environment.ts';
 import type { Listing } from './tokens/token.ts';
+import { trimUrl } from './url.ts';
 import { adminTokens, type Health, type JsonResponse, readHealth, requestWithTokens } from './worker.ts';
 
 export interface Facts {
@@ -104,7 +102,7 @@ export async function readFacts(
   if (isAddressNew) fillInAddress(environment, subdomain);
   const queues = await api.queues(environment.queueNames);
   const bindings = await api.bindings(environment.workerName);
-  const running = await findRunning(api, environment, saved, queues, bindings);
+  const running = await findRunning(api, queues, { environment, saved, bindings });
   const runningUrl = running && (running.vars.PUBLIC_URL ?? saved.workerUrl);
   return {
     environment,
@@ -140,10 +138,8 @@ async function readBucket(environment: Environment, api: Api) {
  */
 async function findRunning(
   api: Api,
-  environment: Environment,
-  saved: DeployedFile,
   queues: Queue[],
-  bindings: Facts['bindings'],
+  { environment, saved, bindings }: Pick<Facts, 'environment' | 'saved' | 'bindings'>,
 ): Promise<WorkerVersion | undefined> {
   const consumerWorkers = queues.flatMap(({ consumers = [] }) =>
     consumers.map((consumer) => consumer.script ?? consumer.script_name),

@@ -10,12 +10,16 @@
 //
 // `awaitsBackup(startCondition)` says that the new version accepts mail only after a restore, as in a move between
 // databases. src/api/backup/phase.rs explains moves.
+//
+// The checks are independent of each other: `checkWorkerIsOurs`, `checkObjectStays`, `checkFilesStay` and
+// `checkHashSecrets`.
 import { createHmac } from 'node:crypto';
 import { Failure } from '../lib/say.mjs';
 import { isReservation, isSealpost } from './api.ts';
 import type { Turso } from './database.ts';
 import { awaitsBackup, type DatabasePlan } from './database-plan.ts';
-import { deployedFilePath, type Environment, OBJECT_CLASS } from './environment.ts';
+import { deployedFilePath } from './deployed-file.ts';
+import { type Environment, OBJECT_CLASS } from './environment.ts';
 import type { Facts, WorkerVersion } from './facts.ts';
 
 /** Fails unless the Worker that wrangler would replace is this environment's own, or there is none. */

@@ -4,7 +4,8 @@ import { Failure, say, sayPart } from '../lib/say.mjs';
 import { howToDeploy } from './app/plan.ts';
 import { isCi } from './ci.ts';
 import { awaitsAnyBackup, awaitsBackup } from './database-plan.ts';
-import { deployedFilePath, type Environment } from './environment.ts';
+import { deployedFilePath } from './deployed-file.ts';
+import type { Environment } from './environment.ts';
 import { sayWhoGetsMail } from './recipients.ts';
 import type { Deploying } from './steps.ts';
 

@@ -1,5 +1,7 @@
 // Where Cloudflare runs the Worker's requests: near the database, unless wrangler.toml says something else.
-import { type Environment, hostOf } from './environment.ts';
+
+import type { Environment } from './environment.ts';
+import { hostOf } from './url.ts';
 
 /** The host of a Turso database on AWS, such as `mail-acme.aws-eu-west-1.turso.io`. */
 const TURSO_ON_AWS = /\.aws-([a-z]+(?:-[a-z]+)+-\d+)\.turso\.io$/;

@@ -5,6 +5,9 @@
 // database is a Durable Object, or hosted at Turso. A closed database accepts and sends no mail.
 //
 // Each `check…` function throws if it finds a danger. Some also return warnings about lesser risks.
+//
+// Start at `makePlan`, which its checks follow. Then `chooseSteps` lists and describes the steps, and
+// `versionWithMails` finds `running` after a rollback.
 import { Failure } from '../lib/say.mjs';
 import { checkSubdomain } from './address.ts';
 import { isReservation } from './api.ts';
@@ -19,7 +22,8 @@ import {
   runningEpoch,
   variablesOf,
 } from './database-plan.ts';
-import { deployedFilePath, type Service } from './environment.ts';
+import { deployedFilePath } from './deployed-file.ts';
+import type { Service } from './environment.ts';
 import type { Facts, WorkerVersion } from './facts.ts';
 import { checkFilesStay, checkHashSecrets, checkObjectStays, checkWorkerIsOurs, mayHaveFiles } from './guards.ts';
 import { addedPlacement } from './placement.ts';
@@ -63,7 +67,8 @@ export function makePlan(found: Facts, settingsWith: SettingsParser): Plan {
 
   // Stored mails are found by keyed hashes, so with new secrets a repeated request would become a second mail. Missing
   // secrets are therefore generated only if there are no earlier mails. Otherwise this throws, quoting the reason.
-  secrets.addHashSecrets(describeEarlierMails(facts, databasePlan));
+  const whyNoNewSecrets = describeEarlierMails(facts, databasePlan);
+  secrets.addHashSecrets(whyNoNewSecrets);
   const hashWarnings = turso?.hasMails ? checkHashSecrets(facts, secrets.upload, turso) : [];
   // The new settings may widen the rights of a token by accident.
   const secretNames = [...facts.secretNames, ...Object.keys(secrets.upload)];
@@ -301,7 +306,9 @@ function databaseStatus(
   const isThisVersion = (body.deployment ?? undefined) === vars.DEPLOYMENT_ID;
   if (!isThisVersion || !body.troubles) return 'unknown';
   if (body.troubles.includes('database_closed')) return 'closed';
-  // With a failing database or invalid settings, `/health` may be unable to see that the database is closed.
-  const mayHideClosing = body.troubles.some((trouble) => /^(database_(?!full)|setting)/.test(trouble));
-  return mayHideClosing ? 'unknown' : 'has_the_mails';
+  return body.troubles.some(mayHideClosedDatabase) ? 'unknown' : 'has_the_mails';
 }
+
+/** With a failing database or invalid settings, `/health` may be unable to see that the database is closed. */
+const mayHideClosedDatabase = (trouble: string): boolean =>
+  /^(database_|setting)/.test(trouble) && !trouble.startsWith('database_full');

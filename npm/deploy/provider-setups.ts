@@ -1,12 +1,13 @@
 // A table of the mail providers for `deploy` and `check`: the secrets that each needs, and how its delivery events are
 // connected to the Worker.
 import { cloudflareSteps, connectCloudflare } from './cloudflare-email.ts';
-import { type Environment, hostOf } from './environment.ts';
+import type { Environment } from './environment.ts';
 import { connectResend, moveResend, resendSteps } from './resend.ts';
 import type { SecretPlan } from './secret-plan.ts';
 import { sesSteps } from './ses.ts';
 import type { Settings } from './settings.ts';
 import type { Deploying } from './steps.ts';
+import { hostOf } from './url.ts';
 
 interface ProviderSetup {
   /** The secrets that the user must supply, each with where to find it and an example of its form. */

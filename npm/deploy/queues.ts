@@ -5,6 +5,8 @@ import { Environment } from './environment.ts';
 import type { Deploying } from './steps.ts';
 import { addTo, replaceIn } from './toml.ts';
 
+type CloudflarePlan = 'paid' | 'free';
+
 /** The longest that a queue keeps a message on each plan, in seconds. */
 const RETENTION_S = { paid: 1_209_600, free: 86_400 };
 
@@ -14,32 +16,47 @@ const RETENTION_S = { paid: 1_209_600, free: 86_400 };
  */
 const FREE_MAX = { max_batch_size: 5, SUBREQUEST_BUDGET: 50, DATABASE_LIMIT_MB: 1_000 };
 
-/**
- * Creates the queues that are missing, with the longest retention that Cloudflare accepts. It tries the paid plan's
- * first, and wrangler does not say which setting a refusal is about. So a refusal has two cases:
- *
- * - With a jurisdiction, either setting may be the cause. wrangler.toml is changed only after the shorter retention has
- *   succeeded, which proves that the plan is free.
- * - Without one, the plan is free, and wrangler.toml is changed first. If the queue came first and the command then
- *   crashed, the next run would skip that queue, and might never detect the plan.
- */
-export async function createQueues({ account, environment, queues: existing }: Deploying): Promise<void> {
-  let isFreePlan = false;
+/** Creates the queues that are missing. */
+export async function createQueues(deploying: Deploying): Promise<void> {
+  const { account, environment, queues: existing } = deploying;
+  let plan: CloudflarePlan | undefined;
   for (const queue of environment.queueNames) {
     if (existing.includes(queue)) continue;
     // A jurisdiction, such as the EU, restricts where Cloudflare stores data. Only the queue of the mail provider's
     // events needs one: it holds addresses and subjects, whereas the other queues hold only ids.
     const jurisdiction = queue === environment.eventsQueue ? environment.jurisdiction : undefined;
-    if (isFreePlan) await account.createQueue(queue, RETENTION_S.free, jurisdiction);
-    // With `mayBeTooLong`, a refusal of the settings returns false instead of throwing.
-    else if (!(await account.createQueue(queue, RETENTION_S.paid, jurisdiction, { mayBeTooLong: true }))) {
-      isFreePlan = true;
-      if (!jurisdiction) fitFreePlan(environment);
-      await account.createQueue(queue, RETENTION_S.free, jurisdiction);
-      if (jurisdiction) fitFreePlan(environment);
-    }
+    if (plan === 'free') await account.createQueue(queue, RETENTION_S.free, jurisdiction);
+    else plan = await createAndDetectPlan(deploying, queue, jurisdiction);
     sayPart('queue', `${queue} was made${jurisdiction ? ` in the jurisdiction ${jurisdiction}` : ''}`);
   }
+}
+
+/**
+ * Creates a queue with the longest retention that Cloudflare accepts. It tries the paid plan's first, and wrangler does
+ * not say which setting a refusal is about. So there are three cases:
+ *
+ * - Accepted: the plan is paid.
+ * - Refused, with a jurisdiction: either setting may be the cause. wrangler.toml is changed only after the shorter
+ *   retention has succeeded, which proves that the plan is free.
+ * - Refused, without one: the plan is free, and wrangler.toml is changed first. If the queue came first and the command
+ *   then crashed, the next run would skip that queue, and might never detect the plan.
+ */
+async function createAndDetectPlan(
+  { account, environment }: Deploying,
+  queue: string,
+  jurisdiction?: string,
+): Promise<CloudflarePlan> {
+  // With `mayBeTooLong`, a refusal of the settings returns false instead of throwing.
+  const acceptsPaidRetention = await account.createQueue(queue, RETENTION_S.paid, jurisdiction, { mayBeTooLong: true });
+  if (acceptsPaidRetention) return 'paid';
+  if (jurisdiction) {
+    await account.createQueue(queue, RETENTION_S.free, jurisdiction);
+    fitFreePlan(environment);
+  } else {
+    fitFreePlan(environment);
+    await account.createQueue(queue, RETENTION_S.free, undefined);
+  }
+  return 'free';
 }
 
 /** Warns of a project that an earlier release fitted to the free plan without setting `DATABASE_LIMIT_MB`. */

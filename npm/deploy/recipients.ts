@@ -13,9 +13,11 @@ export function sayWhoGetsMail(environment: Environment): void {
   const allowed = [...addresses, ...domains.map((domain) => `@${domain}`)]
     .filter((entry) => !entry.endsWith('.invalid'))
     .join(', ');
+  const report = (who: string) => sayPart('recipients', `${environment.title} ${who}`);
   const others = redirect ? `${redirect} takes the place of everybody else` : 'everybody else is left out';
-  const everybody = redirect ? `sends all mail to ${redirect}` : `mails nobody yet. ${howToAllow(environment)}`;
-  sayPart('recipients', `${environment.title} ${allowed ? `mails only ${allowed}; ${others}` : everybody}`);
+  if (allowed) report(`mails only ${allowed}; ${others}`);
+  else if (redirect) report(`sends all mail to ${redirect}`);
+  else report(`mails nobody yet. ${howToAllow(environment)}`);
 }
 
 export function howToAllow(environment: Environment): string {

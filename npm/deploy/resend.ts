@@ -5,9 +5,11 @@
 // `secrets.has` is true if the Worker has a secret already, or gets it with this upload.
 import { sayPart } from '../lib/say.mjs';
 import { withVariables } from '../lib/shell.mjs';
-import { type Environment, trimUrl, writeDeployedFile } from './environment.ts';
+import { writeDeployedFile } from './deployed-file.ts';
+import type { Environment } from './environment.ts';
 import type { SecretPlan } from './secret-plan.ts';
 import type { Deploying } from './steps.ts';
+import { trimUrl } from './url.ts';
 import { requestJson } from './worker.ts';
 
 /** The events of Resend that Sealpost reads. */
@@ -66,7 +68,7 @@ export async function connectResend({ environment, secrets, running, url: worker
     const existingWebhook = listed.body.data?.find(
       (webhook) => webhook.endpoint === endpoint && webhook.status !== 'disabled',
     );
-    return setUpWebhook(secrets, apiUrl, key, endpoint, existingWebhook);
+    return setUpWebhook(secrets, { apiUrl, key }, endpoint, existingWebhook);
   }
 }
 
@@ -76,8 +78,7 @@ export async function connectResend({ environment, secrets, running, url: worker
  */
 async function setUpWebhook(
   secrets: SecretPlan,
-  apiUrl: string,
-  key: string,
+  { apiUrl, key }: { apiUrl: string; key: string },
   endpoint: string,
   existingWebhook?: Webhook,
 ): Promise<void> {

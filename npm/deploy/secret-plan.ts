@@ -4,12 +4,15 @@
 // (`saved`). Sealpost's own secrets are generated if neither has them. Cloudflare lists a Worker's secrets by name but
 // never shows their values, and the file may be outdated. So, as a rule, the file only fills in secrets that the Worker
 // lacks, and replacing one takes an environment variable.
+//
+// Start at the constructor of `SecretPlan`, which calls one `#add…` method for each kind of secret. The planner calls
+// `addHashSecrets` later, once it knows whether there are earlier mails.
 import { randomBytes } from 'node:crypto';
 import { Failure } from '../lib/say.mjs';
 import { withVariables } from '../lib/shell.mjs';
 import { withSecrets } from '../lib/webhook.mjs';
 import { isCi, isWorkersBuilds } from './ci.ts';
-import { type DeployedFile, deployedFilePath } from './environment.ts';
+import { type DeployedFile, deployedFilePath } from './deployed-file.ts';
 import type { Facts } from './facts.ts';
 import { exampleValues, providersInUse } from './provider-setups.ts';
 import type { Settings } from './settings.ts';

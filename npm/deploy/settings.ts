@@ -1,14 +1,17 @@
 // Validates wrangler.toml before `deploy` uploads anything: its variables, with the Worker's own parser, its queues and
 // bindings, and an environment's separation from the others.
+//
+// The checks of the variables come first, with `readSettings` as the main one. `checkWiring` begins the rest.
 import { bindingsAsSettings, checkSettings, type Fault, parseSettings } from '../lib/parser.mjs';
 import { compileProject } from '../lib/project.mjs';
 import { Failure } from '../lib/say.mjs';
 import { PLACEHOLDER } from '../lib/settings.mjs';
 import { unreadSettings } from '../lib/unread.mjs';
 import { hiddenIn } from '../lib/wrangler.mjs';
-import { type Environment, hostOf, OBJECT_CLASS } from './environment.ts';
+import { type Environment, OBJECT_CLASS } from './environment.ts';
 import { PROVIDER_SETUPS } from './provider-setups.ts';
 import { freePlanWarnings } from './queues.ts';
+import { hostOf } from './url.ts';
 
 /** The settings as the Worker understands them. */
 export interface Settings {

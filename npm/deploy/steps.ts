@@ -6,6 +6,9 @@
 //
 // `running` is the version of the Worker that is being replaced. Its `databaseReport` was read before the first step.
 // During a deployment, a request may reach either version. If it names a `deployment`, the other version refuses it.
+//
+// Start at `STEPS`, which names the function of each step. The two steps that act on the old database,
+// `verifySameDatabase` and `retireDatabase`, end the file.
 import { randomUUID } from 'node:crypto';
 import { Failure, sayPart } from '../lib/say.mjs';
 import type { Account } from './account.ts';
@@ -14,7 +17,7 @@ import { type Api, RESERVATION } from './api.ts';
 import { bindApp, deployPendingApp, retryEvents } from './app/steps.ts';
 import { execute, migrateDatabase } from './database.ts';
 import { copyAdvice, startsEmpty, variablesOf } from './database-plan.ts';
-import { writeDeployedFile } from './environment.ts';
+import { writeDeployedFile } from './deployed-file.ts';
 import type { Facts } from './facts.ts';
 import type { Plan } from './plan.ts';
 import { providersInUse } from './provider-setups.ts';
@@ -80,7 +83,7 @@ async function reserveName(deploying: Deploying): Promise<void> {
 
 /** Uploads the new version. From here on, its variables at Cloudflare hold all that the next run needs. */
 async function uploadWorker(deploying: Deploying): Promise<void> {
-  const { running, secrets, databasePlan, deferred, id } = deploying;
+  const { secrets, databasePlan, deferred, id } = deploying;
   const upload = { secrets: secrets.upload, vars: variablesOf(databasePlan, id), deferred };
   let hosts: string[];
   try {
@@ -95,12 +98,25 @@ async function uploadWorker(deploying: Deploying): Promise<void> {
   sayPart('worker', `uploaded${hosts.length > 0 ? ` to ${hosts.join(', ')}` : ''}`);
   // Wait for the new version to respond, whatever problems it reports.
   await pollHealth(deploying);
-  // After a switch to another database without a backup, as with `--leave-mails`, that database may still be closed
-  // from an earlier use, and no restore follows that would open it. The Worker agrees to open it only if it is empty.
-  // Later deployments keep the start condition, so only a new one means that this deployment made the switch.
-  const { startCondition } = databasePlan;
-  if (startsEmpty(startCondition) && startCondition !== running?.vars.AWAITED_BACKUP)
-    await requestWithTokens(`${deploying.url}/v1/backup/reopen`, adminTokens(secrets.nextFile), { deployment: id });
+  await reopenIfStartsEmpty(deploying);
+}
+
+/**
+ * Opens the new database if this deployment switches to it without a backup, as with `--leave-mails`. It may still be
+ * closed from an earlier use, and no restore follows that would open it. The Worker agrees only if it is empty.
+ */
+async function reopenIfStartsEmpty({
+  databasePlan: { startCondition },
+  running,
+  secrets,
+  url,
+  id,
+}: Deploying): Promise<void> {
+  // The start condition says which backup, if any, a version waits for. It is uploaded as AWAITED_BACKUP and later
+  // deployments keep it, so only a new value means that this deployment made the switch.
+  const isNewCondition = startCondition !== running?.vars.AWAITED_BACKUP;
+  if (startsEmpty(startCondition) && isNewCondition)
+    await requestWithTokens(`${url}/v1/backup/reopen`, adminTokens(secrets.nextFile), { deployment: id });
 }
 
 /**
@@ -125,9 +141,10 @@ async function undoRetirement(deploying: Deploying): Promise<void> {
     return warn('Cloudflare did not confirm that the Worker is unchanged');
   const runStep = (step: string) =>
     requestWithTokens(`${running?.url}/v1/backup/${step}`, adminTokens(secrets.nextFile), { epoch });
+  const wasOpenBeforeDeploy = !running?.databaseReport?.isClosed;
   let response = await runStep('unretire');
   // This is tried even after an error, because only the response to `unretire` may have been lost.
-  if (!running?.databaseReport?.isClosed) response = await runStep('reopen');
+  if (wasOpenBeforeDeploy) response = await runStep('reopen');
   if (response.status !== 200) warn(reasonOf(response));
 }
 

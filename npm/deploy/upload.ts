@@ -2,6 +2,9 @@
 // optional, so an account or token that cannot use it gets a Worker without the bucket.
 //
 // `Account.upload` runs `wrangler deploy`. This file prepares its arguments and configuration, and reads its report.
+//
+// Start at `uploadWithBucket`. The helpers of `Account.upload` follow, and then the wait: `untilItWorks` and
+// `pollHealth`.
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { BOT_CHALLENGE } from '../lib/network.mjs';

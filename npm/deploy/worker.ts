@@ -1,7 +1,7 @@
 // JSON requests for `deploy`, `check` and `token`, and the interpretation of the deployed Worker's `/health`.
 import { exchange } from '../lib/http.mjs';
 import { networkAdvice } from '../lib/network.mjs';
-import type { DeployedFile } from './environment.ts';
+import type { DeployedFile } from './deployed-file.ts';
 
 /** How long one response may take. */
 const TIMEOUT_MS = 15_000;

@@ -24,12 +24,9 @@ export function readApp(folder: string): App | undefined {
   if (!isApp(folder)) return undefined;
   const viteConfig = viteConfigIn(folder);
   const text = viteConfig ? textOf(viteConfig) : '';
-  const namesPlugin = text.includes(CLOUDFLARE_PLUGIN);
-  // This is '' if the Vite configuration names no wrangler file, and undefined if it computes the path.
-  const configPath = namesPlugin ? configPathIn(text) : '';
-  const path = configPath === '' ? firstIn(folder, WRANGLER_CONFIGS) : configPath && resolve(folder, configPath);
+  const path = wranglerPathOf(folder, text);
   const hasCloudflarePlugin =
-    Boolean(viteConfig) && (namesPlugin || dependenciesIn(folder).includes(CLOUDFLARE_PLUGIN));
+    Boolean(viteConfig) && (text.includes(CLOUDFLARE_PLUGIN) || dependenciesIn(folder).includes(CLOUDFLARE_PLUGIN));
   return {
     folder,
     viteConfig,
@@ -37,6 +34,17 @@ export function readApp(folder: string): App | undefined {
     hasCloudflarePlugin,
     hasSealpostPlugin: hasPlugin(text),
   };
+}
+
+/** Returns the wrangler file that the Vite configuration names or, if it names none, the one with a default name. */
+function wranglerPathOf(folder: string, viteSource: string): string | undefined {
+  if (viteSource.includes(CLOUDFLARE_PLUGIN)) {
+    const configPath = configPathIn(viteSource);
+    const isComputed = configPath === undefined;
+    if (isComputed) return undefined;
+    if (configPath) return resolve(folder, configPath);
+  }
+  return firstIn(folder, WRANGLER_CONFIGS);
 }
 
 /** The maximum length of an app's name in Sealpost's settings. */

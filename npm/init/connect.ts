@@ -1,7 +1,8 @@
 // Plans the edits with which `sealpost init --in-app` connects two Workers: the user's own (the app), and a Sealpost
 // Worker in one of its subfolders (the project). The app gets a Vite plugin, service bindings, an event handler, types,
 // and exceptions for linters. Nothing is written here: the edits are collected in `changes`.
-
+//
+// Start at `connect`, which lists the edits. The smaller ones follow it, and the others have files of their own.
 import { readdirSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { MAIL_FOLDER } from '../lib/folders.mjs';
@@ -72,8 +73,9 @@ function inheritsInclude(tsconfig: RawConfig, folder: string): boolean {
 
 /**
  * Adds `testBinding()`, an in-memory Sealpost, to each Vitest configuration that mentions `wrangler`, and so loads the
- * app's bindings. Cloudflare's Vitest integration does not start if a service binding names a Worker that it does not
- * run. `app` is the app's folder, and `dir` the project's, relative to it.
+ * app's bindings. Without it the new binding SEALPOST would break the app's tests: Cloudflare's Vitest integration does
+ * not start if a service binding names a Worker that it does not run. `app` is the app's folder, and `dir` the
+ * project's, relative to it.
  */
 function bindInTests(app: string, dir: string, changes: Changes): void {
   const call = `testBinding(${dir === MAIL_FOLDER ? '' : `{ project: '${dir}' }`})`;

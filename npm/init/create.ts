@@ -3,6 +3,8 @@
 //
 // A project's "home" is the folder with its secrets: normally its .sealpost/, unless SEALPOST_HOME names another. If an
 // app's dev server would serve that folder, the project gets an "outer home" under ~/.local/state/sealpost/.
+//
+// Start at `createStandalone` or `createInApp`. Their checks follow, and then the functions that write the files.
 import { appendFileSync, cpSync, existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { MAIL_FOLDER } from '../lib/folders.mjs';

@@ -32,18 +32,15 @@ export async function init({
   ...flagChoices
 }: Choices & { 'in-app'?: string; env?: string }): Promise<void> {
   const inApp = inAppFlag === 'true';
-  const isExisting = (inApp || env) && isProject(project) && existsSync(projectConfig);
-  let app: WorkerApp | undefined;
-  if (isExisting) app = appToUpdate(inApp);
-  else if (inApp) app = openApp(process.cwd());
-  const fault = flagChoices.from && senderFault(flagChoices.from);
-  if (fault) throw new Failure(`--from ${fault}. Nothing was written.`);
-  if (isExisting) await initExisting(env, flagChoices, app);
-  else if (app) await createInApp(env, flagChoices, app);
-  else await createStandalone(env, flagChoices);
+  if ((inApp || env) && isProject(project) && existsSync(projectConfig))
+    return initExisting(env, flagChoices, appToUpdate(inApp));
+  const app = inApp ? openApp(process.cwd()) : undefined;
+  checkSender(flagChoices);
+  return app ? createInApp(env, flagChoices, app) : createStandalone(env, flagChoices);
 }
 
 async function initExisting(env: string | undefined, flagChoices: Choices, app?: WorkerApp): Promise<void> {
+  checkSender(flagChoices);
   const changes = planExtension(env, flagChoices, app);
   if (app) {
     addSetupSteps(app, changes);
@@ -64,6 +61,11 @@ function appToUpdate(inApp: boolean): WorkerApp | undefined {
   const acceptsBindings = readWrangler(projectConfig).vars?.BINDING_APPS;
   if (inApp) return openApp(appFolder ?? process.cwd());
   return appFolder && acceptsBindings ? openApp(appFolder) : undefined;
+}
+
+function checkSender({ from }: Choices): void {
+  const fault = from && senderFault(from);
+  if (fault) throw new Failure(`--from ${fault}. Nothing was written.`);
 }
 
 /**

@@ -1,5 +1,7 @@
 // Keeps an app's own linters and formatters passing after `sealpost init --in-app`: they are told to skip the Sealpost
 // project, and are run on the app's files that change.
+//
+// `excludeProject` plans the exceptions, and `writeAndFormat`, which ends the file, runs the tools.
 import { existsSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { firstIn } from '../lib/folders.mjs';
@@ -40,43 +42,55 @@ const ESLINT_8_CONFIGS = ['', '.js', '.cjs', '.json', '.yaml', '.yml'].map((exte
  * and `project` are folders. In a workspace, the tools may also be configured in a folder above the app.
  */
 export function excludeProject(app: string, project: string, changes: Changes): void {
-  const addToProject = (name: string, text: string): void => {
-    const path = join(project, name);
-    if (!existsSync(path)) changes.add(path, 'skips this folder', text, () => text);
-  };
   // Biome 2 and oxlint obey a configuration inside the project. Biome 1 needs an entry in the app's own.
   const biome = installedFor(app, BIOME);
   const isBiome1 = biome && manifestIn(biome).version?.startsWith('1.');
   if (dependsOn(app, BIOME) && !isBiome1)
-    addToProject('biome.json', '{ "root": false, "files": { "includes": ["!**"] } }\n');
-  if (dependsOn(app, 'oxlint')) addToProject('.oxlintrc.json', '{ "ignorePatterns": ["**"] }\n');
-
+    addSkipFile(join(project, 'biome.json'), '{ "root": false, "files": { "includes": ["!**"] } }\n', changes);
+  if (dependsOn(app, 'oxlint')) addSkipFile(join(project, '.oxlintrc.json'), '{ "ignorePatterns": ["**"] }\n', changes);
   for (const folder of foldersToRoot(app)) {
-    const pattern = `${pathFrom(folder, project)}/`;
-    const what = `an exception for ${pattern}`;
-    const lacksPattern = (path: string) => !textOf(path).split(/['"]/).includes(pattern);
-
-    const eslintConfig = firstIn(folder, ESLINT_CONFIGS);
-    if (eslintConfig && lacksPattern(eslintConfig))
-      changes.add(eslintConfig, what, `{ ignores: ['${pattern}'] },`, (text) => withIgnored(text, pattern));
-    if (firstIn(folder, ESLINT_8_CONFIGS))
-      addToProject('.eslintrc.json', '{ "root": true, "ignorePatterns": ["*"] }\n');
-
-    const biomeConfig = isBiome1 && firstIn(folder, ['biome.json', 'biome.jsonc']);
-    const keys = ['files', 'ignore'];
-    if (biomeConfig && lacksPattern(biomeConfig))
-      changes.addItem(biomeConfig, what, keys, pattern, formatJsonMember(keys, pattern));
-
-    // oxfmt reads .prettierignore too.
-    const scripts = Object.values(scriptsIn(folder)).join('\n');
-    const hasFormatter =
-      dependsOn(folder, 'prettier', 'oxfmt') || /\bprettier\b/.test(scripts) || firstIn(folder, ['.prettierrc']);
-    if (hasFormatter && firstIn(folder, ['package.json'])) changes.ignore(join(folder, '.prettierignore'), project);
-    // With `--ignore-path`, Prettier does not read .prettierignore, so require a pragma that no file has. The YAML
-    // parser is forced because the JSON parser would ignore `requirePragma`.
-    if (/prettier .*--ignore-path/.test(scripts)) addToProject('.prettierrc', 'requirePragma: true\nparser: yaml\n');
+    excludeFromEslint(folder, project, changes);
+    if (isBiome1) excludeFromBiome1(folder, project, changes);
+    excludeFromPrettier(folder, project, changes);
   }
 }
+
+function excludeFromEslint(folder: string, project: string, changes: Changes): void {
+  const pattern = `${pathFrom(folder, project)}/`;
+  const path = firstIn(folder, ESLINT_CONFIGS);
+  if (path && !hasQuotedString(path, pattern))
+    changes.add(path, `an exception for ${pattern}`, `{ ignores: ['${pattern}'] },`, (text) =>
+      withIgnored(text, pattern),
+    );
+  if (firstIn(folder, ESLINT_8_CONFIGS))
+    addSkipFile(join(project, '.eslintrc.json'), '{ "root": true, "ignorePatterns": ["*"] }\n', changes);
+}
+
+function excludeFromBiome1(folder: string, project: string, changes: Changes): void {
+  const pattern = `${pathFrom(folder, project)}/`;
+  const path = firstIn(folder, ['biome.json', 'biome.jsonc']);
+  const keys = ['files', 'ignore'];
+  if (path && !hasQuotedString(path, pattern))
+    changes.addItem(path, `an exception for ${pattern}`, keys, pattern, formatJsonMember(keys, pattern));
+}
+
+/** This covers oxfmt too, which reads .prettierignore. */
+function excludeFromPrettier(folder: string, project: string, changes: Changes): void {
+  const scripts = Object.values(scriptsIn(folder)).join('\n');
+  const hasFormatter =
+    dependsOn(folder, 'prettier', 'oxfmt') || /\bprettier\b/.test(scripts) || firstIn(folder, ['.prettierrc']);
+  if (hasFormatter && firstIn(folder, ['package.json'])) changes.ignore(join(folder, '.prettierignore'), project);
+  // With `--ignore-path`, Prettier does not read .prettierignore, so require a pragma that no file has. The YAML
+  // parser is forced because the JSON parser would ignore `requirePragma`.
+  if (/prettier .*--ignore-path/.test(scripts))
+    addSkipFile(join(project, '.prettierrc'), 'requirePragma: true\nparser: yaml\n', changes);
+}
+
+function addSkipFile(path: string, text: string, changes: Changes): void {
+  if (!existsSync(path)) changes.add(path, 'skips this folder', text, () => text);
+}
+
+const hasQuotedString = (path: string, string: string) => textOf(path).split(/['"]/).includes(string);
 
 /** The commands that format a file generated by wrangler. ESLint is omitted, because such a file disables it. */
 export function formatCommands(app: string, file: string): string[] {

@@ -1,6 +1,8 @@
 // Generates the wrangler.toml that `sealpost init` writes, from the user's choices of database and provider, and adds
 // environments to it for `sealpost init --env`.
 // tests/e2e/init.test.mjs compares the result with the repository's own wrangler.toml.
+//
+// Start at `wranglerToml` and `withEnvironment`. Both use `environmentToml`, which joins the tables that follow it.
 import { crc32 } from 'node:zlib';
 import { Failure } from '../lib/say.mjs';
 import type { WorkerApp } from './app.ts';

@@ -43,8 +43,12 @@ export function linkStack(project: string, dataFolder: string): string {
   const registries = needsLinking ? registriesOf(app) : [];
   const conflicts = syncAll(registries, dataFolder);
   if (!enclosingApp) for (const warning of new Set(conflicts)) sayPart('warning', warning);
-  // From now on, the user is told when a conflict begins, changes or ends.
-  let [reportedConflict] = conflicts;
+  keepInSync(registries, dataFolder, conflicts[0]);
+  return readiness(project, app, conflicts);
+}
+
+/** Synchronises until this process ends, and tells the user when a conflict begins, changes or ends. */
+function keepInSync(registries: RegistryLink[], dataFolder: string, reportedConflict?: string): void {
   setInterval(() => {
     const [conflict] = syncAll(registries, dataFolder);
     if (conflict !== reportedConflict)
@@ -54,7 +58,6 @@ export function linkStack(project: string, dataFolder: string): string {
   process.once('exit', () => {
     for (const each of registries) each.removeCopies();
   });
-  return readiness(project, app, conflicts);
 }
 
 /** The wrangler.toml that was read last, so that a poll need not parse it again. `stamp` changes with the file. */

@@ -5,6 +5,9 @@
 // binding, then the app is deployed, and then Sealpost again.
 //
 // The app's bindings to Sealpost are called senders here, and Sealpost's bindings to the app are called handlers.
+//
+// Start at `planApp`. Below it, `findPendingApp` decides whether the app must be deployed, and `checkRemovedBindings`
+// whether the upload would disconnect an app.
 import { bindingsAsSettings, type Parsed, parseSettings } from '../../lib/parser.mjs';
 import { Failure } from '../../lib/say.mjs';
 import type { Deployed } from '../api.ts';

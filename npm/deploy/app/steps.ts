@@ -3,6 +3,8 @@
 // The app calls the Worker to send mail, and the Worker calls the app to pass on delivery events, each over a service
 // binding. A binding needs its target to exist, so the Worker is first uploaded without its bindings to a new app,
 // which are `deferred`. All steps share the object `deploying`, and update it for those that follow.
+//
+// The steps stand in the order in which they run: `deployPendingApp`, `bindApp` and `retryEvents`.
 import { spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { resolve } from 'node:path';

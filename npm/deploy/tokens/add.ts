@@ -81,9 +81,6 @@ function supportRoleNotice(): string {
  * - With `--rules` for a new app, it gets those.
  * - With `--rules` for a known app, they must equal the rules in force. An app is known if it has a token, is named in
  *   PRODUCER_RULES (`apps`), or sends through a service binding without a token (`boundApps`).
- *
- * Listing the tokens can fail, as when this machine has no admin's token. The app's rules are then unknown, so this
- * fails if the app seems to have a token, and otherwise warns of `--rules`.
  */
 async function rulesForAppToken(
   store: TokenStore,
@@ -91,25 +88,8 @@ async function rulesForAppToken(
   name: string,
   requestedRules: string | undefined,
 ): Promise<string> {
-  const listingOrError = await store.list();
-  let existingToken: Token | undefined;
-  if (typeof listingOrError === 'object') {
-    existingToken = listingOrError.items.find((token) => token.kind === 'app' && token.name === name);
-  } else {
-    // Without a listing, only the secrets' names show whether the app has a token. They do not show the token `app`,
-    // which `deploy` puts into PRODUCER_TOKENS, so that one is assumed to exist if rules are requested for it.
-    if (hasOwnSecret(secretNames, 'app', name) || (name === 'app' && requestedRules !== undefined))
-      throw new Failure(`${name} has a token already, and a second one needs the same rules. ${listingOrError}`);
-    if (requestedRules)
-      report(
-        `If PRODUCER_TOKENS has a token called ${name}, these rules bind that one too. Without an admin's token that cannot be checked.`,
-      );
-  }
-  if (requestedRules === undefined) {
-    // Rules from PRODUCER_RULES are not copied into the token, where they would outlive that entry.
-    const inherited = existingToken?.namedIn.includes('PRODUCER_RULES') ? existingToken.ownRules : existingToken?.rules;
-    return normalizeRules(inherited ?? '');
-  }
+  const existingToken = await findAppToken(store, secretNames, name, requestedRules);
+  if (requestedRules === undefined) return existingToken ? inheritedRules(existingToken) : '';
   const { apps, boundApps } = parseSettings(store.vars);
   const knownApp = existingToken ?? apps.find((app) => app.name === name);
   const isNewApp = !knownApp && !boundApps.includes(name);
@@ -119,4 +99,33 @@ async function rulesForAppToken(
       `The app ${name} has ${currentRules ? `the rules "${currentRules}"` : 'no rules'}, and all its tokens share that. Leave out --rules. To change them, set PRODUCER_RULES in wrangler.toml.`,
     );
   return normalizeRules(requestedRules);
+}
+
+/** Rules from PRODUCER_RULES are not copied into the token, where they would outlive that entry. */
+const inheritedRules = ({ namedIn, ownRules, rules }: Token): string =>
+  normalizeRules(namedIn.includes('PRODUCER_RULES') ? (ownRules ?? '') : rules);
+
+/**
+ * Returns a token that the app has already. Listing the tokens can fail, as when this machine has no admin's token.
+ * The app's rules are then unknown, so this fails if the app seems to have a token, and otherwise warns of `--rules`.
+ */
+async function findAppToken(
+  store: TokenStore,
+  secretNames: string[],
+  name: string,
+  requestedRules: string | undefined,
+): Promise<Token | undefined> {
+  const listingOrError = await store.list();
+  if (typeof listingOrError === 'object')
+    return listingOrError.items.find((token) => token.kind === 'app' && token.name === name);
+  // Without a listing, only the secrets' names show whether the app has a token. They do not show the token `app`,
+  // which `deploy` puts into PRODUCER_TOKENS, so that one is assumed to exist if rules are requested for it.
+  const isTaken = hasOwnSecret(secretNames, 'app', name) || (name === 'app' && requestedRules !== undefined);
+  if (isTaken)
+    throw new Failure(`${name} has a token already, and a second one needs the same rules. ${listingOrError}`);
+  if (requestedRules)
+    report(
+      `If PRODUCER_TOKENS has a token called ${name}, these rules bind that one too. Without an admin's token that cannot be checked.`,
+    );
+  return undefined;
 }

@@ -9,6 +9,9 @@
 //   what remains of removed tokens, and admit nobody.
 // - Otherwise it sees only the names of the Worker's secrets. PRODUCER_TOKEN_SHOP_1A2B3C4D reveals a token `shop`, but
 //   the tokens inside a shared secret such as PRODUCER_TOKENS stay unseen.
+//
+// `tokenFindings` runs four independent checks, which follow it in this order: operators' roles, apps' rules, renamed
+// apps, and mistyped names.
 import { droppedRules, nearestName, type Parsed, parseSettings } from '../../lib/parser.mjs';
 import type { Environment } from '../environment.ts';
 import {
@@ -58,7 +61,7 @@ export function tokenFindings({ config, title }: Environment, facts: TokenFacts)
   checkOperatorRoles(review);
   checkAppRules(review);
   checkNewBoundApps(review);
-  for (const setting of SETTINGS_WITH_NAMES) checkNames(review, setting);
+  checkNamesHaveTokens(review);
   return { refusals: review.refusals, warnings: review.warnings };
 }
 
@@ -254,56 +257,83 @@ const SETTINGS_WITH_NAMES: SettingWithNames[] = [
 const HOW_TO_LOOK = "With an admin's token in SEALPOST_OPERATOR_TOKEN, deploy can ask the Worker";
 
 /**
+ * Warns of each name that has no token. Refuses the deployment if a new name is probably a mistake.
+ *
  * If `shop: per_day=100` is mistyped as `shpo: per_day=100`, the real token becomes unrestricted. The Worker cannot
  * distinguish that from a token that is yet to be added, but `deploy` can compare the settings with the deployed ones.
- *
- * Reports each name in the setting for which no token is found. The first case that applies decides:
+ */
+function checkNamesHaveTokens(review: Review): void {
+  for (const setting of SETTINGS_WITH_NAMES)
+    for (const name of setting.namesIn(review.after))
+      if (!hasToken(review, setting, name)) reportName(review, setting, name);
+}
+
+function hasToken(review: Review, setting: SettingWithNames, name: string): boolean {
+  if (knownNames(review, setting.kind).includes(name)) return true;
+  if (!secretSuggestsToken(review, setting.kind, name)) return false;
+  // The secret PRODUCER_TOKEN_MY_SHOP_… fits `my-shop`, `my_shop` and `My-Shop` alike, but the token has only one of
+  // these names. So capitals are suspect, and so is a change of the setting from `my-shop` to `my_shop`.
+  const isRespelt = includesAnySpelling(removedNames(review, setting), name);
+  return name === name.toLowerCase() && !isRespelt;
+}
+
+/**
+ * Reports a name for which no token was found. The first case that applies decides:
  *
  * - The name is already deployed, and may have an unseen token: nothing is reported.
  * - It is new, and another name was probably intended: the deployment is refused.
  * - It is new, and the listing proves that it has no token: the deployment is refused.
  * - Any other name causes a warning.
  */
-function checkNames(review: Review, { variable, kind, namesIn, effectWithoutToken }: SettingWithNames): void {
-  const { before, after, isFirstDeployment, secretNames, listing, title, refusals, warnings } = review;
-  const names = namesIn(after);
-  const removed = namesIn(before).filter((name) => !names.includes(name));
-  const known = knownNames(review, kind);
-  // A mistyped name was probably meant to be one that has left the setting, or that of a token without an entry.
+function reportName(review: Review, setting: SettingWithNames, name: string): void {
+  const { before, isFirstDeployment, listing, title, refusals, warnings } = review;
+  const { kind, effectWithoutToken } = setting;
+  const isNew = !setting.namesIn(before).includes(name);
+  const mayHaveUnseenToken = !isFirstDeployment && !listing;
+  if (!isNew && mayHaveUnseenToken) return;
+
+  const add = `\`npx sealpost token add ${name} ${kind === 'app' ? '--app' : '--role ROLE'} --env ${title}\``;
+  let problem = `${setting.variable} names ${name}, which has no token`;
+  let remedy = `Correct the name, or run ${add}`;
+  if (isFirstDeployment) remedy += ' after a deployment without that entry';
+  if (mayHaveUnseenToken) {
+    problem += ' as far as the names of the secrets tell';
+    remedy += `. ${HOW_TO_LOOK}`;
+  }
+
+  const intendedName = guessIntendedName(review, setting, name);
+  if (isNew && intendedName) refusals.push(`${problem}, and ${intendedName} would have no entry there. ${remedy}`);
+  else if (isNew && listing) refusals.push(`${problem}. ${remedy}`);
+  else warnings.push(`${problem}. Until it has one, ${effectWithoutToken}, and /health reports it. ${remedy}`);
+}
+
+/** A mistyped name was probably meant to be one that has left the setting, or that of a token without an entry. */
+function guessIntendedName(review: Review, setting: SettingWithNames, name: string): string | undefined {
+  const { kind, namesIn } = setting;
+  const names = namesIn(review.after);
+  const removed = removedNames(review, setting);
   const candidates = [
     ...removed,
-    ...known.filter((name) => !names.includes(name)),
-    ...namesInSecrets(secretNames, kind).filter((name) => !includesAnySpelling(names, name)),
+    ...knownNames(review, kind).filter((each) => !names.includes(each)),
+    ...namesInSecrets(review.secretNames, kind).filter((each) => !includesAnySpelling(names, each)),
   ];
-  const mayHaveUnseenToken = !isFirstDeployment && !listing;
-  for (const name of names) {
-    if (known.includes(name)) continue;
-    const secretSuggestsToken = !listing && hasOwnSecret(secretNames, kind, name);
-    // The secret PRODUCER_TOKEN_MY_SHOP_… fits `my-shop`, `my_shop` and `My-Shop` alike, but the token has only one of
-    // these names. So capitals are suspect, and so is a change of the setting from `my-shop` to `my_shop`.
-    if (secretSuggestsToken && name === name.toLowerCase() && !includesAnySpelling(removed, name)) continue;
-    const isNew = !namesIn(before).includes(name);
-    if (!isNew && mayHaveUnseenToken) continue;
-
-    let problem = `${variable} names ${name}, which has no token`;
-    let remedy = `Correct the name, or run \`npx sealpost token add ${name} ${kind === 'app' ? '--app' : '--role ROLE'} --env ${title}\``;
-    if (isFirstDeployment) remedy += ' after a deployment without that entry';
-    if (mayHaveUnseenToken) {
-      problem += ' as far as the names of the secrets tell';
-      remedy += `. ${HOW_TO_LOOK}`;
-    }
-    // If nothing suggests that this token exists, and its name has replaced another, as `store` might replace `shop`,
-    // then the token probably still has the old name, however different the two are.
-    const intendedName = nearestName(name, candidates) ?? (secretSuggestsToken ? undefined : removed[0]);
-    if (isNew && intendedName) refusals.push(`${problem}, and ${intendedName} would have no entry there. ${remedy}`);
-    else if (isNew && listing) refusals.push(`${problem}. ${remedy}`);
-    else warnings.push(`${problem}. Until it has one, ${effectWithoutToken}, and /health reports it. ${remedy}`);
-  }
+  const similarName = nearestName(name, candidates);
+  if (secretSuggestsToken(review, kind, name)) return similarName;
+  // Nothing suggests that this token exists. If its name has replaced another, as `store` might replace `shop`, the
+  // token probably still has the old name, however different the two are.
+  return similarName ?? removed[0];
 }
+
+const removedNames = ({ before, after }: Review, { namesIn }: SettingWithNames): string[] =>
+  namesIn(before).filter((name) => !namesIn(after).includes(name));
 
 /** Ignores case, and the difference between - and _, as the name of a secret does. */
 const includesAnySpelling = (names: string[], name: string): boolean =>
   names.map(toSecretName).includes(toSecretName(name));
+
+/** The names of the Worker's secrets count only if it could not list its tokens. */
+const secretSuggestsToken = ({ listing, secretNames }: Review, kind: Kind, name: string): boolean =>
+  !listing && hasOwnSecret(secretNames, kind, name);
 
 /** Returns the names that are known to have a token of this kind, or to need none. */
 function knownNames({ listing, after }: Review, kind: Kind): string[] {

@@ -9,12 +9,23 @@
 // rules. A token's `rules` are those in force, from either source, but only its own rules are deleted with it.
 //
 // Without `--env`, the command acts on the local development Worker.
+//
+// Start at `removeToken`. The notice about the app's waiting mails, `aboutWaitingMails`, ends the file.
 import { droppedRules } from '../../lib/parser.mjs';
 import { Failure } from '../../lib/say.mjs';
 import { reasonOf, requestWithTokens } from '../worker.ts';
 import { formatTable, REMOVED } from './list.ts';
 import { listingOf, type Options, report, storeOf, type TokenStore, untilApplied } from './store.ts';
 import { hasServiceBinding, idOf, isList, isPlaceholder, ownRulesOf, placeholderOf, type Token } from './token.ts';
+
+interface Removal {
+  token: Token;
+  /** The token's entries in the listing: one for each secret that holds it. */
+  entries: Token[];
+  remainingTokens: Token[];
+  /** The placeholders that take the place of entries. */
+  placeholders: Token[];
+}
 
 /** `name` is a token's name or id, or the name of a secret that the Worker cannot read (`broken`). */
 export async function removeToken({ name = '', env, wait = '0' }: Options): Promise<void> {
@@ -43,17 +54,9 @@ export async function removeToken({ name = '', env, wait = '0' }: Options): Prom
     if (isPlaceholder(entry)) report(placeholderWarning(store, entry, remainingTokens));
     else placeholders.push(placeholderOf(entry));
   }
-  for (const secretName of new Set(entries.map((each) => each.secret))) {
-    const keptEntries = [...remainingTokens, ...placeholders].filter((each) => each.secret === secretName);
-    // A secret that is no list held only this token, so all that it can keep is the placeholder.
-    const placeholder = !isList(secretName) && keptEntries[0];
-    if (placeholder)
-      await store.put(secretName, `${placeholder.name}:${placeholder.hash} ${ownRulesOf(placeholder) ?? ''}`.trimEnd());
-    else await store.remove(secretName, keptEntries);
-  }
-  // Drop this machine's copy of the token, if it has one.
-  store.forget?.(token.hash);
-  reportRemoval(store, token, placeholders);
+  const removal = { token, entries, remainingTokens, placeholders };
+  await rewriteSecrets(store, removal);
+  reportRemoval(store, removal);
 
   // While the Worker still lists the token, another removal from the same list would write it back.
   await untilApplied(
@@ -64,11 +67,7 @@ export async function removeToken({ name = '', env, wait = '0' }: Options): Prom
     ({ body }) => !body.items?.some(({ hash }) => hash === token.hash),
   );
   // The waiting mails are counted last, when the token can no longer add any.
-  if (token.kind !== 'app') return;
-  const isOnlyPlaceholderLeft =
-    placeholders.length > 0 && tokensOfSameName(token, remainingTokens).every(isPlaceholder);
-  const areHeld = isOnlyPlaceholderLeft && !hasServiceBinding(token) && token.rules.includes('per_day=');
-  report(await aboutWaitingMails(store, token.name, areHeld));
+  if (token.kind === 'app') report(await aboutWaitingMails(store, token.name, holdsMailsBack(removal)));
 }
 
 function findToken(store: TokenStore, items: Token[], wanted: string): Token {
@@ -138,7 +137,25 @@ function placeholderWarning(store: TokenStore, token: Token, remainingTokens: To
   return `warning    "${rules}" will no longer bind ${name}, or keep its mails from other apps. To undo that, ${undo}`;
 }
 
-function reportRemoval(store: TokenStore, token: Token, placeholders: Token[]): void {
+async function rewriteSecrets(store: TokenStore, { token, entries, remainingTokens, placeholders }: Removal) {
+  for (const secretName of new Set(entries.map((each) => each.secret))) {
+    const keptEntries = [...remainingTokens, ...placeholders].filter((each) => each.secret === secretName);
+    if (isList(secretName)) {
+      // The list is written back with only these entries.
+      await store.remove(secretName, keptEntries);
+    } else if (keptEntries[0]) {
+      // The secret held only this token, so all that it can keep is the placeholder.
+      const placeholder = keptEntries[0];
+      await store.put(secretName, `${placeholder.name}:${placeholder.hash} ${ownRulesOf(placeholder) ?? ''}`.trimEnd());
+    } else {
+      await store.remove(secretName, []);
+    }
+  }
+  // Drop this machine's copy of the token, if it has one.
+  store.forget?.(token.hash);
+}
+
+function reportRemoval(store: TokenStore, { token, placeholders }: Removal): void {
   report(`Removed from ${store.title}: the ${token.kind} token "${token.name}" (id ${idOf(token.hash)}).`);
   if (placeholders.length > 0)
     report(
@@ -150,6 +167,13 @@ function reportRemoval(store: TokenStore, token: Token, placeholders: Token[]): 
     report(
       `${token.name} can still send through its service binding, until you take it out of BINDING_APPS. Remove its bindings then, too.`,
     );
+}
+
+/** The Worker holds an app's waiting mails back if it has a daily limit, and only a placeholder is left of it. */
+function holdsMailsBack({ token, remainingTokens, placeholders }: Removal): boolean {
+  const isOnlyPlaceholderLeft =
+    placeholders.length > 0 && tokensOfSameName(token, remainingTokens).every(isPlaceholder);
+  return isOnlyPlaceholderLeft && !hasServiceBinding(token) && token.rules.includes('per_day=');
 }
 
 const tokensOfSameName = ({ kind, name }: Token, tokens: Token[]): Token[] =>

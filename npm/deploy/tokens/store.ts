@@ -1,5 +1,8 @@
 // What the commands `sealpost token add`, `list` and `remove` share: the place where tokens are stored, and the wait
 // for the Worker to apply a change.
+//
+// Start at the interface `TokenStore`, and `storeOf`, which chooses between its two implementations: `deployedStore`
+// and `localStore`, in the second half of the file.
 import { existsSync, mkdirSync, readFileSync, realpathSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -10,15 +13,9 @@ import { loadSecrets, loadTokens, tokensFolder } from '../../lib/secrets.mjs';
 import { PLACEHOLDER } from '../../lib/settings.mjs';
 import { devVariablesPath } from '../../lib/wrangler.mjs';
 import { Account } from '../account.ts';
-import {
-  deployedFilePath,
-  Environment,
-  findEnvironment,
-  loadEnvFiles,
-  readDeployedFile,
-  trimUrl,
-  writeDeployedFile,
-} from '../environment.ts';
+import { deployedFilePath, readDeployedFile, writeDeployedFile } from '../deployed-file.ts';
+import { Environment, findEnvironment, loadEnvFiles } from '../environment.ts';
+import { trimUrl } from '../url.ts';
 import { adminTokens, type JsonResponse, readHealth, reasonOf, requestJson, requestWithTokens } from '../worker.ts';
 import { type ErrorMessage, idOf, isList, type Listing, listingFrom, sha256, type Token } from './token.ts';
 
