@@ -258,9 +258,8 @@ pub async fn applied(database: &impl Database) -> Result<Vec<Applied>, DatabaseE
 
 /// Runs one statement as a read, without assuming that the schema exists.
 async fn read<T: FromRow>(database: &impl Database, statement: Statement) -> Result<Vec<T>, DatabaseError> {
-    let mut transaction = TransactionBuilder::without_schema_guard(Mode::Read, Repeat::Safe);
-    let rows = transaction.fetch(statement);
-    transaction.run(database).await?.all(&rows)
+    let transaction = TransactionBuilder::without_schema_guard(Mode::Read, Repeat::Safe);
+    transaction.query(database, statement).await?.decode()
 }
 
 /// Whether the migration is recorded. Fails with `OtherHistory` if it is recorded with a different script hash.

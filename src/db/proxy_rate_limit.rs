@@ -17,7 +17,6 @@ pub async fn take_slot(
     now: Millis,
     latest: Millis,
 ) -> Result<Option<Millis>, DatabaseError> {
-    let mut transaction = TransactionBuilder::write();
-    let slot = transaction.fetch(query!("emails/take_slot", bucket, ms = interval_ms, now, latest));
-    transaction.run(database).await?.first(&slot)
+    let slot = query!("emails/take_slot", bucket, ms = interval_ms, now, latest);
+    TransactionBuilder::write().query(database, slot).await?.first()
 }

@@ -37,12 +37,6 @@ pub async fn resubscribe(
     let [id, recipient_hash, family] = subscriber.arguments();
     let mut transaction = TransactionBuilder::repeatable_write();
     transaction.add(query!("subscriptions/resubscribe", id, recipient_hash, family, now));
-    let reason = transaction.fetch(query!(
-        "subscriptions/still_suppressed",
-        id,
-        recipient_hash,
-        family,
-        now
-    ));
-    transaction.run(database).await?.first(&reason)
+    let reason = query!("subscriptions/still_suppressed", id, recipient_hash, family, now);
+    transaction.query(database, reason).await?.first()
 }

@@ -72,6 +72,11 @@ impl Rows {
         }
         Ok(decoded)
     }
+
+    /// The first row as a value of `T`, if there is one.
+    pub(super) fn first<T: FromRow>(&self) -> Result<Option<T>, DatabaseError> {
+        Ok(self.decode()?.into_iter().next())
+    }
 }
 
 /// A member of a decoded struct: a single column, or a nested struct that is read from the same row.

@@ -116,6 +116,14 @@ impl TransactionBuilder {
         self.run(database).await.map(drop)
     }
 
+    /// Adds a last statement, sends the transaction, and returns that statement's rows.
+    ///
+    /// The caller decodes them. That keeps the Wasm small: this code is compiled once, and not for each type of row.
+    pub(super) async fn query(mut self, database: &impl Database, statement: Statement) -> Result<Rows, DatabaseError> {
+        let rows = self.fetch(statement);
+        self.run(database).await?.take(&rows)
+    }
+
     /// Makes it a dry run.
     pub(super) fn rolled_back(mut self) -> Self {
         self.transaction = self.transaction.as_dry_run();
@@ -136,7 +144,7 @@ impl Results {
 
     /// Its first row, if it has one.
     pub(super) fn first<T: FromRow>(&self, handle: &Handle<T>) -> Result<Option<T>, DatabaseError> {
-        Ok(self.all(handle)?.into_iter().next())
+        self.rows(handle.position)?.first()
     }
 
     /// The row of a statement that always returns one.
@@ -180,14 +188,10 @@ pub(super) async fn read_first<T: FromRow>(
     database: &impl Database,
     statement: Statement,
 ) -> Result<Option<T>, DatabaseError> {
-    Ok(read_rows(database, statement).await?.decode()?.into_iter().next())
+    read_rows(database, statement).await?.first()
 }
 
-/// Runs one statement as a read, and returns its rows undecoded. It is not generic over the row, which keeps the Wasm
-/// small: its code is compiled once, and not for each type of row.
+/// Runs one statement as a read, and returns its rows undecoded.
 pub(super) async fn read_rows(database: &impl Database, statement: Statement) -> Result<Rows, DatabaseError> {
-    let mut transaction = TransactionBuilder::read();
-    transaction.add(statement);
-    let Results(results) = transaction.run(database).await?;
-    results.into_iter().next().ok_or(DatabaseError::Shape)
+    TransactionBuilder::read().query(database, statement).await
 }

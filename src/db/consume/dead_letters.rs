@@ -20,6 +20,8 @@ pub async fn return_to_retry(
     // This kind declares that the database may refuse the transaction without harm: the mails then keep waiting.
     transaction.set_kind(TransactionKind::PreparesSending);
     transaction.add(query!("consume/return_to_retry", ids = &ids, now, next_attempt_at));
-    let existing_ids = transaction.fetch(query!("consume/known_ids", ids));
-    transaction.run(database).await?.all(&existing_ids)
+    transaction
+        .query(database, query!("consume/known_ids", ids))
+        .await?
+        .decode()
 }

@@ -33,6 +33,6 @@ pub async fn hand_over(
         transaction.add(query!("consume/accept", changes = json(&accepted), now));
         transaction.add(query!("consume/close_attempts", changes = json(&finished), now));
     }
-    let marked = transaction.fetch(query!("consume/hand_over", attempts = json(&attempts), token));
-    transaction.run(database).await?.all(&marked)
+    let marked = query!("consume/hand_over", attempts = json(&attempts), token);
+    transaction.query(database, marked).await?.decode()
 }

@@ -25,8 +25,7 @@ pub async fn start_health_checks(
     now: Millis,
     probe_ends: Millis,
 ) -> Result<Vec<HealthCheck>, DatabaseError> {
-    let mut transaction = TransactionBuilder::repeatable_write();
-    let checks = transaction.fetch(query!(
+    let checks = query!(
         "consume/start_health_checks",
         scopes = json(&providers.pause_scopes()),
         // The standby is a provider that is used only as the fallback.
@@ -34,6 +33,9 @@ pub async fn start_health_checks(
         token,
         now,
         probe_ends
-    ));
-    transaction.run(database).await?.all(&checks)
+    );
+    TransactionBuilder::repeatable_write()
+        .query(database, checks)
+        .await?
+        .decode()
 }

@@ -54,11 +54,9 @@ pub async fn ambiguous_mails(
         body_chars_max = SUMMARY_CHARS_MAX,
         rows_max = AMBIGUOUS_MAILS_MAX
     );
-    let mut transaction = TransactionBuilder::with_schema_guard(Mode::Read, Repeat::Safe);
-    let rows = transaction.fetch::<Row>(statement);
-    let results = transaction.run(database).await?;
-
-    let mails = results.all(&rows)?.into_iter().map(|mail| AmbiguousMail {
+    let transaction = TransactionBuilder::with_schema_guard(Mode::Read, Repeat::Safe);
+    let rows: Vec<Row> = transaction.query(database, statement).await?.decode()?;
+    let mails = rows.into_iter().map(|mail| AmbiguousMail {
         id: mail.stored.id.clone(),
         has_message_id: mail.has_message_id,
         status: mail.status,

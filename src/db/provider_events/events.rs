@@ -185,8 +185,7 @@ async fn store_list(
     if !details.is_empty() {
         transaction.add(query!("provider_events/keep_details", details = json(&details)));
     }
-    let result = transaction.fetch(result);
-    transaction.run(database).await?.all(&result)
+    transaction.query(database, result).await?.decode()
 }
 
 /// Recomputes the delivery result of the mails with unprocessed events. It also covers the mails of `event_ids`, for

@@ -210,14 +210,16 @@ pub async fn finish(
 ) -> Result<Vec<LookedUp>, DatabaseError> {
     let list = json(&findings);
     let mut transaction = TransactionBuilder::write();
-    transaction.add(query!("provider_events/found", findings = &list, now));
-    transaction.add(query!("provider_events/look_again", findings = &list));
-    transaction.add(query!(
-        "provider_events/give_slots_back",
-        provider = unused.provider,
-        taken_until = unused.taken_until,
-        used_until = unused.used_until
-    ));
+    transaction.add_all([
+        query!("provider_events/found", findings = &list, now),
+        query!("provider_events/look_again", findings = &list),
+        query!(
+            "provider_events/give_slots_back",
+            provider = unused.provider,
+            taken_until = unused.taken_until,
+            used_until = unused.used_until
+        ),
+    ]);
     let looked_up = transaction.fetch(query!("provider_events/looked_up", findings = &list));
     // Process the provider events that arrived while these mails' message ids were not known.
     transaction.add_all(match_early_events(&list, now));

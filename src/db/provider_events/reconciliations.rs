@@ -110,8 +110,8 @@ pub async fn accept(
         result = "accepted",
         day
     ));
-    let accepted = transaction.fetch(query!("provider_events/accept_missing", day));
-    transaction.run(database).await?.first(&accepted)
+    let accepted = query!("provider_events/accept_missing", day);
+    transaction.query(database, accepted).await?.first()
 }
 
 /// Lists the reconciliations, the newest day first.

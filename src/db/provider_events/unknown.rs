@@ -128,9 +128,11 @@ pub async fn record_not_sent(
 ) -> Result<VerdictResult, DatabaseError> {
     let mut transaction = while_unknown(id);
     transaction.guard(NO_PROOF, query!("provider_events/no_proof", id));
-    transaction.add(query!("provider_events/rule_out", id, now = by.now));
-    transaction.add(query!("provider_events/verdict_not_sent", id, now = by.now));
-    transaction.add(log_entry(by, "unknown_resolve", id, "not_sent"));
+    transaction.add_all([
+        query!("provider_events/rule_out", id, now = by.now),
+        query!("provider_events/verdict_not_sent", id, now = by.now),
+        log_entry(by, "unknown_resolve", id, "not_sent"),
+    ]);
     transaction
         .run(database)
         .await
@@ -166,13 +168,15 @@ pub async fn record_send_again(
     let mut transaction = while_unknown(id);
     transaction.guard(CONTENT_EXISTS, query!("provider_events/refuse_without_content", id));
     transaction.guard(NOT_CANCELED, query!("provider_events/not_canceled", id));
-    transaction.add(query!("provider_events/send_again", id, new_id, now = by.now, relay_at));
-    transaction.add(query!("provider_events/copy_content", id, new_id));
-    transaction.add(query!("provider_events/copy_recipients", id, new_id));
-    transaction.add(query!("operate/link_copy_to_secrets", id, new_id));
-    transaction.add(query!("provider_events/copy_attachments", id, new_id));
-    transaction.add(query!("provider_events/resolve", id, now = by.now));
-    transaction.add(log_entry(by, "unknown_resolve", id, "send_again"));
+    transaction.add_all([
+        query!("provider_events/send_again", id, new_id, now = by.now, relay_at),
+        query!("provider_events/copy_content", id, new_id),
+        query!("provider_events/copy_recipients", id, new_id),
+        query!("operate/link_copy_to_secrets", id, new_id),
+        query!("provider_events/copy_attachments", id, new_id),
+        query!("provider_events/resolve", id, now = by.now),
+        log_entry(by, "unknown_resolve", id, "send_again"),
+    ]);
     let resend = transaction.fetch(resend_of(id));
     match transaction.run(database).await {
         Ok(results) => Ok((VerdictResult::Done, Some(results.one(&resend)?))),

@@ -114,26 +114,28 @@ pub(super) fn prune_page(
         unmatched_bounces_until = now.get().saturating_sub(UNMATCHED_BOUNCE_KEPT_MS)
     ));
     prune_resolved_mails(transaction, cutoff);
-    transaction.add(query!(
-        "relay/prune_quarantine",
-        closed_until = cutoff,
-        rows_max = SMALL_ROWS_MAX
-    ));
-    transaction.add(query!(
-        "relay/prune_quarantined_bodies",
-        seen_until = cutoff,
-        rows_max = QUARANTINED_BODIES_MAX
-    ));
-    transaction.add(query!(
-        "relay/prune_operations",
-        given_until = now.get().saturating_sub(OPERATION_ID_KEPT_MS),
-        rows_max = SMALL_ROWS_MAX
-    ));
-    transaction.add(query!(
-        "relay/prune_refused_mails",
-        refused_until = cutoff,
-        rows_max = SMALL_ROWS_MAX
-    ));
+    transaction.add_all([
+        query!(
+            "relay/prune_quarantine",
+            closed_until = cutoff,
+            rows_max = SMALL_ROWS_MAX
+        ),
+        query!(
+            "relay/prune_quarantined_bodies",
+            seen_until = cutoff,
+            rows_max = QUARANTINED_BODIES_MAX
+        ),
+        query!(
+            "relay/prune_operations",
+            given_until = now.get().saturating_sub(OPERATION_ID_KEPT_MS),
+            rows_max = SMALL_ROWS_MAX
+        ),
+        query!(
+            "relay/prune_refused_mails",
+            refused_until = cutoff,
+            rows_max = SMALL_ROWS_MAX
+        ),
+    ]);
     let due = transaction.fetch(query!(
         "relay/next_to_prune",
         settled_until = cutoff,
@@ -145,14 +147,16 @@ pub(super) fn prune_page(
 /// Prunes the oldest finished mails, and returns a handle that counts them. Every statement selects the same mails,
 /// those not yet marked as pruned, so the one that marks them must come last.
 fn prune_mails(transaction: &mut TransactionBuilder, now: Millis, settled_until: Millis, rows_max: i64) -> Handle<()> {
-    transaction.add(query!("relay/prune_contents", settled_until, rows_max));
-    // "Secret links" are the rows through which a corrected mail finds the one-time codes of an earlier version.
-    transaction.add(query!("relay/prune_secret_links", settled_until, rows_max));
-    transaction.add(query!("relay/prune_attachments", settled_until, rows_max));
-    // The stored body of a batch request to the provider contains the mail too.
-    transaction.add(query!("relay/prune_in_requests", settled_until, rows_max));
-    transaction.add(query!("relay/prune_attempts", settled_until, rows_max));
-    transaction.add(query!("relay/prune_events", settled_until, rows_max));
+    transaction.add_all([
+        query!("relay/prune_contents", settled_until, rows_max),
+        // "Secret links" are the rows through which a corrected mail finds the one-time codes of an earlier version.
+        query!("relay/prune_secret_links", settled_until, rows_max),
+        query!("relay/prune_attachments", settled_until, rows_max),
+        // The stored body of a batch request to the provider contains the mail too.
+        query!("relay/prune_in_requests", settled_until, rows_max),
+        query!("relay/prune_attempts", settled_until, rows_max),
+        query!("relay/prune_events", settled_until, rows_max),
+    ]);
     transaction.fetch(query!("relay/mark_pruned", settled_until, rows_max, now))
 }
 
@@ -160,20 +164,24 @@ fn prune_mails(transaction: &mut TransactionBuilder, now: Millis, settled_until:
 /// never count as finished, so `prune_mails` misses them. As there, the statement that marks them must come last.
 fn prune_resolved_mails(transaction: &mut TransactionBuilder, settled_until: Millis) {
     let rows_max = FEW_MAILS;
-    transaction.add(query!("relay/prune_resolved_contents", settled_until, rows_max));
-    transaction.add(query!("relay/prune_resolved_attachments", settled_until, rows_max));
-    transaction.add(query!("relay/prune_resolved_secret_links", settled_until, rows_max));
-    transaction.add(query!("relay/mark_contents_gone", settled_until, rows_max));
+    transaction.add_all([
+        query!("relay/prune_resolved_contents", settled_until, rows_max),
+        query!("relay/prune_resolved_attachments", settled_until, rows_max),
+        query!("relay/prune_resolved_secret_links", settled_until, rows_max),
+        query!("relay/mark_contents_gone", settled_until, rows_max),
+    ]);
 }
 
 /// Advances the start of the event feed that apps read, and deletes the events and webhook deliveries before it.
 /// Deliveries that began within `FAILING_FOR` stay, because an alarm still counts them.
 fn prune_event_feed(transaction: &mut TransactionBuilder, now: Millis, settled_until: Millis) {
-    transaction.add(query!("relay/move_feed", settled_until, rows_max = FEED_ROWS_MAX));
-    transaction.add(query!("relay/prune_feed_events", rows_max = FEED_ROWS_MAX));
-    transaction.add(query!(
-        "relay/prune_deliveries",
-        tried_until = now.minus(FAILING_FOR),
-        rows_max = WEBHOOK_DELIVERIES_MAX
-    ));
+    transaction.add_all([
+        query!("relay/move_feed", settled_until, rows_max = FEED_ROWS_MAX),
+        query!("relay/prune_feed_events", rows_max = FEED_ROWS_MAX),
+        query!(
+            "relay/prune_deliveries",
+            tried_until = now.minus(FAILING_FOR),
+            rows_max = WEBHOOK_DELIVERIES_MAX
+        ),
+    ]);
 }
