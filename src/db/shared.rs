@@ -157,16 +157,9 @@ async fn run_all<T: Item, R: 'static>(
 /// Whether one caller's items may have caused the error, so that the others would succeed alone. If the database is
 /// down or overloaded, separate retries would only add load.
 const fn may_be_caused_by_one_caller(error: &DatabaseError) -> bool {
-    match error {
-        DatabaseError::Constraint { .. }
-        | DatabaseError::Failed { .. }
-        | DatabaseError::Full
-        | DatabaseError::Shape
-        | DatabaseError::Refused { status: 400 | 413 } => true,
-        DatabaseError::Busy
-        | DatabaseError::Refused { .. }
-        | DatabaseError::SchemaMismatch
-        | DatabaseError::Closed
-        | DatabaseError::Ambiguous => false,
-    }
+    error.is_statement_failure()
+        || matches!(
+            error,
+            DatabaseError::Full | DatabaseError::Shape | DatabaseError::Refused { status: 400 | 413 }
+        )
 }

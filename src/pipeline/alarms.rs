@@ -54,9 +54,8 @@ pub(crate) async fn post(world: &impl World, config: &Config, subrequests: &mut 
         world.log().write(Level::Warn, LogCode::AlarmsNotCarried, &fields);
         Posted::Failed
     };
-    if let Err(error) = record_post(world.database(), alarms, posted, world.now()).await {
-        world.log().warn(LogCode::DatabaseFailed, error.code());
-    }
+    let recorded = record_post(world.database(), alarms, posted, world.now()).await;
+    world.ok_or_warn(LogCode::DatabaseFailed, recorded);
 }
 
 /// Builds one JSON body that suits all receivers.

@@ -138,12 +138,10 @@ pub(crate) async fn sweep(world: &impl World, config: &Config, subrequests: &mut
 /// Deletes the unreferenced objects among `keys`, and returns false on an error. If `sweep_after` is given, the
 /// transaction that finds them also saves it as the sweep's position.
 async fn save_position_and_delete(world: &impl World, keys: &[String], sweep_after: Option<&str>) -> bool {
-    match unreferenced(world.database(), keys, sweep_after).await {
-        Ok(keys) => delete(world, &keys).await,
-        Err(error) => {
-            world.log().warn(LogCode::PruneFailed, error.code());
-            false
-        }
+    let found = unreferenced(world.database(), keys, sweep_after).await;
+    match world.ok_or_warn(LogCode::PruneFailed, found) {
+        Some(keys) => delete(world, &keys).await,
+        None => false,
     }
 }
 

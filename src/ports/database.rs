@@ -220,6 +220,12 @@ impl DatabaseError {
         }
     }
 
+    /// Whether the database rejected one of the statements. Repeating the transaction would fail again, but it might
+    /// succeed without the data that caused this.
+    pub const fn is_statement_failure(&self) -> bool {
+        matches!(self, Self::Constraint { .. } | Self::Failed { .. })
+    }
+
     /// The error code for an HTTP response.
     pub const fn refusal(&self) -> RefusalCode {
         match self {

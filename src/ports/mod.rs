@@ -252,6 +252,12 @@ pub trait World {
         self.clock().now()
     }
 
+    /// Returns the value of a transaction that the caller can do without. Its error is logged as a warning under
+    /// `code`.
+    fn ok_or_warn<T>(&self, code: LogCode, result: Result<T, database::DatabaseError>) -> Option<T> {
+        result.inspect_err(|error| self.log().warn(code, error.code())).ok()
+    }
+
     /// The additional features of the database, if it is a Durable Object.
     fn database_object(&self) -> Option<&dyn database::DatabaseObject> {
         None

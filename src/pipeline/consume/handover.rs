@@ -22,8 +22,8 @@ use crate::db::consume::change::Change;
 use crate::db::consume::hand_over::hand_over;
 use crate::mail::codes::LogCode;
 use crate::mail::time::Millis;
+use crate::ports::World;
 use crate::ports::handover::{Handover, RetryStage};
-use crate::ports::{Log as _, World};
 
 /// The last step needs at least the provider timeout divided by this. With less time for the server's reply, the mail
 /// would more likely end as `unknown` than as `sent`.
@@ -126,10 +126,9 @@ impl<W: World> Dialogue<'_, W> {
                 &group.attempts,
                 &group.finished,
             )
-            .await
-            .inspect_err(|error| world.log().warn(LogCode::OpenFailed, error.code()));
+            .await;
             // After a database error, no attempt may proceed.
-            *recorded = Some(result.unwrap_or_default());
+            *recorded = Some(world.ok_or_warn(LogCode::OpenFailed, result).unwrap_or_default());
         }
         recorded.as_ref().is_some_and(|ids| ids.contains(&claimed.attempt))
     }

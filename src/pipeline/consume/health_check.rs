@@ -25,7 +25,7 @@ use crate::mail::pause_changes::{NewPause, PauseChanges};
 use crate::mail::proof::frozen::Assembled;
 use crate::mail::providers::PAUSE_PREFIX;
 use crate::ports::database::DatabaseError;
-use crate::ports::{Clock as _, HEALTH_CHECK_PREFIX, Log as _, MailRequest, Mailer as _, World};
+use crate::ports::{Clock as _, HEALTH_CHECK_PREFIX, MailRequest, Mailer as _, World};
 use crate::provider;
 
 /// How many consecutive checks must pass to end a pause. One is too few, since a provider may fail only every other
@@ -43,10 +43,8 @@ const CHECK_INTERVAL: Duration = Duration::from_millis(1_100);
 ///
 /// Single providers are paused only if there is a fallback, so without one this does nothing.
 pub(in crate::pipeline) async fn check_paused_providers(world: &impl World, config: &Config) {
-    if config.providers.fallback.is_some()
-        && let Err(error) = check_all(world, config).await
-    {
-        world.log().warn(LogCode::DatabaseFailed, error.code());
+    if config.providers.fallback.is_some() {
+        world.ok_or_warn(LogCode::DatabaseFailed, check_all(world, config).await);
     }
 }
 

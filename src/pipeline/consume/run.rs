@@ -188,16 +188,10 @@ impl<'a, W: World> Run<'a, W> {
             batch_families: &self.config.batch_families(),
         };
         self.subrequests.take(REQUEST_COST);
-        match claim(self.world.database(), &request, self.config.send_settings()).await {
-            Ok(claimed) => {
-                lease.round_trip = self.world.now().since(now).min(ROUND_TRIP_LEAD_MAX);
-                Some((claimed, lease))
-            }
-            Err(error) => {
-                self.world.log().warn(LogCode::ClaimFailed, error.code());
-                None
-            }
-        }
+        let claimed = claim(self.world.database(), &request, self.config.send_settings()).await;
+        let claimed = self.world.ok_or_warn(LogCode::ClaimFailed, claimed)?;
+        lease.round_trip = self.world.now().since(now).min(ROUND_TRIP_LEAD_MAX);
+        Some((claimed, lease))
     }
 
     /// Sets a first outcome for every id from the state that the claim read.

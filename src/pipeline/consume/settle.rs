@@ -13,7 +13,6 @@ use crate::mail::providers::PAUSE_PREFIX;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::pipeline::alarms;
-use crate::ports::database::DatabaseError;
 use crate::ports::subrequests::REQUEST_COST;
 use crate::ports::{Field, Level, Log as _, World};
 use crate::provider;
@@ -64,8 +63,10 @@ impl<W: World> Run<'_, W> {
                 }
                 Err(error) => {
                     self.world.log().warn(LogCode::SettleFailed, error.code());
-                    let may_split =
-                        may_be_one_row(&error) && transactions < TRANSACTIONS_MAX && self.subrequests.has(REQUEST_COST);
+                    // Only a failed statement can be the fault of a single row.
+                    let may_split = error.is_statement_failure()
+                        && transactions < TRANSACTIONS_MAX
+                        && self.subrequests.has(REQUEST_COST);
                     if may_split && changes.len() > 1 && halvings < HALVINGS_MAX {
                         let rest = changes.split_off(changes.len().div_ceil(2));
                         stack.extend([rest, changes].map(|half| (half, halvings.saturating_add(1))));
@@ -175,18 +176,4 @@ pub(super) fn log_pauses(world: &impl World, pause_changes: &PauseChanges, settl
         log.write(Level::Info, LogCode::ProviderBack, &[provider]);
     }
     alarms::log(world, &settled.alarms);
-}
-
-/// Whether a single row could have caused this failure of the whole transaction.
-fn may_be_one_row(error: &DatabaseError) -> bool {
-    match error {
-        DatabaseError::Constraint { .. } | DatabaseError::Failed { .. } => true,
-        DatabaseError::Busy
-        | DatabaseError::Refused { .. }
-        | DatabaseError::Full
-        | DatabaseError::SchemaMismatch
-        | DatabaseError::Closed
-        | DatabaseError::Ambiguous
-        | DatabaseError::Shape => false,
-    }
 }

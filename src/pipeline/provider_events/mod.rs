@@ -208,17 +208,10 @@ async fn match_and_store(
             })
         }
         // The database refuses this very event, and would refuse it again.
-        Err(DatabaseError::Constraint { .. } | DatabaseError::Failed { .. } | DatabaseError::Shape) => {
+        Err(error) if error.is_statement_failure() || error == DatabaseError::Shape => {
             Ok(EventOutcome::Unreadable("receipt_refused"))
         }
-        Err(
-            error @ (DatabaseError::Busy
-            | DatabaseError::Refused { .. }
-            | DatabaseError::Full
-            | DatabaseError::SchemaMismatch
-            | DatabaseError::Closed
-            | DatabaseError::Ambiguous),
-        ) => Err(error),
+        Err(error) => Err(error),
     }
 }
 

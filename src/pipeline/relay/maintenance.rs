@@ -17,7 +17,7 @@ use crate::db::relay::tick::Cleanup;
 use crate::mail::codes::LogCode;
 use crate::mail::time::Millis;
 use crate::pipeline::look_up::{self, LookUpRequest};
-use crate::ports::database::{DatabaseError, SpaceReport};
+use crate::ports::database::SpaceReport;
 use crate::ports::subrequests::{LOOK_UP_COST, REQUEST_COST, Subrequests};
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
@@ -75,9 +75,7 @@ pub(super) async fn look_up_unknown_mail(
         Err(error) => Err(error.clone()),
     };
     subrequests.take(LOOK_UP_COST.saturating_add(calls_max));
-    if let Err(error) = looked_up {
-        world.log().warn(LogCode::LookUpFailed, error.code());
-    }
+    world.ok_or_warn(LogCode::LookUpFailed, looked_up);
 }
 
 /// Alternates between deleting and pruning until nothing is due. If one of the two fails, the other continues.
@@ -109,7 +107,6 @@ pub(super) async fn clean_up(
         Some(last_turn_at)
     };
 
-    let warn = |error: &DatabaseError| world.log().warn(LogCode::PruneFailed, error.code());
     // Deleting is optional. If no age is set for it, nothing in the loop would clear `deletes`, and it would never end.
     if config.timing.delete_after.is_none() {
         pending_work.deletes = false;
@@ -121,10 +118,8 @@ pub(super) async fn clean_up(
             let Some(now) = wait_for_turn().await else {
                 return;
             };
-            let has_more = delete_page(world.database(), now, age, mails_per_transaction)
-                .await
-                .inspect_err(warn);
-            pending_work.deletes = has_more.unwrap_or(false);
+            let has_more = delete_page(world.database(), now, age, mails_per_transaction).await;
+            pending_work.deletes = world.ok_or_warn(LogCode::PruneFailed, has_more).unwrap_or(false);
         }
         // `mails_to_prune` is how many mails the next transaction may prune, and `None` once none is left.
         if let Some(mails_max) = pending_work.mails_to_prune {
@@ -138,7 +133,7 @@ pub(super) async fn clean_up(
                 mails_max.min(mails_per_transaction),
             )
             .await;
-            pending_work.mails_to_prune = next.inspect_err(warn).unwrap_or(None);
+            pending_work.mails_to_prune = world.ok_or_warn(LogCode::PruneFailed, next).flatten();
         }
     }
 
@@ -150,7 +145,7 @@ pub(super) async fn clean_up(
             return;
         };
         let pruned = prune_early(world.database(), now, now.minus(age)).await;
-        let mails = pruned.inspect_err(warn).unwrap_or(0);
+        let mails = world.ok_or_warn(LogCode::PruneFailed, pruned).unwrap_or(0);
         if mails == 0 {
             return;
         }

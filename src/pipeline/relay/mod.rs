@@ -294,9 +294,9 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
         // End a backup that was started and abandoned, because its change tracking slows every write.
         if let Some(id) = &follow_up.abandoned_backup
             && subrequests.try_take(REQUEST_COST)
-            && let Err(error) = backup::read::end(world.database(), id, None).await
         {
-            world.log().warn(LogCode::DatabaseFailed, error.code());
+            let ended = backup::read::end(world.database(), id, None).await;
+            world.ok_or_warn(LogCode::DatabaseFailed, ended);
         }
         self.reconcile_or_link_log(follow_up, now).await;
     }
@@ -322,9 +322,8 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
                 Err(error) => world.log().warn(LogCode::DayNotReconciled, error.code()),
             }
         }
-        if let Err(error) = link_lines(world.database(), &follow_up.unlinked).await {
-            world.log().warn(LogCode::LogNotLinked, error.code());
-        }
+        let linked = link_lines(world.database(), &follow_up.unlinked).await;
+        world.ok_or_warn(LogCode::LogNotLinked, linked);
     }
 }
 

@@ -122,9 +122,7 @@ async fn settle(world: &impl World, token: &str, results: Vec<DeliveryResult>) -
         });
     }
     let settled = deliveries::settle(world.database(), token, &delivered, &postponed).await;
-    settled
-        .inspect_err(|error| world.log().warn(LogCode::DatabaseFailed, error.code()))
-        .is_ok()
+    world.ok_or_warn(LogCode::DatabaseFailed, settled).is_some()
 }
 
 fn log_failure(world: &impl World, outbox_id: &str, error: PostError, next_try: Option<Millis>) {

@@ -36,7 +36,7 @@ use crate::mail::time::Millis;
 use crate::pipeline::files::CONNECTIONS_MAX;
 use crate::ports::subrequests::{REQUEST_COST, REQUEST_WITH_RETRY_COST, Subrequests, WEBHOOK_END_COST};
 use crate::ports::webhook::PostError;
-use crate::ports::{Clock as _, Log as _, World, random_number};
+use crate::ports::{Clock as _, World, random_number};
 
 /// For how long a run starts new posts. The platform ends the invocation after 30 s.
 const RUN_TIME_MAX: Duration = Duration::from_secs(15);
@@ -74,9 +74,6 @@ struct OpenPost<'a> {
     response: LocalBoxFuture<'a, Result<(), PostError>>,
 }
 
-/// A database step has failed, and its error is logged.
-struct StepFailed;
-
 struct Run<'a, W> {
     world: &'a W,
     config: &'a Config,
@@ -92,8 +89,8 @@ struct Run<'a, W> {
     /// One for each endpoint of the settings.
     endpoint_states: Vec<EndpointState>,
     posts: Vec<OpenPost<'a>>,
-    /// The settle or lease that is running.
-    database_step: Option<LocalBoxFuture<'a, Result<Leased, StepFailed>>>,
+    /// The settle or lease that is running. It yields `None` if the database has failed.
+    database_step: Option<LocalBoxFuture<'a, Option<Leased>>>,
     /// Whether a database step has failed. The run then starts no successor.
     has_database_failed: bool,
     /// The results that are not stored yet.
@@ -259,10 +256,10 @@ impl<'a, W: World> Run<'a, W> {
         let (world, config, token, until) = (self.world, self.config, Rc::clone(&self.lease_token), self.leased_until);
         let step = async move {
             if !settle(world, &token, results).await {
-                return Err(StepFailed);
+                return None;
             }
             if endpoints.is_empty() {
-                return Ok(Leased::default());
+                return Some(Leased::default());
             }
             let request = LeaseRequest {
                 endpoints: &endpoints,
@@ -273,12 +270,8 @@ impl<'a, W: World> Run<'a, W> {
                 // before this time is older than `QUICK_TIME_MAX`, and a quick endpoint would have responded by now.
                 recent_lease_ends_from: until.minus(connections::QUICK_TIME_MAX),
             };
-            lease(world.database(), config, &request, world.now())
-                .await
-                .map_err(|error| {
-                    world.log().warn(LogCode::DatabaseFailed, error.code());
-                    StepFailed
-                })
+            let leased = lease(world.database(), config, &request, world.now()).await;
+            world.ok_or_warn(LogCode::DatabaseFailed, leased)
         };
         self.database_step = Some(step.boxed_local());
     }
@@ -333,9 +326,9 @@ impl<'a, W: World> Run<'a, W> {
     }
 
     /// Distributes the leased deliveries to their endpoints. After a database error, the run leases no more.
-    fn end_database_step(&mut self, leased: Result<Leased, StepFailed>) {
+    fn end_database_step(&mut self, leased: Option<Leased>) {
         self.database_step = None;
-        let Ok(leased) = leased else {
+        let Some(leased) = leased else {
             self.has_database_failed = true;
             for state in &mut self.endpoint_states {
                 state.has_more = false;
