@@ -10,12 +10,14 @@
 //!
 //! Nothing is queued from here. The relay, the job that runs every minute, queues the mails when they are due.
 
+use std::collections::BTreeMap;
+
 use crate::config::Config;
 use crate::db::consume::dead_letters::return_to_retry;
 use crate::mail::codes::LogCode;
 use crate::mail::time::backoff::backoff;
 use crate::pipeline::consume::{AckOrRetry, ReceivedMessage};
-use crate::pipeline::unreadable::Batch;
+use crate::pipeline::unreadable::{MessageOutcome, handle_batch};
 use crate::ports::{Field, Level, Log as _, World, random_number};
 
 /// Handles a batch of the dead-letter queue, and returns one decision for each message, in their order.
@@ -24,31 +26,25 @@ pub async fn consume_dead_letters(
     config: &Config,
     messages: &[ReceivedMessage],
 ) -> Vec<AckOrRetry> {
-    // Every message of the batch is retried, unless it is acknowledged below.
-    let mut batch = Batch::new("dead_letter_queue", messages);
-    let by_id = batch.read(world).await;
-    if by_id.is_empty() {
-        return batch.decisions;
-    }
-    let ids: Vec<&str> = by_id.keys().map(String::as_str).collect();
-    let now = world.now();
-    // Wait as long as after a first failed attempt.
-    let retry_at = now.plus(backoff(config.timing.backoff_base, 1, random_number(world.random())));
-    match return_to_retry(world.database(), &ids, now, retry_at).await {
-        Ok(existing_ids) => {
+    let reschedule = async |ids: &[&str]| {
+        let now = world.now();
+        // Wait as long as after a first failed attempt.
+        let retry_at = now.plus(backoff(config.timing.backoff_base, 1, random_number(world.random())));
+        let rescheduled = return_to_retry(world.database(), ids, now, retry_at).await;
+
+        let mut outcomes = BTreeMap::new();
+        if let Some(existing_ids) = world.ok_or_warn(LogCode::DeadLettersFailed, rescheduled) {
             let fields = [("rows", Field::count(existing_ids.len()))];
             world.log().write(Level::Warn, LogCode::DeliveriesUsedUp, &fields);
-            let mut orphans = Vec::new();
-            for (id, indexes) in by_id {
-                if existing_ids.contains(&id) {
-                    batch.decide(&indexes, AckOrRetry::Acknowledge);
-                } else {
-                    orphans.extend(indexes);
-                }
+            // Assume that every mail is missing, and then overwrite that for those that exist.
+            for &id in ids {
+                outcomes.insert(id.to_owned(), MessageOutcome::MailMissing);
             }
-            batch.quarantine_orphans(world, &orphans).await;
+            for id in existing_ids {
+                outcomes.insert(id, MessageOutcome::Decided(AckOrRetry::Acknowledge));
+            }
         }
-        Err(error) => world.log().warn(LogCode::DeadLettersFailed, error.code()),
-    }
-    batch.decisions
+        outcomes
+    };
+    handle_batch(world, "dead_letter_queue", messages, reschedule).await
 }

@@ -31,51 +31,73 @@ const ENTRY_BYTES: usize = 512;
 /// The size limit of one statement's argument. Without it, a batch of long bodies would be refused on every retry.
 const STATEMENT_BYTES_MAX: usize = crate::db::LIST_BYTES_MAX;
 
-/// The messages of one batch of a queue, and what becomes of each. A message is retried unless something else is decided.
-pub(super) struct Batch<'a> {
-    /// Which queue they came from: `queue` or `dead_letter_queue`.
+/// How the queue messages of one mail are to be handled.
+pub(super) enum MessageOutcome {
+    /// The mail's state is known, and its messages get this decision.
+    Decided(AckOrRetry),
+    /// The database has no such mail, so the messages are quarantined.
+    MailMissing,
+}
+
+/// Handles one batch of a queue whose messages each name a mail, and returns a decision for each message, in their
+/// order. `source` is the queue: `queue` or `dead_letter_queue`.
+///
+/// `process` gets the ids of the mails, each once, and is not called if there are none. The messages of a mail for
+/// which it returns no outcome are retried.
+pub(super) async fn handle_batch(
+    world: &impl World,
+    source: &'static str,
+    messages: &[ReceivedMessage],
+    process: impl AsyncFnOnce(&[&str]) -> BTreeMap<String, MessageOutcome>,
+) -> Vec<AckOrRetry> {
+    let retries = messages.iter().map(|message| redelivery_delay(message.attempts));
+    let mut batch = Batch {
+        source,
+        messages,
+        decisions: retries.collect(),
+    };
+
+    let mut indexes_by_id: BTreeMap<String, Vec<usize>> = BTreeMap::new();
+    let mut unreadable = Vec::new();
+    for (index, message) in messages.iter().enumerate() {
+        match Envelope::read(message.body.as_deref()) {
+            Ok(envelope) => indexes_by_id.entry(envelope.outbox_id).or_default().push(index),
+            Err(error) => unreadable.push((index, envelope_code(error))),
+        }
+    }
+    batch.quarantine(world, &unreadable).await;
+    if indexes_by_id.is_empty() {
+        return batch.decisions;
+    }
+
+    let outcomes = process(&Vec::from_iter(indexes_by_id.keys().map(String::as_str))).await;
+    let mut orphans = Vec::new();
+    for (id, indexes) in indexes_by_id {
+        for index in indexes {
+            match outcomes.get(&id) {
+                Some(MessageOutcome::Decided(decision)) => batch.decide(index, *decision),
+                Some(MessageOutcome::MailMissing) => orphans.push((index, "envelope_without_row")),
+                None => {}
+            }
+        }
+    }
+    batch.quarantine(world, &orphans).await;
+    batch.decisions
+}
+
+/// The messages of one batch of a queue, and what becomes of each.
+struct Batch<'a> {
     source: &'static str,
     messages: &'a [ReceivedMessage],
     /// One for each message, in the same order.
-    pub(super) decisions: Vec<AckOrRetry>,
+    decisions: Vec<AckOrRetry>,
 }
 
-impl<'a> Batch<'a> {
-    pub(super) fn new(source: &'static str, messages: &'a [ReceivedMessage]) -> Self {
-        let retries = messages.iter().map(|message| redelivery_delay(message.attempts));
-        Self {
-            source,
-            messages,
-            decisions: retries.collect(),
+impl Batch<'_> {
+    fn decide(&mut self, index: usize, decision: AckOrRetry) {
+        if let Some(place) = self.decisions.get_mut(index) {
+            *place = decision;
         }
-    }
-
-    pub(super) fn decide(&mut self, indexes: &[usize], decision: AckOrRetry) {
-        for index in indexes {
-            if let Some(place) = self.decisions.get_mut(*index) {
-                *place = decision;
-            }
-        }
-    }
-
-    /// Quarantines the messages that are not valid envelopes. Returns the indexes of the others, grouped by mail id.
-    pub(super) async fn read(&mut self, world: &impl World) -> BTreeMap<String, Vec<usize>> {
-        let mut by_id: BTreeMap<String, Vec<usize>> = BTreeMap::new();
-        let mut unreadable = Vec::new();
-        for (index, message) in self.messages.iter().enumerate() {
-            match Envelope::read(message.body.as_deref()) {
-                Ok(envelope) => by_id.entry(envelope.outbox_id).or_default().push(index),
-                Err(error) => unreadable.push((index, envelope_code(error))),
-            }
-        }
-        self.quarantine(world, &unreadable).await;
-        by_id
-    }
-
-    /// Quarantines the messages whose mail does not exist.
-    pub(super) async fn quarantine_orphans(&mut self, world: &impl World, indexes: &[usize]) {
-        let entries: Vec<_> = indexes.iter().map(|index| (*index, "envelope_without_row")).collect();
-        self.quarantine(world, &entries).await;
     }
 
     /// Stores and acknowledges messages. Each entry is a message's index and the reason for its quarantine.
@@ -109,7 +131,7 @@ impl<'a> Batch<'a> {
         }
         if !inputs.is_empty() && store(world, &inputs).await.is_ok() {
             for &(index, _) in entries {
-                self.decide(&[index], AckOrRetry::Acknowledge);
+                self.decide(index, AckOrRetry::Acknowledge);
             }
         }
     }

@@ -9,6 +9,15 @@ use crate::db::consume::mail_states::MailState;
 use crate::mail::status;
 use crate::mail::time::Millis;
 
+/// A message that a queue has handed to the Worker.
+#[derive(Clone, Debug)]
+pub struct ReceivedMessage {
+    /// Its body; `None` if it could not be read.
+    pub body: Option<String>,
+    /// How often the queue has handed it over, this time included.
+    pub attempts: u32,
+}
+
 /// The consumer's decision about one queue message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AckOrRetry {

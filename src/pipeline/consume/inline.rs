@@ -7,10 +7,11 @@
 use core::time::Duration;
 
 use super::ack_or_retry::AckOrRetry;
-use super::run::{ClaimKind, MessageOutcome, Run};
+use super::run::{ClaimKind, Run};
 use crate::config::Config;
 use crate::db::publish::{InlineSend, MailToPublish};
 use crate::pipeline::inline_send::CLAIM_TIME_MAX;
+use crate::pipeline::unreadable::MessageOutcome;
 use crate::ports::World;
 use crate::ports::subrequests::INTAKE_COST;
 

@@ -41,7 +41,6 @@ mod handover;
 mod health_check;
 mod inline;
 mod next_state;
-mod queue_batch;
 mod refused_recipients;
 mod render;
 mod request;
@@ -52,7 +51,7 @@ mod send_or_wait;
 mod settle;
 mod slots;
 
-pub use ack_or_retry::{AckOrRetry, redelivery_delay};
+pub use ack_or_retry::{AckOrRetry, ReceivedMessage, redelivery_delay};
 pub(super) use health_check::check_paused_providers;
 pub(super) use inline::send_inline;
-pub use queue_batch::{ReceivedMessage, consume};
+pub use run::consume;

@@ -11,7 +11,7 @@
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::ack_or_retry::{self, AckOrRetry};
+use super::ack_or_retry::{self, AckOrRetry, ReceivedMessage};
 use crate::config::Config;
 use crate::config::timing::BATCH_MAX;
 use crate::db::consume::claim::{ClaimRequest, Claimed, claim};
@@ -20,6 +20,7 @@ use crate::mail::codes::LogCode;
 use crate::mail::id::claim_token;
 use crate::mail::status;
 use crate::mail::time::Millis;
+use crate::pipeline::unreadable::{MessageOutcome, handle_batch};
 use crate::ports::subrequests::{CONSUMER_COST, POISON_MESSAGE_COST, REQUEST_COST, Subrequests};
 use crate::ports::{Level, Log as _, World};
 use crate::provider::{self, Provider};
@@ -37,12 +38,15 @@ const SUBREQUESTS_KEPT_BACK: usize = 2;
 /// transaction has to finish before the call can start.
 const ROUND_TRIP_LEAD_MAX: Duration = Duration::from_millis(500);
 
-/// How the queue messages of one mail are to be handled.
-pub(super) enum MessageOutcome {
-    /// The mail's state is known, and its messages get this decision.
-    Decided(AckOrRetry),
-    /// The database has no such mail, so the messages are quarantined.
-    MailMissing,
+/// Handles a batch of the main queue, and returns one decision for each message, in their order. It never fails: a
+/// message whose work cannot be done is retried.
+pub async fn consume(world: &impl World, config: &Config, messages: &[ReceivedMessage]) -> Vec<AckOrRetry> {
+    let send = async |ids: &[&str]| {
+        let mut run = Run::new(world, config, config.timing.subrequests());
+        run.process(ids).await;
+        run.outcomes
+    };
+    handle_batch(world, "queue", messages, send).await
 }
 
 /// Which of the mails that are due a claim takes.
@@ -120,7 +124,7 @@ impl<'a, W: World> Run<'a, W> {
     /// 2. The poison messages, one at a time, up to `POISON_MESSAGES_MAX` and while the subrequests last.
     ///
     /// If the first claim fails, the mails get no outcome, and the queue delivers their messages again.
-    pub(super) async fn process(&mut self, ids: &[&str]) {
+    async fn process(&mut self, ids: &[&str]) {
         let Some((claimed, lease)) = self.claim(ids, ClaimKind::AllDue).await else {
             return;
         };
