@@ -7,54 +7,38 @@
 use serde::Serialize;
 
 use super::events::match_early_events;
-use crate::config::Timing;
+use crate::config::Config;
 use crate::db::operate::operator_log::{Attribution, log_entry};
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::stored_mail::StoredMail;
-use crate::db::transaction::{TransactionBuilder, read_all};
+use crate::db::transaction::{TransactionBuilder, read_first};
 use crate::mail::status::Status;
 use crate::mail::time::{Millis, whole_ms};
 use crate::ports::database::{Database, DatabaseError};
+use crate::provider::resend;
 
-/// The ids of the unknown mails that are due for a look-up, oldest first. Those that were never looked up come first,
+/// The id of the next unknown mail that is due for a look-up. Those that were never looked up come first,
 /// and those that were looked up `look_ups_max` times are left out.
 pub async fn due(
     database: &impl Database,
     now: Millis,
-    limit: u32,
     look_ups_max: u32,
     providers: &[&str],
-) -> Result<Vec<String>, DatabaseError> {
+) -> Result<Option<String>, DatabaseError> {
     let statement = query!(
         "provider_events/look_up_due",
         now,
-        rows_max = limit,
+        rows_max = 1_u32,
         look_ups_max,
         providers = json(&providers)
     );
-    read_all(database, statement).await
+    read_first(database, statement).await
 }
 
 /// The provider's list is read backwards in time, so a search starts at a *cursor*: a mail of ours that was sent
 /// slightly later. This many finished mails are examined to find one that was sent.
 const CURSOR_ROWS_MAX: i64 = 100;
-
-/// The parameters of `begin`.
-pub struct BeginRequest<'a> {
-    /// The ids of the mails, without duplicates.
-    pub ids: &'a [&'a str],
-    /// Whether to skip mails whose look-up is no longer due, because another Worker has started it.
-    pub due_only: bool,
-    /// Now.
-    pub now: Millis,
-    /// When the mails are due again if this look-up never finishes.
-    pub look_up_at: Millis,
-    /// The maximum number of API calls for one mail.
-    pub calls_max: u32,
-    /// The time between two calls under the rate limit, in ms; 0 without a limit.
-    pub call_interval_ms: i64,
-}
 
 /// An `unknown` mail, as far as a look-up needs it.
 #[derive_with(row)]
@@ -88,8 +72,10 @@ pub struct UnknownMail {
 pub struct LookUpPlan {
     /// The rows that are still unknown, in the order of their slots.
     pub mails: Vec<UnknownMail>,
-    /// The time of the first slot (Unix ms). `calls_max` consecutive slots are reserved for each mail.
+    /// The time of the first slot (Unix ms).
     first_slot_at: i64,
+    /// The number of consecutive slots: `calls_max` for each mail.
+    slots: u32,
     /// The time between two slots, in ms.
     interval_ms: i64,
     /// False if no slots were reserved, because the first was too far in the future.
@@ -104,22 +90,23 @@ impl LookUpPlan {
     }
 }
 
-/// Reads the mails to look up, and reserves slots of the rate limit, which look-ups share with sending.
+/// Reads the mails to look up, and reserves `calls_max` slots for each in the rate limit, which look-ups share with
+/// sending. `ids` must have no duplicates. With `due_only`, a mail is skipped if its look-up is no longer due, because
+/// another Worker has started it.
 ///
 /// Not retried if the database's response is lost. No call is made then, and the mails are due again at `look_up_at`.
 pub async fn begin(
     database: &impl Database,
-    timing: &Timing,
-    request: &BeginRequest<'_>,
+    config: &Config,
+    ids: &[&str],
+    due_only: bool,
+    calls_max: u32,
+    now: Millis,
+    look_up_at: Millis,
 ) -> Result<LookUpPlan, DatabaseError> {
-    let BeginRequest {
-        ids,
-        due_only,
-        now,
-        look_up_at,
-        calls_max,
-        call_interval_ms: interval_ms,
-    } = *request;
+    let timing = &config.timing;
+    // Only Resend offers look-ups, so its rate limit applies.
+    let interval_ms = config.timing_of(resend::NAME).call_interval_ms();
     let ids = json(&ids);
     let wait_ms_max = whole_ms(timing.rate_limit_wait);
     let mut transaction = TransactionBuilder::write();
@@ -155,8 +142,10 @@ pub async fn begin(
     let first_slot_at = results.one(&first_slot)?;
     // `take_look_up_slots.sql` reserves nothing if the wait is too long. `has_slots` repeats its condition.
     let wait = first_slot_at.saturating_sub(now.get());
+    let mails = results.all(&mails)?;
     Ok(LookUpPlan {
-        mails: results.all(&mails)?,
+        slots: calls_max.saturating_mul(az::saturating_cast(mails.len())),
+        mails,
         first_slot_at,
         interval_ms,
         has_slots: wait <= wait_ms_max,
@@ -176,16 +165,6 @@ pub struct Finding {
     pub look_up_at: i64,
 }
 
-/// Reserved slots that were not used, and are released.
-pub struct UnusedSlots<'a> {
-    /// The provider.
-    pub provider: &'a str,
-    /// The end of the reserved slots (Unix ms).
-    pub taken_until: i64,
-    /// The end of the used slots (Unix ms).
-    pub used_until: i64,
-}
-
 /// A mail's state after a look-up.
 #[derive_with(row)]
 pub struct LookedUp {
@@ -198,26 +177,37 @@ pub struct LookedUp {
 }
 
 /// Writes the findings: a mail that was found becomes `sent`, and the others get the time of their next look-up.
-/// `by` is the operator who asked and the result, for the operator log.
+/// The slots of the `plan` after the `calls_made` are released. `by` is the operator who asked and the result,
+/// for the operator log.
 ///
 /// Not retried if the database's response is lost, because the whole look-up can be repeated.
 pub async fn finish(
     database: &impl Database,
     now: Millis,
     findings: &[Finding],
-    unused: &UnusedSlots<'_>,
+    plan: &LookUpPlan,
+    calls_made: u32,
     by: Option<(&Attribution<'_>, &'static str)>,
 ) -> Result<Vec<LookedUp>, DatabaseError> {
     let list = json(&findings);
+    let provider = plan.mails.first().and_then(|mail| mail.provider.as_deref());
+    // The slots are freed only if the last reservation still ends at `taken_until`, which shows that nobody has
+    // reserved later ones. If this look-up got no slots, `i64::MIN` makes the statement free nothing.
+    let taken_until = if plan.has_slots {
+        plan.slot_after(plan.slots)
+    } else {
+        i64::MIN
+    };
+
     let mut transaction = TransactionBuilder::write();
     transaction.add_all([
         query!("provider_events/found", findings = &list, now),
         query!("provider_events/look_again", findings = &list),
         query!(
             "provider_events/give_slots_back",
-            provider = unused.provider,
-            taken_until = unused.taken_until,
-            used_until = unused.used_until
+            provider = provider.unwrap_or_default(),
+            taken_until,
+            used_until = plan.slot_after(calls_made)
         ),
     ]);
     let looked_up = transaction.fetch(query!("provider_events/looked_up", findings = &list));

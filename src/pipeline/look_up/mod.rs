@@ -17,10 +17,10 @@ mod search;
 
 use core::time::Duration;
 
-use self::search::{Search, SearchEnd, SearchResult, SearchStop};
+use self::search::{Miss, Search, SearchResult};
 use crate::config::Config;
 use crate::db::operate::operator_log::Attribution;
-use crate::db::provider_events::look_up::{BeginRequest, Finding, LookedUp, begin, finish};
+use crate::db::provider_events::look_up::{Finding, LookedUp, begin, finish};
 use crate::mail::codes::LogCode;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
@@ -133,16 +133,17 @@ pub async fn look_up(
 ) -> Result<Vec<LookUpReport>, DatabaseError> {
     let now = world.now();
     let is_by_relay = request.attribution.is_none();
-    let begin_request = BeginRequest {
+    let retry_at = now.plus(RETRY_WAIT_BASE);
+    let plan = begin(
+        world.database(),
+        config,
         ids,
-        due_only: is_by_relay,
+        is_by_relay,
+        request.calls_max,
         now,
-        look_up_at: now.plus(RETRY_WAIT_BASE),
-        calls_max: request.calls_max,
-        // Only Resend offers look-ups, so its rate limit applies.
-        call_interval_ms: config.timing_of(crate::provider::resend::NAME).call_interval_ms(),
-    };
-    let plan = begin(world.database(), &config.timing, &begin_request).await?;
+        retry_at,
+    )
+    .await?;
     if plan.mails.is_empty() {
         return Ok(Vec::new());
     }
@@ -156,7 +157,7 @@ pub async fn look_up(
     // An operator looks up one mail at a time, and its result goes into the operator log.
     let logged_code = searched.first().map_or("not_now", SearchResult::operator_log_code);
     let attribution = request.attribution.map(|attribution| (attribution, logged_code));
-    let rows = finish(world.database(), now, &row_updates, &search.unused_slots(), attribution).await?;
+    let rows = finish(world.database(), now, &row_updates, &plan, search.calls, attribution).await?;
     let reports = Vec::from_iter(searched.iter().map(|result| result.report(&rows)));
     for report in &reports {
         log_report(world, report);
@@ -173,65 +174,45 @@ fn log_report(world: &impl World, report: &LookUpReport) {
         ("candidates", Field::count(report.candidates)),
     ];
     log.write(Level::Info, LogCode::LookedUp, &fields);
-    match report.conclusion {
-        LookUpResult::RestrictedKey => log.about_mail(Level::Warn, LogCode::LookUpRefused, id),
-        LookUpResult::MessageIdConflict => log.about_mail(Level::Alarm, LogCode::MessageIdConflict, id),
-        LookUpResult::Sent
-        | LookUpResult::NotFound
-        | LookUpResult::NotConclusive
-        | LookUpResult::NotOffered
-        | LookUpResult::NotNow => {}
+    if report.conclusion == LookUpResult::RestrictedKey {
+        log.about_mail(Level::Warn, LogCode::LookUpRefused, id);
+    } else if report.conclusion == LookUpResult::MessageIdConflict {
+        log.about_mail(Level::Alarm, LogCode::MessageIdConflict, id);
     }
 }
 
 impl SearchResult<'_> {
     /// The result for the operator log. It is chosen before step 3 shows whether a found mail can become `sent`.
     const fn operator_log_code(&self) -> &'static str {
-        match &self.end {
-            SearchEnd::Found(_) => "found",
-            SearchEnd::NotFound | SearchEnd::Incomplete | SearchEnd::Stopped(_) => self.conclusion_if_not_sent().code(),
+        match self.found {
+            Ok(_) => "found",
+            Err(_) => self.conclusion_if_not_sent().code(),
         }
     }
 
     /// The result for a mail whose row has not become `sent`.
     const fn conclusion_if_not_sent(&self) -> LookUpResult {
-        match &self.end {
+        match self.found {
             // A mail that was found becomes `sent`, unless another mail has its message id.
-            SearchEnd::Found(_) => LookUpResult::MessageIdConflict,
-            SearchEnd::NotFound => LookUpResult::NotFound,
-            SearchEnd::Incomplete | SearchEnd::Stopped(SearchStop::OutOfCallsOrTime) => LookUpResult::NotConclusive,
-            SearchEnd::Stopped(SearchStop::Restricted) => LookUpResult::RestrictedKey,
-            SearchEnd::Stopped(SearchStop::NotOffered) => LookUpResult::NotOffered,
-            SearchEnd::Stopped(SearchStop::Throttled(_) | SearchStop::NoResponse | SearchStop::NoSlot) => {
-                LookUpResult::NotNow
-            }
-        }
-    }
-
-    /// The provider's id of the mail, if the search found it.
-    fn message_id(&self) -> Option<String> {
-        if let SearchEnd::Found(id) = &self.end {
-            Some(id.clone())
-        } else {
-            None
+            Ok(_) => LookUpResult::MessageIdConflict,
+            Err(Miss::NotListed) => LookUpResult::NotFound,
+            Err(Miss::Incomplete | Miss::OutOfCallsOrTime) => LookUpResult::NotConclusive,
+            Err(Miss::Restricted) => LookUpResult::RestrictedKey,
+            Err(Miss::NotOffered) => LookUpResult::NotOffered,
+            Err(Miss::Throttled(_) | Miss::NoResponse | Miss::NoSlot) => LookUpResult::NotNow,
         }
     }
 
     /// The wait before the next look-up, if the search had no fair chance: it made no call, or a missing permission or
     /// a rate limit cut it short. `None` for any other search, even one whose calls got no response.
     fn wait_if_cut_short(&self) -> Option<Duration> {
-        match self.end {
-            SearchEnd::Stopped(SearchStop::OutOfCallsOrTime) if self.calls == 0 => Some(RETRY_WAIT_BASE),
+        match self.found.as_ref().err()? {
+            Miss::OutOfCallsOrTime if self.calls == 0 => Some(RETRY_WAIT_BASE),
             // Too little is stored about the mail to search for it, and that will hardly change soon.
-            SearchEnd::Incomplete if self.calls == 0 => Some(RETRY_WAIT_CAP),
-            SearchEnd::Stopped(SearchStop::Throttled(wait)) => Some(wait),
-            SearchEnd::Stopped(SearchStop::Restricted | SearchStop::NotOffered | SearchStop::NoSlot) => {
-                Some(RETRY_WAIT_BASE)
-            }
-            SearchEnd::Found(_)
-            | SearchEnd::NotFound
-            | SearchEnd::Incomplete
-            | SearchEnd::Stopped(SearchStop::NoResponse | SearchStop::OutOfCallsOrTime) => None,
+            Miss::Incomplete if self.calls == 0 => Some(RETRY_WAIT_CAP),
+            Miss::Throttled(wait) => Some(*wait),
+            Miss::Restricted | Miss::NotOffered | Miss::NoSlot => Some(RETRY_WAIT_BASE),
+            Miss::NotListed | Miss::Incomplete | Miss::NoResponse | Miss::OutOfCallsOrTime => None,
         }
     }
 
@@ -246,7 +227,7 @@ impl SearchResult<'_> {
         let backoff = doubled(RETRY_WAIT_BASE, self.mail.look_ups, RETRY_WAIT_CAP);
         Finding {
             id: self.mail.id.clone(),
-            message_id: self.message_id(),
+            message_id: self.found.clone().ok(),
             look_ups,
             look_up_at: if look_ups < LOOK_UPS_MAX {
                 now.plus(wait.unwrap_or(backoff)).get()
@@ -261,7 +242,7 @@ impl SearchResult<'_> {
         let id = self.mail.id.clone();
         let (conclusion, message_id) = match rows.iter().find(|row| row.id == id && row.status == Status::Sent) {
             Some(sent) => (LookUpResult::Sent, sent.provider_message_id.clone()),
-            None => (self.conclusion_if_not_sent(), self.message_id()),
+            None => (self.conclusion_if_not_sent(), self.found.clone().ok()),
         };
         LookUpReport {
             id,

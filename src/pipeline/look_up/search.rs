@@ -11,7 +11,7 @@
 use core::time::Duration;
 
 use crate::config::Config;
-use crate::db::provider_events::look_up::{LookUpPlan, UnknownMail, UnusedSlots};
+use crate::db::provider_events::look_up::{LookUpPlan, UnknownMail};
 use crate::mail::id::is_provider_message_id;
 use crate::mail::time::Millis;
 use crate::pipeline::view::MailView;
@@ -28,9 +28,13 @@ const CANDIDATES_MAX: usize = 10;
 /// The most stored message ids of a mail that are fetched directly. Any others can still be found in the list.
 const STORED_IDS_MAX: usize = 3;
 
-/// Why a search stopped before it had a result.
+/// Why a search did not find its mail.
 #[derive(Clone, Copy)]
-pub(super) enum SearchStop {
+pub(super) enum Miss {
+    /// Every record that could be the mail was ruled out.
+    NotListed,
+    /// Some records could not be checked.
+    Incomplete,
     /// The API key lacks permission to read mails.
     Restricted,
     /// The provider has no API for look-ups.
@@ -45,20 +49,11 @@ pub(super) enum SearchStop {
     OutOfCallsOrTime,
 }
 
-/// How the search for one mail ended.
-pub(super) enum SearchEnd {
-    /// The provider has the mail under this message id.
-    Found(String),
-    NotFound,
-    /// The mail was not found, but some records could not be checked.
-    Incomplete,
-    Stopped(SearchStop),
-}
-
 /// How the search for one mail ended, and how much it read.
 pub(super) struct SearchResult<'a> {
     pub(super) mail: &'a UnknownMail,
-    pub(super) end: SearchEnd,
+    /// The provider's id of the mail, or why it was not found.
+    pub(super) found: Result<String, Miss>,
     pub(super) pages: usize,
     /// Records that were fetched in full, including those of stored message ids.
     pub(super) candidates: usize,
@@ -125,12 +120,12 @@ pub(super) struct Search<'a, W> {
     config: &'a Config,
     plan: &'a LookUpPlan,
     /// Calls that were made; each took a slot.
-    calls: u32,
+    pub(super) calls: u32,
     /// The calls that may be made for the mails so far, the current one included.
     calls_granted: u32,
     ends_at: Millis,
     /// Why no further call may be made, for any mail.
-    stopped: Option<SearchStop>,
+    stopped: Option<Miss>,
 }
 
 impl<'a, W: World> Search<'a, W> {
@@ -143,24 +138,7 @@ impl<'a, W: World> Search<'a, W> {
             calls: 0,
             calls_granted: 0,
             ends_at,
-            stopped: if plan.has_slots { None } else { Some(SearchStop::NoSlot) },
-        }
-    }
-
-    /// The reserved slots that the search has not used.
-    pub(super) fn unused_slots(&self) -> UnusedSlots<'a> {
-        let plan = self.plan;
-        let provider = plan.mails.first().and_then(|mail| mail.provider.as_deref());
-        UnusedSlots {
-            provider: provider.unwrap_or_default(),
-            // The database frees the slots only if its last reservation still ends at `taken_until`, which shows that
-            // nobody has reserved later ones. If this search got no slots, `i64::MIN` makes it free nothing.
-            taken_until: if plan.has_slots {
-                plan.slot_after(self.calls_granted)
-            } else {
-                i64::MIN
-            },
-            used_until: plan.slot_after(self.calls),
+            stopped: if plan.has_slots { None } else { Some(Miss::NoSlot) },
         }
     }
 
@@ -169,15 +147,14 @@ impl<'a, W: World> Search<'a, W> {
         self.calls_granted = self.calls_granted.saturating_add(calls_max);
         let mut progress = SearchResult {
             mail,
-            end: SearchEnd::NotFound,
+            found: Err(Miss::Incomplete),
             pages: 0,
             candidates: 0,
             calls: 0,
             has_unchecked_records: false,
         };
         let calls_before = self.calls;
-        let end = self.search_ids_then_list(&mut progress).await;
-        progress.end = end.unwrap_or_else(SearchEnd::Stopped);
+        progress.found = self.search_ids_then_list(&mut progress).await;
         progress.calls = self.calls.saturating_sub(calls_before);
         progress
     }
@@ -186,15 +163,15 @@ impl<'a, W: World> Search<'a, W> {
     ///
     /// A record that cannot be read makes the result incomplete, but does not end the search: otherwise it would hide
     /// our mail for ever.
-    async fn search_ids_then_list(&mut self, progress: &mut SearchResult<'_>) -> Result<SearchEnd, SearchStop> {
+    async fn search_ids_then_list(&mut self, progress: &mut SearchResult<'_>) -> Result<String, Miss> {
         let name = progress.mail.provider.as_deref().unwrap_or(self.config.providers.usual);
-        let provider = provider_with_look_ups(name).ok_or(SearchStop::NotOffered)?;
+        let provider = provider_with_look_ups(name).ok_or(Miss::NotOffered)?;
         let mut stored_ids: Vec<String> = serde_json::from_str(&progress.mail.message_ids).unwrap_or_default();
         stored_ids.retain(|id| is_provider_message_id(id));
         stored_ids.truncate(STORED_IDS_MAX);
         for id in &stored_ids {
             if self.is_our_mail(provider, id, progress).await? {
-                return Ok(SearchEnd::Found(id.clone()));
+                return Ok(id.clone());
             }
         }
         self.search_list(provider, &stored_ids, progress).await
@@ -202,8 +179,8 @@ impl<'a, W: World> Search<'a, W> {
 
     /// Pages backwards through the provider's list, skipping `stored_ids`, which have been checked. The result is:
     ///
-    /// - `Found` as soon as a candidate proves to be our mail.
-    /// - `NotFound` if every candidate was ruled out, back to the mail's first attempt or to the end of the list.
+    /// - Its message id as soon as a candidate proves to be our mail.
+    /// - `NotListed` if every candidate was ruled out, back to the mail's first attempt or to the end of the list.
     /// - `Incomplete` if the mail may have been missed: too little is known to recognise it, a record was unreadable,
     ///   or the limit on pages, candidates or calls was reached.
     async fn search_list(
@@ -211,10 +188,8 @@ impl<'a, W: World> Search<'a, W> {
         provider: &'static dyn Provider,
         stored_ids: &[String],
         progress: &mut SearchResult<'_>,
-    ) -> Result<SearchEnd, SearchStop> {
-        let Some(criteria) = SearchCriteria::of(progress.mail, provider, self.config) else {
-            return Ok(SearchEnd::Incomplete);
-        };
+    ) -> Result<String, Miss> {
+        let criteria = SearchCriteria::of(progress.mail, provider, self.config).ok_or(Miss::Incomplete)?;
         let mut fetched_ids: Vec<String> = Vec::new();
         // The cursor is the id of a mail that we sent soon after this one, and lets the search skip all newer mails.
         let mut after = progress.mail.cursor.clone().filter(|id| is_provider_message_id(id));
@@ -229,7 +204,7 @@ impl<'a, W: World> Search<'a, W> {
                 after = None;
                 continue;
             }
-            let page = page.ok_or(SearchStop::NoResponse)?;
+            let page = page.ok_or(Miss::NoResponse)?;
             progress.pages += 1;
             progress.has_unchecked_records |= page.unreadable > 0;
 
@@ -243,7 +218,7 @@ impl<'a, W: World> Search<'a, W> {
                 }
                 fetched_ids.push(id.to_owned());
                 if self.is_our_mail(provider, id, progress).await? {
-                    return Ok(SearchEnd::Found(id.to_owned()));
+                    return Ok(id.to_owned());
                 }
             }
 
@@ -252,16 +227,16 @@ impl<'a, W: World> Search<'a, W> {
                 .and_then(|mail| mail.created_at)
                 .is_some_and(|at| at < criteria.from);
             if has_covered_period || !page.has_more {
-                return Ok(if progress.has_unchecked_records {
-                    SearchEnd::Incomplete
+                return Err(if progress.has_unchecked_records {
+                    Miss::Incomplete
                 } else {
-                    SearchEnd::NotFound
+                    Miss::NotListed
                 });
             }
             let Some(oldest) = oldest else { break };
             after = Some(oldest.id.clone());
         }
-        Ok(SearchEnd::Incomplete)
+        Err(Miss::Incomplete)
     }
 
     /// Fetches a full record, and returns whether its tags or its Message-ID prove that it is our mail.
@@ -270,7 +245,7 @@ impl<'a, W: World> Search<'a, W> {
         provider: &'static dyn Provider,
         id: &str,
         progress: &mut SearchResult<'_>,
-    ) -> Result<bool, SearchStop> {
+    ) -> Result<bool, Miss> {
         progress.candidates += 1;
         let is_ours = match self.call(provider, LookUp::Mail(id), Provider::parse_record).await? {
             Some(record) if record.id == id => record.is_of(&progress.mail.id, &self.config.sender.environment),
@@ -291,7 +266,7 @@ impl<'a, W: World> Search<'a, W> {
         provider: &'static dyn Provider,
         query: LookUp<'_>,
         parse: fn(&'static dyn Provider, &CallResult, Millis) -> LookUpResult<T>,
-    ) -> Result<Option<T>, SearchStop> {
+    ) -> Result<Option<T>, Miss> {
         if let Some(stop) = self.stopped {
             return Err(stop);
         }
@@ -299,7 +274,7 @@ impl<'a, W: World> Search<'a, W> {
         let slot = Millis::new(self.plan.slot_after(self.calls));
         let begins = slot.max(clock.now());
         if self.calls_left() == 0 || begins.plus(self.config.timing.provider_timeout) > self.ends_at {
-            return Err(SearchStop::OutOfCallsOrTime);
+            return Err(Miss::OutOfCallsOrTime);
         }
         let wait = slot.since(clock.now());
         if !wait.is_zero() {
@@ -310,8 +285,8 @@ impl<'a, W: World> Search<'a, W> {
         let stop = match parse(provider, &response, clock.now()) {
             LookUpResult::Found(found) => return Ok(Some(found)),
             LookUpResult::NotFound | LookUpResult::NotNow => return Ok(None),
-            LookUpResult::Restricted => SearchStop::Restricted,
-            LookUpResult::Throttled(wait) => SearchStop::Throttled(wait),
+            LookUpResult::Restricted => Miss::Restricted,
+            LookUpResult::Throttled(wait) => Miss::Throttled(wait),
         };
         // The reason concerns the whole account, so it stops the search for all further mails too.
         self.stopped = Some(stop);

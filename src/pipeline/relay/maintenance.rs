@@ -62,17 +62,18 @@ pub(super) async fn look_up_unknown_mail(
         calls_max: az::saturating_cast(calls_max),
         ends_at,
     };
-    let mails_max = 1;
+
     // A mail that `LOOK_UPS_MAX` look-ups have not found is no longer due.
-    let due_ids = due(world.database(), now, mails_max, look_up::LOOK_UPS_MAX, &readable).await;
-    let looked_up = match due_ids.as_deref() {
-        Ok([]) => {
+    let looked_up = match due(world.database(), now, look_up::LOOK_UPS_MAX, &readable).await {
+        Ok(None) => {
             // Only the query above has used a subrequest.
             subrequests.take(REQUEST_COST);
             return;
         }
-        Ok([id, ..]) => look_up::look_up(world, config, &[id], &look_up_request).await.map(drop),
-        Err(error) => Err(error.clone()),
+        Ok(Some(id)) => look_up::look_up(world, config, &[&id], &look_up_request)
+            .await
+            .map(drop),
+        Err(error) => Err(error),
     };
     subrequests.take(LOOK_UP_COST.saturating_add(calls_max));
     world.ok_or_warn(LogCode::LookUpFailed, looked_up);
