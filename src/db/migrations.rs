@@ -53,48 +53,52 @@ impl Migration {
     }
 }
 
-/// The migration whose script is `migrations/NAME.sql`.
-macro_rules! migration {
-    ($version:literal, $name:literal, serves_from = $serves_from:literal) => {
-        Migration {
+/// Lists migrations as `version: "NAME"`, grouped by their `serves_from`. Each script is `migrations/NAME.sql`.
+macro_rules! migrations {
+    ($(serves_from $serves_from:literal { $($version:literal: $name:literal,)* })*) => {
+        &[$($(Migration {
             version: $version,
             name: $name,
             script: include_str!(concat!("../../migrations/", $name, ".sql")),
             serves_from: $serves_from,
-        }
+        },)*)*]
     };
 }
 
 /// Every migration, in order.
 // As a constant, its 80 kB would be copied into each crate that uses it.
-pub static MIGRATIONS: &[Migration] = &[
-    migration!(1, "0001_outbox", serves_from = 1),
-    migration!(2, "0002_hearing_back", serves_from = 1),
-    migration!(3, "0003_time_and_identity", serves_from = 1),
-    migration!(4, "0004_flows", serves_from = 1),
-    migration!(5, "0005_operate", serves_from = 1),
-    migration!(6, "0006_look_for", serves_from = 1),
-    migration!(7, "0007_requests", serves_from = 7),
-    migration!(8, "0008_whole_messages", serves_from = 7),
-    migration!(9, "0009_events_for_apps", serves_from = 7),
-    migration!(10, "0010_fewer_writes", serves_from = 7),
-    migration!(11, "0011_support", serves_from = 7),
-    migration!(12, "0012_owners_and_refusals", serves_from = 7),
-    migration!(13, "0013_refusals", serves_from = 7),
-    migration!(14, "0014_backups", serves_from = 7),
-    migration!(15, "0015_support_answers", serves_from = 7),
-    migration!(16, "0016_fewer_rows", serves_from = 7),
-    migration!(17, "0017_routing", serves_from = 7),
-    migration!(18, "0018_first_copies_and_moves", serves_from = 7),
-    migration!(19, "0019_deletion", serves_from = 7),
-    migration!(20, "0020_recipient_limit", serves_from = 7),
-    migration!(21, "0021_daily_limit", serves_from = 7),
-    migration!(22, "0022_waiting", serves_from = 7),
-    migration!(23, "0023_refusals_and_imports", serves_from = 7),
-    migration!(24, "0024_first_ids", serves_from = 7),
-    migration!(25, "0025_events_of_ids", serves_from = 7),
-    migration!(26, "0026_one_state", serves_from = 7),
-];
+pub static MIGRATIONS: &[Migration] = migrations! {
+    serves_from 1 {
+        1: "0001_outbox",
+        2: "0002_hearing_back",
+        3: "0003_time_and_identity",
+        4: "0004_flows",
+        5: "0005_operate",
+        6: "0006_look_for",
+    }
+    serves_from 7 {
+        7: "0007_requests",
+        8: "0008_whole_messages",
+        9: "0009_events_for_apps",
+        10: "0010_fewer_writes",
+        11: "0011_support",
+        12: "0012_owners_and_refusals",
+        13: "0013_refusals",
+        14: "0014_backups",
+        15: "0015_support_answers",
+        16: "0016_fewer_rows",
+        17: "0017_routing",
+        18: "0018_first_copies_and_moves",
+        19: "0019_deletion",
+        20: "0020_recipient_limit",
+        21: "0021_daily_limit",
+        22: "0022_waiting",
+        23: "0023_refusals_and_imports",
+        24: "0024_first_ids",
+        25: "0025_events_of_ids",
+        26: "0026_one_state",
+    }
+};
 
 /// `SCHEMA_VERSION` must be that of the newest migration.
 const _: () = assert!(matches!(MIGRATIONS, [.., newest] if newest.version as i64 == SCHEMA_VERSION));
