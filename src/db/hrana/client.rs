@@ -8,7 +8,7 @@
 use core::time::Duration;
 
 use super::request::{close_request, sequence_request, transaction_request};
-use super::response::{LeakedStream, WireError, read_response, read_sequence};
+use super::response::{AMBIGUOUS, TransactionResult, WireError, read_response, read_sequence};
 use crate::db::guard::SCHEMA;
 use crate::ports::Clock;
 use crate::ports::database::{Database, DatabaseError, Mode, Repeat, Rows, Statement, Transaction, TransactionKind};
@@ -116,18 +116,7 @@ impl<T: Transport, C: Clock> Hrana<T, C> {
     pub async fn run_script(&self, script: &str, kind: TransactionKind) -> Result<(), DatabaseError> {
         let mut lock_failures = 0u32;
         loop {
-            let reply = self
-                .exchange
-                .0
-                .post_transaction(sequence_request(script), kind)
-                .await
-                .map_err(|_| DatabaseError::Ambiguous)?;
-            if reply.status != 200 {
-                return Err(error_of_status(reply.status));
-            }
-            let response = read_sequence(&reply.body);
-            self.exchange.close(response.leaked).await;
-            match response.outcome {
+            match self.exchange.post(sequence_request(script), kind, read_sequence).await {
                 Ok(()) => return Ok(()),
                 // Another migration runner has the lock. Anything that ran was rolled back when the stream closed.
                 Err(WireError::Aborted) if lock_failures < BUSY_RETRIES_MAX => {
@@ -141,36 +130,40 @@ impl<T: Transport, C: Clock> Hrana<T, C> {
 }
 
 impl<T: Transport> Pipeline<T> {
-    /// Closes a stream that the server kept open, because servers allow only a few. A failure here does not change the
-    /// transaction's result.
-    async fn close(&self, leaked: Option<LeakedStream>) {
-        let Some(stream) = leaked else { return };
-        let body = close_request(&stream.baton);
-        let _ = self.0.post(stream.base_url.as_deref(), PIPELINE, body).await;
+    /// Posts a request once, and has `read` parse a successful response.
+    async fn post<R>(
+        &self,
+        body: String,
+        kind: TransactionKind,
+        read: impl FnOnce(&[u8]) -> TransactionResult<R>,
+    ) -> Result<R, WireError> {
+        let reply = self.0.post_transaction(body, kind).await.map_err(|error| match error {
+            TransportError::Overloaded => WireError::Overloaded,
+            TransportError::TimedOut | TransportError::Disconnected => AMBIGUOUS,
+        })?;
+        let response = match reply.status {
+            200 => read(&reply.body),
+            // Too many connections, or the lock queue is full: refused at the endpoint, nothing ran.
+            429 => return Err(WireError::BeginBusy),
+            // These may come from a gateway after the commit.
+            408 | 500..=599 => return Err(AMBIGUOUS),
+            status => return Err(WireError::Database(DatabaseError::Refused { status })),
+        };
+        // Close a stream that the server kept open, because servers allow only a few. A failure here does not change
+        // the transaction's result.
+        if let Some(stream) = response.leaked {
+            let body = close_request(&stream.baton);
+            let _ = self.0.post(stream.base_url.as_deref(), PIPELINE, body).await;
+        }
+        response.outcome
     }
 }
 
 impl<T: Transport> Exchange for Pipeline<T> {
     async fn once(&self, transaction: &Transaction) -> Result<Vec<Rows>, WireError> {
-        let reply = self
-            .0
-            .post_transaction(transaction_request(transaction), transaction.kind)
+        let read = |body: &[u8]| read_response(body, transaction.statements.len());
+        self.post(transaction_request(transaction), transaction.kind, read)
             .await
-            .map_err(|error| match error {
-                TransportError::Overloaded => WireError::Overloaded,
-                TransportError::TimedOut | TransportError::Disconnected => {
-                    WireError::Database(DatabaseError::Ambiguous)
-                }
-            })?;
-        match reply.status {
-            200 => {}
-            // Too many connections, or the lock queue is full: refused at the endpoint, nothing ran.
-            429 => return Err(WireError::BeginBusy),
-            status => return Err(WireError::Database(error_of_status(status))),
-        }
-        let response = read_response(&reply.body, transaction.statements.len());
-        self.close(response.leaked).await;
-        response.outcome
     }
 }
 
@@ -181,10 +174,8 @@ impl<E: Exchange, C: Clock> Database for Repeating<E, C> {
         if transaction.statements.iter().any(Statement::ends_a_transaction) {
             return Err(DatabaseError::Failed { guard: None });
         }
-        let repeatable = match transaction.mode {
-            Mode::Read | Mode::DryRun => true,
-            Mode::Write => transaction.repeat != Repeat::Never,
-        };
+        // Reads and dry runs change nothing, so they are always safe to repeat.
+        let repeatable = transaction.mode != Mode::Write || transaction.repeat != Repeat::Never;
         let (mut lock_failures, mut lost_responses) = (0u32, 0u32);
         loop {
             let error = match self.exchange.once(&transaction).await {
@@ -253,14 +244,5 @@ fn database_error(error: WireError, statements: &[Statement]) -> DatabaseError {
         WireError::BeginBusy | WireError::Aborted => DatabaseError::Busy,
         WireError::Overloaded => DatabaseError::Ambiguous,
         WireError::Database(error) => error,
-    }
-}
-
-/// A whole-request failure by its status. 408 and 5xx may come from a gateway after the commit.
-fn error_of_status(status: u16) -> DatabaseError {
-    match status {
-        429 => DatabaseError::Busy,
-        408 | 500..=599 => DatabaseError::Ambiguous,
-        _ => DatabaseError::Refused { status },
     }
 }

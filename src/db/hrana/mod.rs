@@ -9,5 +9,5 @@ mod request;
 mod response;
 
 pub use client::{Exchange, Hrana, Pipeline, Repeating, Reply, Transport, TransportError};
-pub use request::{sequence_request, transaction_request};
+pub use request::transaction_request;
 pub use response::{LeakedStream, TransactionResult, WireError, read_response};

@@ -143,7 +143,7 @@ fn statement_to_wire(statement: &Statement) -> WireStatement<'_> {
 
 /// The request body that runs a whole script in one transaction. The server's own parser splits it, and an error
 /// leaves the transaction open for `close` to roll back.
-pub fn sequence_request(script: &str) -> String {
+pub(super) fn sequence_request(script: &str) -> String {
     json!({ "requests": [ { "type": "sequence", "sql": script }, { "type": "close" } ] }).to_string()
 }
 

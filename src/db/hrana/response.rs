@@ -39,7 +39,7 @@ pub enum WireError {
     Database(DatabaseError),
 }
 
-const AMBIGUOUS: WireError = WireError::Database(DatabaseError::Ambiguous);
+pub(super) const AMBIGUOUS: WireError = WireError::Database(DatabaseError::Ambiguous);
 // These two are for failures that cannot be attributed to a statement.
 const UNATTRIBUTED_FAILURE: WireError = WireError::Database(DatabaseError::Failed { guard: None });
 const UNATTRIBUTED_CONSTRAINT: WireError = WireError::Database(DatabaseError::Constraint { guard: None });
@@ -64,9 +64,7 @@ pub struct LeakedStream {
 
 #[derive(Default, Deserialize)]
 struct PipelineResponse {
-    #[serde(default)]
     baton: Option<String>,
-    #[serde(default)]
     base_url: Option<String>,
     results: Vec<StreamResult>,
 }
@@ -76,9 +74,7 @@ struct PipelineResponse {
 struct StreamResult {
     #[serde(rename = "type")]
     kind: String,
-    #[serde(default)]
     response: Option<StreamResponse>,
-    #[serde(default)]
     error: Option<StepError>,
 }
 
@@ -86,7 +82,6 @@ struct StreamResult {
 struct StreamResponse {
     #[serde(rename = "type")]
     kind: String,
-    #[serde(default)]
     result: Option<BatchResult>,
 }
 
@@ -116,16 +111,15 @@ struct Cell {
 
 #[derive(Deserialize)]
 struct Column {
-    #[serde(default)]
     name: Option<String>,
 }
 
 /// An error of one step. Depending on the server, the code is missing, basic (`SQLITE_BUSY`) or extended
 /// (`SQLITE_BUSY_SNAPSHOT`), so codes are compared by prefix. The message is never kept.
-#[derive(Default, Deserialize)]
-#[serde(default)]
+#[derive(Deserialize)]
 struct StepError {
     code: Option<String>,
+    #[serde(default)]
     message: String,
 }
 
@@ -270,7 +264,7 @@ fn first_failure(batch: &BatchResult, count: usize) -> WireError {
         .step_errors
         .iter()
         .enumerate()
-        .find_map(|(step, error)| error.as_ref().map(|error| (step, error)))
+        .find_map(|(step, error)| Some((step, error.as_ref()?)))
     else {
         // No result and no error: a statement ended the transaction by itself, or the response is not whole.
         return AMBIGUOUS;
