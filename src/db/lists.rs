@@ -59,7 +59,7 @@ pub(super) fn lists<'a, T: Serialize>(items: impl IntoIterator<Item = (T, &'a st
         let listed = (text.len() <= LISTED_TEXT_BYTES_MAX).then_some(text);
         // Structs of strings and numbers always serialize.
         let item = serde_json::to_string(&Item { members, text: listed }).unwrap_or_default();
-        if !list.is_empty() && list.len().saturating_add(item.len()) > LIST_BYTES_MAX {
+        if !list.is_empty() && list.len() + item.len() > LIST_BYTES_MAX {
             lists.push(finish_list(&mut list, None));
         }
         list.push(if list.is_empty() { '[' } else { ',' });

@@ -231,7 +231,7 @@ const fn expand_line(line: &[u8], out: &mut [u8], start: usize) -> usize {
             // This is `out[end..][..text.len()]`, which a `const fn` cannot write.
             out.split_at_mut(end).1.split_at_mut(text.len()).0.copy_from_slice(text);
         }
-        end = end.saturating_add(text.len());
+        end += text.len();
         if after_text.is_empty() {
             return end;
         }
@@ -246,7 +246,7 @@ const fn split_once(text: &[u8], separator: u8) -> (&[u8], &[u8]) {
     let mut rest = text;
     while let [byte, after @ ..] = rest {
         if *byte == separator {
-            return (text.split_at(text.len().saturating_sub(rest.len())).0, after);
+            return (text.split_at(text.len() - rest.len()).0, after);
         }
         rest = after;
     }

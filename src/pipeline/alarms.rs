@@ -126,8 +126,8 @@ fn message(
     };
     let mut message = format!("Sealpost ({environment}) needs a person.");
     // Reserve space for each name and its newline. The limit is in characters, so counting bytes errs on the safe side.
-    let names: usize = alarms.iter().map(|alarm| name(alarm).len().saturating_add(1)).sum();
-    let mut space = MESSAGE_CHARS_MAX.saturating_sub(message.len().saturating_add(names));
+    let names: usize = alarms.iter().map(|alarm| name(alarm).len() + 1).sum();
+    let mut space = MESSAGE_CHARS_MAX.saturating_sub(message.len() + names);
     for alarm in alarms {
         message.push('\n');
         message.push_str(&name(alarm));

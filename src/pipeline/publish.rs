@@ -84,7 +84,7 @@ pub(super) async fn publish(
             // A queue that refuses one chunk refuses the next as well.
             break;
         }
-        published.accepted = published.accepted.saturating_add(chunk.len());
+        published.accepted += chunk.len();
     }
     let (accepted, _) = reservations.split_at(published.accepted);
     // `enqueued_patience` is the time after which a queue message counts as lost.
@@ -114,7 +114,7 @@ async fn send(
             result => return result,
         }
         attempt += 1;
-        pause = pause.saturating_mul(2);
+        pause *= 2;
     }
 }
 

@@ -144,7 +144,7 @@ impl TransactionKind {
         const BACKUP_BYTES: usize = 100_000;
         match self {
             Self::PreparesSending => SPARE_BYTES,
-            Self::OpensAttempts(mails) => SPARE_BYTES.saturating_add(mails.saturating_mul(OUTCOME_BYTES)),
+            Self::OpensAttempts(mails) => SPARE_BYTES + mails * OUTCOME_BYTES,
             Self::Migration => BACKUP_BYTES,
             Self::Backup | Self::Other => 0,
         }

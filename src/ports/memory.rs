@@ -53,7 +53,7 @@ impl Budget {
     }
 
     const fn fits(self, bytes: usize) -> bool {
-        bytes <= self.share_bytes_max().saturating_add(SPARE_BYTES)
+        bytes <= self.share_bytes_max() + SPARE_BYTES
     }
 }
 
@@ -121,9 +121,7 @@ impl Ledger {
             .retain(|entry| now.since(entry.renewed_at) <= FORGOTTEN_AFTER);
         // The entry goes into the round after the app's latest one, or after the current round if that is later.
         let app_entries = self.alive(budget, now).filter(|entry| entry.app == app);
-        let round = app_entries
-            .fold(self.round, |round, entry| round.max(entry.round))
-            .saturating_add(1);
+        let round = app_entries.fold(self.round, |round, entry| round.max(entry.round)) + 1;
         let place = self.entries.partition_point(|entry| entry.round <= round);
         let entry = Entry {
             holder,
@@ -209,7 +207,7 @@ impl Memory {
     /// A holder for a request of this app. It has no share yet.
     pub fn holder(&self, app: &str) -> MemoryReservation {
         let mut ledger = self.0.borrow_mut();
-        ledger.last_holder_id = ledger.last_holder_id.saturating_add(1);
+        ledger.last_holder_id += 1;
         MemoryReservation {
             memory: self.clone(),
             id: ledger.last_holder_id,
@@ -234,8 +232,7 @@ impl Memory {
 
     /// Counts an upload that has lost its share.
     pub fn note_stalled(&self) {
-        let mut ledger = self.0.borrow_mut();
-        ledger.stalled = ledger.stalled.saturating_add(1);
+        self.0.borrow_mut().stalled += 1;
     }
 
     /// Notes that a request has given up waiting.
@@ -311,7 +308,7 @@ impl MemoryReservation {
             .sum();
         let mut blocked = Waiter::Nobody;
         for entry in ledger.alive(budget, now) {
-            if !entry.is_granted && !budget.fits(bytes_without_larger.saturating_add(entry.bytes)) {
+            if !entry.is_granted && !budget.fits(bytes_without_larger + entry.bytes) {
                 if entry.app != our_share.app {
                     return Waiter::OtherApp;
                 }

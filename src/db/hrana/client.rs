@@ -216,7 +216,7 @@ impl<E: Exchange, C: Clock> Database for Repeating<E, C> {
                     error
                 });
             }
-            let earlier_retries = lock_failures.saturating_add(lost_responses).saturating_sub(1);
+            let earlier_retries = lock_failures + lost_responses - 1;
             self.clock.sleep(retry_pause(earlier_retries)).await;
         }
     }

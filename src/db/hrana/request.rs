@@ -83,7 +83,7 @@ pub fn transaction_request(transaction: &Transaction) -> String {
         stmt: statement_to_wire(statement),
     }));
     steps.push(bare_step(if_step_succeeded(count), end));
-    let commit = count.saturating_add(1);
+    let commit = count + 1;
     // Roll back if BEGIN succeeded, COMMIT did not, and the transaction is still open.
     let needs_rollback = json!({ "type": "and", "conds": [
         { "type": "ok", "step": 0 },

@@ -245,8 +245,8 @@ impl StreamResult {
 fn read_batch(response: Option<StreamResponse>, count: usize) -> Result<Vec<Rows>, WireError> {
     let batch = response.and_then(|response| response.result).ok_or(AMBIGUOUS)?;
     // The steps are BEGIN, the statements, COMMIT and ROLLBACK.
-    let commit_step = count.saturating_add(1);
-    let steps = count.saturating_add(3);
+    let commit_step = count + 1;
+    let steps = count + 3;
     if batch.step_results.len() != steps || batch.step_errors.len() != steps {
         return Err(AMBIGUOUS);
     }
@@ -283,8 +283,8 @@ fn first_failure(batch: &BatchResult, count: usize) -> WireError {
 /// Classifies a failure of COMMIT itself. A deferred constraint certainly prevents the commit. Other errors, such as a
 /// lost connection to the primary, may come after it, unless ROLLBACK found the transaction still open.
 fn commit_failure(batch: &BatchResult, count: usize, error: &StepError) -> WireError {
-    let commit_failed = matches!(batch.step_errors.get(count.saturating_add(1)), Some(Some(_)));
-    let rolled_back = matches!(batch.step_results.get(count.saturating_add(2)), Some(Some(_)));
+    let commit_failed = matches!(batch.step_errors.get(count + 1), Some(Some(_)));
+    let rolled_back = matches!(batch.step_results.get(count + 2), Some(Some(_)));
     if !commit_failed {
         // ROLLBACK alone has an error: the response does not say what became of COMMIT.
         AMBIGUOUS

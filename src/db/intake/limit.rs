@@ -25,7 +25,7 @@ impl Limit {
     pub fn of(family: &Family, due: Millis) -> Option<Self> {
         family.max_per_recipient.map(|limit| Self {
             mails: limit.mails,
-            window_ms: i64::from(limit.window_s).saturating_mul(1_000),
+            window_ms: i64::from(limit.window_s) * 1_000,
             due_at: due.get(),
         })
     }

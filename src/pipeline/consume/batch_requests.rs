@@ -81,8 +81,8 @@ fn batch_key(request: &ProviderRequest, world: &impl World, config: &Config, now
 
 fn fits_in_batch(group: &[ProviderRequest], next: &ProviderRequest) -> bool {
     let bytes: usize = group.iter().chain([next]).map(|request| request.body().len()).sum();
-    let overhead = batching_of(next.provider).map(|batching| batching.overhead_bytes(group.len().saturating_add(1)));
-    group.len() < MAILS_MAX && overhead.is_some_and(|overhead| bytes.saturating_add(overhead) <= BATCH_BYTES_MAX)
+    let overhead = batching_of(next.provider).map(|batching| batching.overhead_bytes(group.len() + 1));
+    group.len() < MAILS_MAX && overhead.is_some_and(|overhead| bytes + overhead <= BATCH_BYTES_MAX)
 }
 
 fn batching_of(provider: &str) -> Option<&'static dyn Batching> {

@@ -42,11 +42,11 @@ pub(super) fn plan_with_probes_last<W>(
     if ordinary.is_empty() || probes.is_empty() || budget <= PROBE_BUDGET {
         return plan(ordinary.into_iter().chain(probes).collect(), budget, now, run);
     }
-    let mut all = plan(ordinary, budget.saturating_sub(PROBE_BUDGET), now, run);
+    let mut all = plan(ordinary, budget - PROBE_BUDGET, now, run);
     let ordinary_calls: usize = all.rounds.iter().map(Vec::len).sum();
     // Each ordinary round is followed by a transaction: the next round's, or the probes' first. The latter is counted
     // here, because `plan` does not count its first.
-    let used = ordinary_calls.saturating_add(all.rounds.len());
+    let used = ordinary_calls + all.rounds.len();
     let probe_plan = plan(probes, budget.saturating_sub(used), now, run);
     all.rounds.extend(probe_plan.rounds);
     all.left_over.extend(probe_plan.left_over);
@@ -60,7 +60,7 @@ fn plan<W>(ready: Vec<ProviderRequest>, budget: usize, now: Millis, run: &Run<'_
     let mut bytes = 0usize;
     let (mut safe, mut risky, mut over_size) = (Vec::new(), Vec::new(), Vec::new());
     for request in ready {
-        let bytes_with_request = bytes.saturating_add(request.body().len());
+        let bytes_with_request = bytes + request.body().len();
         if bytes > 0 && bytes_with_request > BODIES_BYTES_MAX {
             over_size.push(request);
             continue;
@@ -78,7 +78,7 @@ fn plan<W>(ready: Vec<ProviderRequest>, budget: usize, now: Millis, run: &Run<'_
 
     // The mails were leased by an estimate of their calls, so even the safe requests may exceed the budget.
     let over_budget = safe.split_off(safe.len().min(budget));
-    let mut subrequests_left = budget.saturating_sub(safe.len());
+    let mut subrequests_left = budget - safe.len();
     let mut plan = RoundPlan::default();
     // With no request at all, plan one empty round: its transaction stores the states of the mails that get no call.
     if !safe.is_empty() || risky.is_empty() {
@@ -95,7 +95,7 @@ fn plan<W>(ready: Vec<ProviderRequest>, budget: usize, now: Millis, run: &Run<'_
         if round.is_empty() {
             break;
         }
-        subrequests_left = subrequests_left.saturating_sub(transaction_cost.saturating_add(round.len()));
+        subrequests_left = subrequests_left.saturating_sub(transaction_cost + round.len());
         plan.rounds.push(round);
     }
     plan.left_over = risky.chain(over_budget).chain(over_size).collect();

@@ -103,9 +103,7 @@ impl<'a, W: World> Run<'a, W> {
         };
         // Subtract the consumer's fixed overhead, and one subrequest for opening each SMTP connection. After that, an
         // SMTP mail costs one subrequest like any other: its dialogue is free, but includes a database transaction.
-        let calls_max = subrequests
-            .left_after(CONSUMER_COST.saturating_add(smtp_connections))
-            .max(1);
+        let calls_max = subrequests.left_after(CONSUMER_COST + smtp_connections).max(1);
         subrequests.take(SUBREQUESTS_KEPT_BACK);
         Self {
             world,

@@ -50,7 +50,7 @@ impl<W: World> Run<'_, W> {
             stack.push((changes, 0u32));
         }
         while let Some((mut changes, halvings)) = stack.pop() {
-            transactions = transactions.saturating_add(1);
+            transactions += 1;
             let now = self.world.now();
             self.subrequests.take(REQUEST_COST);
             // A provider's responses can also pause or resume sending. Those `pause_changes` affect other mails and
@@ -69,7 +69,7 @@ impl<W: World> Run<'_, W> {
                         && self.subrequests.has(REQUEST_COST);
                     if may_split && changes.len() > 1 && halvings < HALVINGS_MAX {
                         let rest = changes.split_off(changes.len().div_ceil(2));
-                        stack.extend([rest, changes].map(|half| (half, halvings.saturating_add(1))));
+                        stack.extend([rest, changes].map(|half| (half, halvings + 1)));
                     }
                 }
             }

@@ -120,10 +120,10 @@ fn mail_row(
 
     let content = intent.content.to_json();
     let attachment_bytes: usize = attachments.iter().map(encoded_bytes).sum();
-    let mut content_bytes = content.len().saturating_add(attachment_bytes);
+    let mut content_bytes = content.len() + attachment_bytes;
     // A revision finds the codes to inherit by its `revisionless_keys`. Their size is unknown, so assume the most.
     if intent.revision > 0 && !hashes.revisionless_keys.is_empty() {
-        content_bytes = content_bytes.saturating_add(INHERITED_CODES_BYTES_MAX);
+        content_bytes += INHERITED_CODES_BYTES_MAX;
     }
 
     let base = base_row(config, hashes, &intent.content.recipients);

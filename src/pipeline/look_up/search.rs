@@ -155,7 +155,7 @@ impl<'a, W: World> Search<'a, W> {
         };
         let calls_before = self.calls;
         progress.found = self.search_ids_then_list(&mut progress).await;
-        progress.calls = self.calls.saturating_sub(calls_before);
+        progress.calls = self.calls - calls_before;
         progress
     }
 
@@ -280,7 +280,7 @@ impl<'a, W: World> Search<'a, W> {
         if !wait.is_zero() {
             clock.sleep(wait).await;
         }
-        self.calls = self.calls.saturating_add(1);
+        self.calls += 1;
         let response = self.world.mailer().look_up(provider.name(), query).await;
         let stop = match parse(provider, &response, clock.now()) {
             LookUpResult::Found(found) => return Ok(Some(found)),

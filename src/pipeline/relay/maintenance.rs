@@ -75,7 +75,7 @@ pub(super) async fn look_up_unknown_mail(
             .map(drop),
         Err(error) => Err(error),
     };
-    subrequests.take(LOOK_UP_COST.saturating_add(calls_max));
+    subrequests.take(LOOK_UP_COST + calls_max);
     world.ok_or_warn(LogCode::LookUpFailed, looked_up);
 }
 

@@ -133,7 +133,7 @@ fn are_merged(one: &NewIntent, other: &NewIntent) -> bool {
 
 impl OutcomeGroup {
     fn add(&mut self, sample: &Sample) {
-        self.count = self.count.saturating_add(1);
+        self.count += 1;
         if self.samples.len() < SAMPLES_MAX {
             self.samples.push(sample.clone());
         }

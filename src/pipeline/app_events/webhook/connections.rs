@@ -59,8 +59,8 @@ impl EndpointState {
     /// Takes the next delivery for a post that begins now.
     pub(super) fn begin(&mut self, now: Millis) -> Option<Rc<Delivery>> {
         let delivery = self.leased.pop_front()?;
-        self.open_posts = self.open_posts.saturating_add(1);
-        self.started_posts = self.started_posts.saturating_add(1);
+        self.open_posts += 1;
+        self.started_posts += 1;
         self.silent_since.get_or_insert(now);
         Some(delivery)
     }
