@@ -15,10 +15,6 @@ use crate::ports::database::{Database, DatabaseError, Guard};
 pub const WITHIN_RECIPIENT_LIMIT: Guard = Guard("has_room");
 
 /// A mail with its content. It has no `Debug`, because it is personal data.
-#[allow(
-    missing_docs,
-    reason = "the fields are the columns of the outbox, documented in the migrations"
-)]
 #[derive_with(row)]
 pub struct Email {
     /// How far sending has got, such as `pending` or `sent`.
@@ -35,6 +31,7 @@ pub struct Email {
     pub engagement: Option<String>,
     /// The id of the row whose state is reported: the mail's own, or that of a copy that was sent in its place.
     pub reported_id: String,
+    /// The mail's id and content.
     pub mail: StoredMail,
 }
 

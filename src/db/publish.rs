@@ -74,19 +74,19 @@ pub enum InlineSend {
 }
 
 /// A bulk mail that waits for its admission.
-#[allow(
-    missing_docs,
-    reason = "the fields are the columns of the outbox, documented in the migrations"
-)]
 #[derive_with(row)]
 pub struct Waiting {
+    /// The mail.
     pub id: String,
+    /// Its family (kind of mail).
     pub family: String,
     /// The hash of the recipient's domain.
     pub domain_hash: Option<String>,
     /// Whether it needs its own provider call, instead of joining a batch.
     pub goes_alone: bool,
+    /// How often it has been published.
     pub publish_count: i64,
+    /// How often a queue consumer has claimed it for sending.
     pub claim_count: i64,
     /// The earliest time at which it may be sent (Unix ms); 0 if there is none.
     pub due_at: i64,

@@ -25,13 +25,15 @@ json_lists!(String, RecipientEvent);
 
 /// A mail with its content. It has no `Debug`, because it is personal data.
 #[derive(Clone, Default)]
-#[allow(missing_docs, reason = "the fields are the columns of the fragment stored_mail")]
 #[derive_with(row)]
 pub struct StoredMail {
+    /// The mail's id.
     pub id: String,
     /// The kind of mail, as named in the project's settings.
     pub family: String,
+    /// Its template, unless the app supplied the finished content.
     pub template: Option<String>,
+    /// The version of the template with which it was last rendered.
     pub template_version: Option<String>,
     /// The number that an app raises to send a corrected version of the mail.
     pub revision: u32,

@@ -33,25 +33,31 @@ string_enum! {
 words!(Decision);
 
 /// An application. It has no `Debug`, because it is personal data.
-#[allow(
-    missing_docs,
-    reason = "the fields are the columns of applications, documented in the migrations"
-)]
 #[derive_with(row)]
 pub struct Application {
+    /// The sequence number, which is the cursor for listing.
     pub seq: i64,
+    /// The id of the form that submitted it.
     pub id: String,
+    /// The applicant's address, in lower case.
     pub email: String,
+    /// The applicant's name.
     pub name: String,
+    /// The programme that they apply for.
     pub programme: String,
+    /// Their covering message.
     pub message: Option<String>,
+    /// When it arrived (Unix ms).
     pub received_at: i64,
+    /// The last decision.
     pub decision: Option<Decision>,
     /// The number of decisions so far, which reveals a concurrent change.
     pub round: u32,
+    /// When that was made (Unix ms).
     pub decided_at: Option<i64>,
+    /// The id of the last decision's mail.
     pub outbox_id: Option<String>,
-    /// The sequence number of the last decision's mail, whose id is `outbox_id`.
+    /// The sequence number of the last decision's mail.
     pub mail_seq: Option<i64>,
     /// The state of the last decision's mail.
     pub status: Option<Status>,

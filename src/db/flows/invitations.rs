@@ -122,20 +122,21 @@ pub async fn ids_in_use(
 }
 
 /// An invitation with its mail. It has no `Debug`, because it is personal data.
-#[allow(
-    missing_docs,
-    reason = "the fields are the columns of invitations, documented in the migrations"
-)]
 #[derive_with(row)]
 pub struct Invitation {
     /// The sequence number, which is the cursor for listing.
     pub seq: i64,
+    /// See [`Invited::id`].
     pub id: String,
     /// The programme's name.
     pub programme: String,
+    /// The invited person's address, in lower case.
     pub email: String,
+    /// Their name, if it is known.
     pub name: Option<String>,
+    /// Who has invited them.
     pub inviter_name: String,
+    /// When (Unix ms).
     pub invited_at: i64,
     /// The id of the invitation's mail.
     pub outbox_id: String,
