@@ -23,7 +23,6 @@ use crate::db::shared::{Item, run_batched};
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::delivery::{Details, EventKind};
 use crate::mail::sorting::Gather;
-use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::World;
 use crate::ports::database::{Database, DatabaseError, Statement};
@@ -80,8 +79,6 @@ pub struct StoredEvent {
     pub position: usize,
     /// The id of the matching mail, if one was found.
     pub outbox_id: Option<String>,
-    /// That mail's current state.
-    pub status: Option<Status>,
     /// True if this event is the first proof that the provider accepted the mail.
     pub proved: bool,
     /// True if the event shows that the mail went out twice.

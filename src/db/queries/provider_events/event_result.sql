@@ -6,7 +6,7 @@
 -- - `e` is an entry in Sealpost's own history of that mail.
 SELECT
   -- `known`: the event had been received before.
-  j.key AS position, r.outbox_id, o.status, r.received_at <> :now AS known,
+  j.key AS position, r.outbox_id, r.received_at <> :now AS known,
   -- `proved`: the event is the first evidence that the provider accepted its mail, as after a send that timed out.
   coalesce(
     o.cause = 'proved_by_receipt'

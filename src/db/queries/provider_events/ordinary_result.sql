@@ -4,7 +4,7 @@
 SELECT
   -- `known` means that the event had been received before. The last four columns flag special cases, which a routine
   -- event never is. They give the rows the same shape as those of event_result.sql.
-  j.key AS position, r.outbox_id, o.status, r.received_at <> :now AS known, 0 AS proved, 0 AS conflict,
+  j.key AS position, r.outbox_id, r.received_at <> :now AS known, 0 AS proved, 0 AS conflict,
   0 AS second_mail, 0 AS recipient_unclear
 FROM json_each(:event_ids) j
 CROSS JOIN receipts r ON r.event_id = j.value

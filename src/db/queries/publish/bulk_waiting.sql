@@ -72,7 +72,7 @@ first_of_domain (seq) AS (
 SELECT
   -- `goes_alone` means that the mail cannot share a provider call with others. The two counts say how often it has been
   -- queued, and how often a Worker has taken it for sending.
-  o.id, o.seq, o.priority, o.family, o.domain_hash, o.goes_alone, o.publish_count, o.claim_count,
+  o.id, o.family, o.domain_hash, o.goes_alone, o.publish_count, o.claim_count,
   max(coalesce(o.next_attempt_at, 0), coalesce(o.not_before, 0)) AS due_at
 FROM (SELECT seq FROM first_of_family UNION SELECT seq FROM first_of_domain) candidates
 JOIN outbox o ON o.seq = candidates.seq
