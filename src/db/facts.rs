@@ -72,7 +72,7 @@ row!(Suppression {
 json_lists!(Recipient, Refusals, usize);
 
 /// The pauses and suppressions that may hold some mails back.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Default)]
 pub struct Holds {
     pauses: Vec<Pause>,
     suppressions: Vec<Suppression>,

@@ -236,7 +236,6 @@ async fn why_failed(database: &impl Database, migration: &Migration, error: Data
 }
 
 /// A migration that a database has had.
-#[derive(Clone, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct Applied {
     /// Its version.

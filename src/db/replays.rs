@@ -109,7 +109,6 @@ pub async fn predict_replay(
 }
 
 /// The totals over all requests of one replay.
-#[derive(Clone, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct Totals {
     /// The name of the replay.

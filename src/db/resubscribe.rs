@@ -6,7 +6,7 @@ use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
 /// A recipient and a family. One of the two fields is enough.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy)]
 pub struct Subscriber<'a> {
     /// The mail whose link was used.
     pub outbox_id: Option<&'a str>,

@@ -12,7 +12,7 @@ use crate::mail::time::Millis;
 use crate::ports::database::{DatabaseError, Rows};
 
 /// One row, with the names of its columns.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy)]
 pub struct Row<'a> {
     columns: &'a [String],
     values: &'a [Value],

@@ -4,12 +4,10 @@ use crate::mail::message::attachment::Bytes;
 use crate::mail::time::Millis;
 
 /// The store refused the request, or did not respond in time. A write may have happened all the same.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("file_store_failed")]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct StoreError;
 
 /// One object in a listing of the store.
-#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Listed {
     /// Its key.
     pub key: String,
@@ -18,7 +16,7 @@ pub struct Listed {
 }
 
 /// One page of a listing of the store.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Default)]
 pub struct Listing {
     /// Its objects, ordered by key.
     pub objects: Vec<Listed>,

@@ -69,8 +69,7 @@ pub struct QueueMessage {
 }
 
 /// Why sending a batch to the queue failed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("{}", self.code())]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BrokerError {
     /// The queue refused, or did not respond. It may have taken the batch all the same.
     Refused,

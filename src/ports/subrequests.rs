@@ -42,7 +42,6 @@ pub(crate) const EVENT_COST: usize = 3;
 pub(crate) const WEBHOOK_END_COST: usize = REQUEST_WITH_RETRY_COST + REQUEST_COST + REQUEST_WITH_RETRY_COST;
 
 /// The counter of one invocation.
-#[derive(Debug)]
 pub(crate) struct Subrequests {
     pub(crate) left: usize,
 }

@@ -165,7 +165,6 @@ pub async fn settle(
 }
 
 /// A delivery that has failed.
-#[derive(Clone, Debug)]
 #[derive_with(row)]
 pub struct Undelivered {
     /// The event's sequence number.

@@ -16,7 +16,6 @@ use crate::ports::database::{Database, DatabaseError};
 const PAGE_BYTES_MAX: usize = 2 * 1024 * 1024;
 
 /// The parameters of `read`.
-#[derive(Clone, Copy, Debug)]
 pub struct FeedRequest<'a> {
     /// The cursor; `None` for the oldest event that is kept.
     pub after: Option<i64>,

@@ -20,7 +20,6 @@ const EARLIER_ROWS_MAX: i64 = 50_000;
 const WINDOW_ROWS: i64 = 2_000;
 
 /// An event together with its mail. It has no `Debug`, because it is personal data.
-#[derive(Clone)]
 #[derive_with(row)]
 pub struct EventRow {
     /// The event's sequence number.

@@ -14,7 +14,7 @@ use crate::mail::time::Millis;
 use crate::mail::wait::Wait;
 
 /// The next state of a claimed mail, and the outcome of its attempt.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Serialize)]
 pub struct Change {
     /// The mail.
     pub id: String,
@@ -76,7 +76,7 @@ pub struct Change {
 }
 
 /// A mail server's refusal of one recipient.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Serialize)]
 pub struct Bounce {
     /// The hash of the recipient's address.
     pub hash: String,
@@ -86,7 +86,7 @@ pub struct Bounce {
     pub reply: Reply,
 }
 
-/// A provider's error text. `Debug` hides it, because it may quote the mail.
+/// A provider's error text. It has no `Debug`, because it may quote the mail.
 #[derive(Clone, Serialize)]
 pub struct Reply(String);
 
@@ -102,12 +102,6 @@ impl Reply {
                 .take(Self::CHARS_MAX)
                 .collect(),
         )
-    }
-}
-
-impl core::fmt::Debug for Reply {
-    fn fmt(&self, out: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
-        out.write_str("Reply(..)")
     }
 }
 

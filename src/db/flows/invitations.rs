@@ -38,7 +38,7 @@ pub struct Invited {
 }
 
 /// An invitation's id and keys in a namespace that the app used earlier.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Serialize)]
 pub struct FormerInvitation {
     /// See [`Invited::id`].
     pub id: String,
@@ -47,7 +47,7 @@ pub struct FormerInvitation {
 }
 
 /// The programme, and who invites to it.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy)]
 pub struct Programme<'a> {
     /// The programme's id as the app sent it.
     pub id: &'a str,

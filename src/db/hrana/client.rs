@@ -79,7 +79,6 @@ pub trait Exchange {
 }
 
 /// A [`Database`] that retries an exchange when that is safe.
-#[derive(Debug)]
 pub struct Repeating<E, C> {
     exchange: E,
     clock: C,
@@ -87,7 +86,6 @@ pub struct Repeating<E, C> {
 
 /// An exchange through Hrana's `pipeline` endpoint. Each request opens a stream (a session on the server), runs the
 /// whole transaction, and asks to close the stream. Nothing spans two requests, so it can be dropped at any moment.
-#[derive(Debug)]
 pub struct Pipeline<T>(T);
 
 /// A [`Database`] that speaks Hrana.

@@ -18,7 +18,7 @@ use crate::ports::database::Statement;
 
 /// The hashes that an intent would have had under its app's earlier settings. An intent finds an earlier mail by three
 /// kinds of hash, and there is a list for each.
-#[derive(Clone, Debug, Default, Serialize)]
+#[derive(Clone, Default, Serialize)]
 pub struct Former {
     /// Identifies the mails that belong to the calling app.
     #[serde(skip)]

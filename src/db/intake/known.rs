@@ -44,7 +44,6 @@ pub async fn known(database: &impl Database, intents: &[NewIntent]) -> Result<Ve
 }
 
 /// A mail that was recorded under a key of Resend's API.
-#[derive(Clone, Debug)]
 #[derive_with(row)]
 pub struct KeyedEmail {
     /// Its id.

@@ -13,7 +13,7 @@ use crate::mail::time::Millis;
 use crate::ports::database::Statement;
 
 /// At most `mails` within `window_ms`. The new mail is counted at the time `due_at`.
-#[derive(Clone, Copy, Debug, Serialize)]
+#[derive(Clone, Copy, Serialize)]
 pub struct Limit {
     mails: u32,
     window_ms: i64,

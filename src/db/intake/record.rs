@@ -32,7 +32,7 @@ use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
 /// A mail to insert. The SQL reads its JSON form, and the fields that serde skips go to statements of their own.
-#[derive(Clone, Debug, Default, Serialize)]
+#[derive(Clone, Default, Serialize)]
 pub struct NewIntent {
     /// The id it gets if it is new.
     pub id: String,
@@ -133,7 +133,6 @@ pub struct NewIntent {
 }
 
 /// An attachment to insert.
-#[derive(Clone, Debug)]
 pub struct NewAttachment {
     /// Its row as JSON.
     pub body: String,
@@ -142,7 +141,7 @@ pub struct NewAttachment {
 }
 
 /// An intent's key and fingerprint under one hashing secret.
-#[derive(Clone, Debug, Default, Serialize)]
+#[derive(Clone, Default, Serialize)]
 pub struct NewKey {
     /// The hash of the intent's key.
     pub key: String,
@@ -170,7 +169,7 @@ impl NewIntent {
 }
 
 /// The mail that an intent resulted in: a new one, or the existing one for a duplicate.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone)]
 #[derive_with(row)]
 pub struct RecordedIntent {
     /// Its position in the request.

@@ -17,7 +17,7 @@ use crate::mail::time::Millis;
 use crate::ports::database::Statement;
 
 /// A key by which to look for the mails about a fact.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Serialize)]
 pub struct RevisionKey {
     /// A number that the keys of one fact have in common, since a request can have mails about several facts.
     pub key_group: usize,

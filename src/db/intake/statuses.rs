@@ -8,7 +8,6 @@ use crate::mail::status::Status;
 use crate::ports::database::{Database, DatabaseError};
 
 /// The state of one requested mail.
-#[derive(Clone, Debug)]
 #[derive_with(row)]
 pub struct KnownStatus {
     /// The requested id, of a mail or of a letterbox row.

@@ -10,7 +10,6 @@ use crate::ports::database::{Database, DatabaseError};
 use crate::provider::providers_without_events;
 
 /// A range of sequence numbers whose mails were recorded but are missing from the database.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct Gap {
     /// The first missing number.

@@ -13,7 +13,6 @@ use crate::provider::providers_without_events;
 const GRACE_MS: i64 = 7_200_000;
 
 /// One day's counts.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct Reconciliation {
     /// The start of the UTC day (Unix ms).
@@ -120,7 +119,6 @@ pub async fn days(database: &impl Database, rows_max: i64) -> Result<Vec<Reconci
 }
 
 /// A mail that the provider accepted, and that has no final event.
-#[derive(Clone, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct Undelivered {
     /// The mail's id.

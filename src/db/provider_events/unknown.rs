@@ -14,7 +14,6 @@ use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Guard, Statement};
 
 /// A mail with an unknown outcome, without personal data. Times are Unix ms.
-#[derive(Clone, Debug)]
 #[derive_with(row)]
 pub struct UnknownRow {
     /// The mail's id.
@@ -75,7 +74,6 @@ const CONTENT_EXISTS: Guard = Guard("letter_there");
 const NOT_CANCELED: Guard = Guard("not_called_off");
 
 /// The provider account that this deployment sends through.
-#[derive(Clone, Copy, Debug)]
 pub struct Account<'a> {
     /// The provider.
     pub provider: &'a str,
@@ -140,7 +138,6 @@ pub async fn record_not_sent(
 }
 
 /// The new mail that the verdict `send_again` creates.
-#[derive(Clone, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct Resend {
     /// Its id.
@@ -204,7 +201,6 @@ fn refusal(error: DatabaseError) -> Result<VerdictResult, DatabaseError> {
 }
 
 /// The state of a mail that needs no verdict.
-#[derive(Clone, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct Verdict {
     /// Its state.

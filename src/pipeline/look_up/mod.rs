@@ -43,7 +43,6 @@ const RETRY_WAIT_CAP: Duration = Duration::from_secs(86_400);
 const NEVER_MS: i64 = 253_402_300_799_999;
 
 /// The initiator and the limits of a look-up.
-#[derive(Clone, Copy, Debug)]
 pub struct LookUpRequest<'a> {
     /// The operator who asks; `None` for the relay.
     pub attribution: Option<&'a Attribution<'a>>,
@@ -107,7 +106,6 @@ impl LookUpResult {
 }
 
 /// The result for one mail, and how much was read for it.
-#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LookUpReport {
     /// The mail's id.
     pub id: String,

@@ -16,7 +16,7 @@ use crate::pipeline::intake::Deduplicated;
 const SAMPLES_MAX: usize = 10;
 
 /// One intent that a dry run names.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 pub struct Sample {
     /// Its position in the request.
@@ -30,7 +30,7 @@ pub struct Sample {
 }
 
 /// How many intents are of one kind, and the first of them.
-#[derive(Debug, Default, Serialize)]
+#[derive(Default, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 pub struct OutcomeGroup {
     /// How many.
@@ -40,7 +40,7 @@ pub struct OutcomeGroup {
 }
 
 /// The result of a dry run. Intents outside their window and suppressed ones also count as new.
-#[derive(Debug, Default, Serialize)]
+#[derive(Default, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Forecast {
@@ -57,7 +57,7 @@ pub struct Forecast {
 }
 
 /// On which side of its window an intent is.
-#[derive(Debug, Default, Serialize)]
+#[derive(Default, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct OutsideWindow {

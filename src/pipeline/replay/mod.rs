@@ -48,7 +48,7 @@ pub enum Outcome {
 }
 
 /// The response for one intent.
-#[derive(Debug, Serialize)]
+#[derive(Serialize)]
 #[cfg_attr(
     feature = "schemas",
     derive(schemars::JsonSchema),
@@ -75,7 +75,6 @@ pub struct Item {
 }
 
 /// The result of one request of a replay.
-#[derive(Debug)]
 pub struct RecordedReplay {
     /// One for each intent, in the order of the request.
     pub items: Vec<Item>,
@@ -91,7 +90,6 @@ impl RecordedReplay {
 }
 
 /// The result of a replay request, which may be a dry run.
-#[derive(Debug)]
 pub enum ReplayResult {
     /// A dry run: nothing was written.
     Forecast(Box<Forecast>),
