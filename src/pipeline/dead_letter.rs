@@ -3,10 +3,11 @@
 //!
 //! Its IO steps, and what a crash right after each leaves behind:
 //!
-//! 0. *Quarantine* (store for an operator to inspect) unreadable messages, and those whose mail does not exist.
+//! 0. *Quarantine* (store for an operator to inspect) unreadable messages.
 //! 1. *Reschedule* (one transaction): unsent mails go back to the state `retry`. After a crash the messages are
 //!    redelivered, which only delays the mails a little.
-//! 2. *Acknowledge or retry* each message; the caller does that.
+//! 2. *Quarantine* the messages whose mail does not exist. After a crash they are redelivered.
+//! 3. *Acknowledge or retry* each message; the caller does that.
 //!
 //! Nothing is queued from here. The relay, the job that runs every minute, queues the mails when they are due.
 

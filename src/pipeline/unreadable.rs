@@ -2,7 +2,8 @@
 //! and only then acknowledged. If storing fails, they are retried.
 //!
 //! A valid queue message is an *envelope*: JSON with a mail's id. A message is quarantined if it is no envelope, or if
-//! no mail has that id.
+//! no mail has that id. The main queue and the dead-letter queue both pass their batches through `handle_batch`, which
+//! sorts such messages out.
 
 use std::collections::BTreeMap;
 

@@ -45,7 +45,8 @@ const CURSOR_ROWS_MAX: i64 = 100;
 pub struct UnknownMail {
     /// The mail's id.
     pub id: String,
-    /// The mail. Its content is loaded only if `request_body` is gone, to rebuild the recipient and subject from it.
+    /// The mail. Its content is loaded only if it was sent twice on purpose. Its first request is gone then, so the
+    /// recipient and subject have to be rebuilt.
     pub stored: StoredMail,
     /// The provider to query; `None` if no request was ever stored for the mail.
     pub provider: Option<String>,

@@ -3,7 +3,7 @@
 //! Before its first call a request is *frozen*: its exact bytes are stored, so that every retry sends the same body
 //! with the same idempotency key. The mails of a frozen request therefore stay together.
 //!
-//! A *claim* is one round of the consumer: it leases some mails, sends their requests, and records the results.
+//! A *claim* is the consumer's lease on some mails, under which it sends their requests and records the results.
 
 use core::time::Duration;
 use std::collections::BTreeMap;

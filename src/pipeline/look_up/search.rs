@@ -78,7 +78,8 @@ struct SearchCriteria<'a> {
 impl<'a> SearchCriteria<'a> {
     /// `None` if the mail's recipient, subject or times of attempts are not known.
     fn of(unknown: &'a UnknownMail, provider: &dyn Provider, config: &'a Config) -> Option<Self> {
-        // Use the first recipient and the subject of the mail's content or, if that is deleted, of its stored request.
+        // The first recipient and the subject normally come from the stored request. The content is loaded only for a
+        // mail that was sent twice on purpose, because its first request is gone.
         let (to, subject) = if let Some(view) = MailView::of(&unknown.stored, config) {
             (view.recipients().into_iter().next()?.1.email, view.sent_subject()?)
         } else {
