@@ -7,7 +7,7 @@
 use serde::Serialize;
 
 use super::events::match_early_events;
-use crate::config::Config;
+use crate::config::Timing;
 use crate::db::operate::operator_log::{Attribution, log_entry};
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
@@ -16,7 +16,6 @@ use crate::db::transaction::{TransactionBuilder, read_first};
 use crate::mail::status::Status;
 use crate::mail::time::{Millis, whole_ms};
 use crate::ports::database::{Database, DatabaseError};
-use crate::provider::resend;
 
 /// The id of the next unknown mail that is due for a look-up. Those that were never looked up come first,
 /// and those that were looked up `look_ups_max` times are left out.
@@ -39,6 +38,22 @@ pub async fn due(
 /// The provider's list is read backwards in time, so a search starts at a *cursor*: a mail of ours that was sent
 /// slightly later. This many finished mails are examined to find one that was sent.
 const CURSOR_ROWS_MAX: i64 = 100;
+
+/// The parameters of `begin`.
+pub struct BeginRequest<'a> {
+    /// The ids of the mails, without duplicates.
+    pub ids: &'a [&'a str],
+    /// Whether to skip mails whose look-up is no longer due, because another Worker has started it.
+    pub due_only: bool,
+    /// Now.
+    pub now: Millis,
+    /// When the mails are due again if this look-up never finishes.
+    pub look_up_at: Millis,
+    /// The maximum number of API calls for one mail.
+    pub calls_max: u32,
+    /// The time between two calls under the rate limit, in ms; 0 without a limit.
+    pub call_interval_ms: i64,
+}
 
 /// An `unknown` mail, as far as a look-up needs it.
 #[derive_with(row)]
@@ -91,23 +106,22 @@ impl LookUpPlan {
     }
 }
 
-/// Reads the mails to look up, and reserves `calls_max` slots for each in the rate limit, which look-ups share with
-/// sending. `ids` must have no duplicates. With `due_only`, a mail is skipped if its look-up is no longer due, because
-/// another Worker has started it.
+/// Reads the mails to look up, and reserves slots of the rate limit, which look-ups share with sending.
 ///
 /// Not retried if the database's response is lost. No call is made then, and the mails are due again at `look_up_at`.
 pub async fn begin(
     database: &impl Database,
-    config: &Config,
-    ids: &[&str],
-    due_only: bool,
-    calls_max: u32,
-    now: Millis,
-    look_up_at: Millis,
+    timing: &Timing,
+    request: &BeginRequest<'_>,
 ) -> Result<LookUpPlan, DatabaseError> {
-    let timing = &config.timing;
-    // Only Resend offers look-ups, so its rate limit applies.
-    let interval_ms = config.timing_of(resend::NAME).call_interval_ms();
+    let BeginRequest {
+        ids,
+        due_only,
+        now,
+        look_up_at,
+        calls_max,
+        call_interval_ms: interval_ms,
+    } = *request;
     let ids = json(&ids);
     let wait_ms_max = whole_ms(timing.rate_limit_wait);
     let mut transaction = TransactionBuilder::write();
@@ -178,8 +192,8 @@ pub struct LookedUp {
 }
 
 /// Writes the findings: a mail that was found becomes `sent`, and the others get the time of their next look-up.
-/// The slots of the `plan` after the `calls_made` are released. `by` is the operator who asked and the result,
-/// for the operator log.
+/// Each of the `calls_made` has used one slot of the `plan`, and the remaining slots are released. `by` is the operator
+/// who asked and the result, for the operator log.
 ///
 /// Not retried if the database's response is lost, because the whole look-up can be repeated.
 pub async fn finish(

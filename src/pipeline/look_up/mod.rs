@@ -20,7 +20,7 @@ use core::time::Duration;
 use self::search::{Miss, Search, SearchResult};
 use crate::config::Config;
 use crate::db::operate::operator_log::Attribution;
-use crate::db::provider_events::look_up::{Finding, LookedUp, begin, finish};
+use crate::db::provider_events::look_up::{BeginRequest, Finding, LookedUp, begin, finish};
 use crate::mail::codes::LogCode;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
@@ -131,17 +131,16 @@ pub async fn look_up(
 ) -> Result<Vec<LookUpReport>, DatabaseError> {
     let now = world.now();
     let is_by_relay = request.attribution.is_none();
-    let retry_at = now.plus(RETRY_WAIT_BASE);
-    let plan = begin(
-        world.database(),
-        config,
+    let begin_request = BeginRequest {
         ids,
-        is_by_relay,
-        request.calls_max,
+        due_only: is_by_relay,
         now,
-        retry_at,
-    )
-    .await?;
+        look_up_at: now.plus(RETRY_WAIT_BASE),
+        calls_max: request.calls_max,
+        // Only Resend offers look-ups, so its rate limit applies.
+        call_interval_ms: config.timing_of(crate::provider::resend::NAME).call_interval_ms(),
+    };
+    let plan = begin(world.database(), &config.timing, &begin_request).await?;
     if plan.mails.is_empty() {
         return Ok(Vec::new());
     }
