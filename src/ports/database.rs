@@ -45,17 +45,35 @@ impl<A: Argument + Clone> Argument for &A {
     }
 }
 
-/// Implements `Argument` for types that libsql can convert.
-macro_rules! convertible {
-    ($($type:ty),*) => {
-        $(impl Argument for $type {
-            fn to_value(self) -> Value {
-                self.into()
-            }
-        })*
-    };
+impl Argument for &str {
+    fn to_value(self) -> Value {
+        Value::Text(self.to_owned())
+    }
 }
-convertible!(&str, String, i64, u32, bool);
+
+impl Argument for String {
+    fn to_value(self) -> Value {
+        Value::Text(self)
+    }
+}
+
+impl Argument for i64 {
+    fn to_value(self) -> Value {
+        Value::Integer(self)
+    }
+}
+
+impl Argument for u32 {
+    fn to_value(self) -> Value {
+        Value::Integer(i64::from(self))
+    }
+}
+
+impl Argument for bool {
+    fn to_value(self) -> Value {
+        Value::Integer(i64::from(self))
+    }
+}
 
 impl Argument for usize {
     fn to_value(self) -> Value {
