@@ -32,18 +32,21 @@ pub async fn consume_dead_letters(
         // Wait as long as after a first failed attempt.
         let retry_at = now.plus(backoff(config.timing.backoff_base, 1, random_number(world.random())));
         let rescheduled = return_to_retry(world.database(), ids, now, retry_at).await;
+        let Some(existing_ids) = world.ok_or_warn(LogCode::DeadLettersFailed, rescheduled) else {
+            // Without outcomes, the messages are retried.
+            return BTreeMap::new();
+        };
+        let fields = [("rows", Field::count(existing_ids.len()))];
+        world.log().write(Level::Warn, LogCode::DeliveriesUsedUp, &fields);
 
         let mut outcomes = BTreeMap::new();
-        if let Some(existing_ids) = world.ok_or_warn(LogCode::DeadLettersFailed, rescheduled) {
-            let fields = [("rows", Field::count(existing_ids.len()))];
-            world.log().write(Level::Warn, LogCode::DeliveriesUsedUp, &fields);
-            // Assume that every mail is missing, and then overwrite that for those that exist.
-            for &id in ids {
-                outcomes.insert(id.to_owned(), MessageOutcome::MailMissing);
-            }
-            for id in existing_ids {
-                outcomes.insert(id, MessageOutcome::Decided(AckOrRetry::Acknowledge));
-            }
+        for &id in ids {
+            let outcome = if existing_ids.iter().any(|existing| existing == id) {
+                MessageOutcome::Decided(AckOrRetry::Acknowledge)
+            } else {
+                MessageOutcome::MailMissing
+            };
+            outcomes.insert(id.to_owned(), outcome);
         }
         outcomes
     };

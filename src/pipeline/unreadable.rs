@@ -51,6 +51,7 @@ pub(super) async fn handle_batch(
     messages: &[ReceivedMessage],
     process: impl AsyncFnOnce(&[&str]) -> BTreeMap<String, MessageOutcome>,
 ) -> Vec<AckOrRetry> {
+    // A message is retried unless something else is decided below.
     let retries = messages.iter().map(|message| redelivery_delay(message.attempts));
     let mut batch = Batch {
         source,
@@ -71,13 +72,15 @@ pub(super) async fn handle_batch(
         return batch.decisions;
     }
 
-    let outcomes = process(&Vec::from_iter(indexes_by_id.keys().map(String::as_str))).await;
+    let ids: Vec<&str> = indexes_by_id.keys().map(String::as_str).collect();
+    let outcomes = process(&ids).await;
     let mut orphans = Vec::new();
     for (id, indexes) in indexes_by_id {
         for index in indexes {
             match outcomes.get(&id) {
                 Some(MessageOutcome::Decided(decision)) => batch.decide(index, *decision),
                 Some(MessageOutcome::MailMissing) => orphans.push((index, "envelope_without_row")),
+                // Without an outcome, the message keeps its default, a retry.
                 None => {}
             }
         }
@@ -88,6 +91,7 @@ pub(super) async fn handle_batch(
 
 /// The messages of one batch of a queue, and what becomes of each.
 struct Batch<'a> {
+    /// Which queue they came from: `queue` or `dead_letter_queue`.
     source: &'static str,
     messages: &'a [ReceivedMessage],
     /// One for each message, in the same order.

@@ -1,4 +1,4 @@
-//! Decides whether a queue message is acknowledged or retried, and with what delay.
+//! A received queue message, and the decision whether it is acknowledged or retried, and with what delay.
 
 use core::time::Duration;
 

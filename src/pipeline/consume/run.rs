@@ -1,5 +1,6 @@
-//! Runs the queue consumer on one batch of mail ids: it locks (*claims*) the mails in the database for a limited time,
-//! sends them, and stores the results (*settles* them).
+//! The queue consumer's entry point, `consume`, and its run over one batch of messages, which each hold a mail's id. A
+//! run locks (*claims*) the mails in the database for a limited time, sends them, and stores the results (*settles*
+//! them).
 //!
 //! If a mail's previous claim expired without a result, that mail may have crashed the Worker. Such a *poison message*
 //! is sent alone and last, so that another crash affects no other mail. If B is suspected among A, B and C, then A and
@@ -46,6 +47,8 @@ pub async fn consume(world: &impl World, config: &Config, messages: &[ReceivedMe
         run.process(ids).await;
         run.outcomes
     };
+    // This calls `send` with the ids in the messages. Messages that are unreadable, or whose mail does not exist, are
+    // stored for an operator to inspect, and then acknowledged.
     handle_batch(world, "queue", messages, send).await
 }
 
