@@ -17,6 +17,6 @@ pub async fn take_slot(
     now: Millis,
     latest: Millis,
 ) -> Result<Option<Millis>, DatabaseError> {
-    let slot = query!("emails/take_slot", bucket, ms = interval_ms, now, latest);
-    TransactionBuilder::write().query(database, slot).await?.first()
+    let statement = query!("emails/take_slot", bucket, ms = interval_ms, now, latest);
+    TransactionBuilder::write().query(database, statement).await?.first()
 }

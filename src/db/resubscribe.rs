@@ -37,6 +37,6 @@ pub async fn resubscribe(
     let [id, recipient_hash, family] = subscriber.arguments();
     let mut transaction = TransactionBuilder::repeatable_write();
     transaction.add(query!("subscriptions/resubscribe", id, recipient_hash, family, now));
-    let reason = query!("subscriptions/still_suppressed", id, recipient_hash, family, now);
-    transaction.query(database, reason).await?.first()
+    let statement = query!("subscriptions/still_suppressed", id, recipient_hash, family, now);
+    transaction.query(database, statement).await?.first()
 }

@@ -33,6 +33,6 @@ pub async fn hand_over(
         transaction.add(query!("consume/accept", changes = json(&accepted), now));
         transaction.add(query!("consume/close_attempts", changes = json(&finished), now));
     }
-    let marked = query!("consume/hand_over", attempts = json(&attempts), token);
-    transaction.query(database, marked).await?.decode()
+    let statement = query!("consume/hand_over", attempts = json(&attempts), token);
+    transaction.query(database, statement).await?.decode()
 }

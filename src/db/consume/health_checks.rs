@@ -25,7 +25,7 @@ pub async fn start_health_checks(
     now: Millis,
     probe_ends: Millis,
 ) -> Result<Vec<HealthCheck>, DatabaseError> {
-    let checks = query!(
+    let statement = query!(
         "consume/start_health_checks",
         scopes = json(&providers.pause_scopes()),
         // The standby is a provider that is used only as the fallback.
@@ -35,7 +35,7 @@ pub async fn start_health_checks(
         probe_ends
     );
     TransactionBuilder::repeatable_write()
-        .query(database, checks)
+        .query(database, statement)
         .await?
         .decode()
 }

@@ -37,7 +37,7 @@ words!(Decision);
 pub struct Application {
     /// The sequence number, which is the cursor for listing.
     pub seq: i64,
-    /// The id of the form that submitted it.
+    /// Its id, which is that of the form submission.
     pub id: String,
     /// The applicant's address, in lower case.
     pub email: String,
@@ -53,7 +53,7 @@ pub struct Application {
     pub decision: Option<Decision>,
     /// The number of decisions so far, which reveals a concurrent change.
     pub round: u32,
-    /// When that was made (Unix ms).
+    /// When the last decision was made (Unix ms).
     pub decided_at: Option<i64>,
     /// The id of the last decision's mail.
     pub outbox_id: Option<String>,

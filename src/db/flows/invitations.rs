@@ -136,7 +136,7 @@ pub struct Invitation {
     pub name: Option<String>,
     /// Who has invited them.
     pub inviter_name: String,
-    /// When (Unix ms).
+    /// When they were invited (Unix ms).
     pub invited_at: i64,
     /// The id of the invitation's mail.
     pub outbox_id: String,

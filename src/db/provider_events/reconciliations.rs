@@ -109,8 +109,8 @@ pub async fn accept(
         result = "accepted",
         day
     ));
-    let accepted = query!("provider_events/accept_missing", day);
-    transaction.query(database, accepted).await?.first()
+    let statement = query!("provider_events/accept_missing", day);
+    transaction.query(database, statement).await?.first()
 }
 
 /// Lists the reconciliations, the newest day first.

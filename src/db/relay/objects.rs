@@ -19,8 +19,8 @@ pub async fn unreferenced(
     if let Some(after_key) = sweep_after {
         transaction.add(query!("relay/move_sweep", after_key));
     }
-    let unreferenced = query!("relay/unreferenced_objects", keys = json(&keys));
-    transaction.query(database, unreferenced).await?.decode()
+    let statement = query!("relay/unreferenced_objects", keys = json(&keys));
+    transaction.query(database, statement).await?.decode()
 }
 
 /// Returns the key after which the sweep resumes; empty if it starts from the beginning.
