@@ -38,7 +38,7 @@ const BINDING: &str = "APP_WEBHOOK";
 /// The URL used with that binding if none is set. The binding decides the destination, so only the path matters.
 const BINDING_URL: &str = "https://app.internal/";
 
-/// An endpoint for events. `Debug` shows neither its address, which may hold a token, nor its secrets.
+/// An endpoint for events. It has no `Debug`, because it has secrets, and its address may hold a token.
 #[derive(Clone, Default)]
 pub struct AppEndpoint {
     /// The app whose events it gets; empty for the shared endpoint.
@@ -68,12 +68,6 @@ fn matches_pattern(wanted: &str, event_type: &str) -> bool {
     match wanted.strip_suffix('*') {
         Some(prefix) if prefix.ends_with('.') => event_type.starts_with(prefix),
         _ => wanted == event_type,
-    }
-}
-
-impl core::fmt::Debug for AppEndpoint {
-    fn fmt(&self, out: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
-        write!(out, "AppEndpoint({:?})", self.name)
     }
 }
 

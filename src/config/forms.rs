@@ -11,7 +11,7 @@ const COMPANY_CHARS_MAX: usize = 120;
 /// The verification URL of Turnstile, Cloudflare's CAPTCHA.
 const TURNSTILE_URL: &str = "https://challenges.cloudflare.com/turnstile/v0/siteverify";
 
-/// The form settings. `Debug` shows no secret.
+/// The form settings. They have no `Debug`, because one is a secret.
 #[derive(Clone)]
 pub struct Forms {
     /// `FORM_ORIGINS`: the origins of pages that may send forms from a browser. Empty means that the public endpoints are closed.
@@ -23,12 +23,6 @@ pub struct Forms {
     pub turnstile_secret: Option<String>,
     /// `TURNSTILE_URL`: where the tokens are checked.
     pub turnstile_url: String,
-}
-
-impl core::fmt::Debug for Forms {
-    fn fmt(&self, out: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
-        write!(out, "Forms({} origins)", self.origins.len())
-    }
 }
 
 impl Forms {

@@ -16,9 +16,8 @@ use super::{
 use crate::mail::suggest;
 
 /// The settings that a tool passes in, by name. A name with a null value is hidden, and so is every secret that is not
-/// listed.
+/// listed. It has no `Debug`, because it may hold secrets.
 #[derive(serde::Deserialize)]
-#[allow(missing_debug_implementations, reason = "it may hold secrets")]
 pub struct ToolSettings(BTreeMap<String, Option<String>>);
 
 impl Lookup for ToolSettings {

@@ -49,8 +49,8 @@ use crate::provider::ProviderSettings;
 use crate::provider::webhook_secrets::WebhookSecrets;
 use crate::render::Sender;
 
-/// The whole configuration. `Debug` shows no secret.
-#[derive(Clone, Debug)]
+/// The whole configuration. Its `Debug` shows nothing, because many settings are secrets or personal data.
+#[derive(Clone)]
 pub struct Config {
     /// Who the mails are from, and the environment that every mail is tagged with.
     pub sender: Sender,
@@ -122,6 +122,12 @@ pub struct Config {
     pub credentials: Credentials,
 }
 
+impl core::fmt::Debug for Config {
+    fn fmt(&self, out: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
+        out.write_str("Config(..)")
+    }
+}
+
 /// Tokens that go out with our own requests.
 #[derive(Clone)]
 pub struct Credentials {
@@ -138,12 +144,6 @@ impl Credentials {
     pub fn readable(&self) -> Vec<&'static str> {
         let readable = self.providers.iter().filter(|(_, access)| access.reading_key.is_some());
         readable.map(|(provider, _)| *provider).collect()
-    }
-}
-
-impl core::fmt::Debug for Credentials {
-    fn fmt(&self, out: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
-        out.write_str("Credentials(..)")
     }
 }
 

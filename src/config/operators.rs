@@ -44,7 +44,7 @@ pub struct AccessApplication {
     pub audience: String,
 }
 
-/// The operators. `Debug` shows no names or addresses.
+/// The operators. It has no `Debug`, because their names and addresses are personal data.
 #[derive(Clone)]
 pub struct Operators {
     /// Their tokens.
@@ -55,12 +55,6 @@ pub struct Operators {
     pub access: Option<AccessApplication>,
     /// `PERSONAL_DATA = "shown"`: the dashboard needs no deliberate step before it shows personal data.
     pub see_personal_data: bool,
-}
-
-impl core::fmt::Debug for Operators {
-    fn fmt(&self, out: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
-        write!(out, "Operators({:?})", self.tokens)
-    }
 }
 
 impl Operators {

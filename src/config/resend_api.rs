@@ -6,8 +6,8 @@ use crate::provider::ProviderSettings;
 /// Resend's URL if `PROVIDER_URL` is not set, which is allowed when another provider sends the mails.
 const URL_DEFAULT: &str = "https://api.resend.com";
 
-/// The settings of Resend's API. `Debug` shows no key.
-#[derive(Clone, Debug)]
+/// The settings of Resend's API.
+#[derive(Clone)]
 pub struct ResendApi {
     /// `RESEND_IDS`: whether mails submitted to `/emails` get UUIDs, as at Resend, instead of ids such as `em_…`.
     pub has_uuids: bool,

@@ -36,7 +36,6 @@ pub struct TokenList {
 
 /// One token. It has no `Debug`, because its hash is an input to signatures and must not be logged.
 #[derive(Clone)]
-#[allow(missing_debug_implementations, reason = "see above")]
 pub struct Token {
     /// What its holder is called in the operator log: the name that it was given, or the first eight digits of its hash.
     pub name: String,
@@ -62,12 +61,6 @@ impl Token {
     /// Its SHA-256 in hex.
     pub fn hash(&self) -> String {
         hex::encode(self.hash)
-    }
-}
-
-impl core::fmt::Debug for TokenList {
-    fn fmt(&self, out: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
-        write!(out, "TokenList({})", self.tokens.len())
     }
 }
 

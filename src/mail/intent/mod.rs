@@ -112,12 +112,7 @@ pub struct Intent {
 
 impl fmt::Debug for Intent {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        out.debug_struct("Intent")
-            .field("family", &self.family)
-            .field("revision", &self.revision)
-            .field("not_before", &self.not_before)
-            .field("not_after", &self.not_after)
-            .finish_non_exhaustive()
+        write!(out, "Intent({}, revision {}, ..)", self.family, self.revision)
     }
 }
 

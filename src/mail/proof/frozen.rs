@@ -146,10 +146,7 @@ impl FrozenBody {
 
 impl fmt::Debug for FrozenBody {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        out.debug_struct("FrozenBody")
-            .field("bytes", &self.body.len())
-            .field("sha256_hex", &self.sha256_hex)
-            .finish()
+        write!(out, "FrozenBody({})", self.sha256_hex)
     }
 }
 

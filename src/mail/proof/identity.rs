@@ -103,19 +103,7 @@ impl Identity {
 
 impl fmt::Debug for Identity {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        out.write_str(match self {
-            Self::Tuple(_) => "Tuple(..)",
-            Self::Caller(_) => "Caller(..)",
-        })
-    }
-}
-
-impl fmt::Debug for KeyValue {
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        out.write_str(match self {
-            Self::Text(_) => "Text(..)",
-            Self::Integer(_) => "Integer(..)",
-        })
+        out.write_str("Identity(..)")
     }
 }
 
