@@ -56,15 +56,15 @@ pub(super) fn read(
     }
 
     // Then the default handler: for the only bound app, and for the shared endpoint.
-    match bound {
-        [only_app] if handlers.is_empty() => {
-            handlers.extend(handler_if_set(only_app, BINDING));
-            let is_isolated = apps.iter().any(|app| app.name == *only_app && app.has_own_mails);
-            if !is_isolated {
-                handlers.extend(handler_if_set(SHARED, BINDING));
-            }
-        }
-        _ => handlers.extend(handler_if_set(SHARED, BINDING)),
+    let mut serves_isolated_app = false;
+    if let [only_app] = bound
+        && handlers.is_empty()
+    {
+        handlers.extend(handler_if_set(only_app, BINDING));
+        serves_isolated_app = apps.iter().any(|app| app.name == *only_app && app.has_own_mails);
+    }
+    if !serves_isolated_app {
+        handlers.extend(handler_if_set(SHARED, BINDING));
     }
 
     // A webhook URL takes precedence over a handler. If that leaves a binding unused, the settings are a mistake.

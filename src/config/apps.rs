@@ -95,9 +95,11 @@ impl Config {
     /// Returns the configuration for a request from the named app, with that app and its rules as the `caller`.
     pub fn for_app(&self, name: &str) -> Self {
         let app_with_rules = self.apps.iter().find(|app| app.name == name).cloned();
-        let mut app = app_with_rules.unwrap_or_default();
-        app.name = name.to_owned();
-        app.tokens = self.app_tokens.token_ids_of(name);
+        let app = App {
+            name: name.to_owned(),
+            tokens: self.app_tokens.token_ids_of(name),
+            ..app_with_rules.unwrap_or_default()
+        };
         Self {
             caller: Some(app),
             ..self.clone()
@@ -202,13 +204,6 @@ pub(super) fn daily_limits(apps: &[App], app_tokens: &TokenList, policy: &Policy
         })
     };
     apps.iter().filter_map(limit).collect()
-}
-
-/// Fails if `PRODUCER_RULES` names an unknown family. Rules in token secrets are not checked, since a secret may
-/// outlive a family.
-pub(super) fn check_families(apps: &[App], policy: &Policy) -> Result<(), SettingError> {
-    let apps_in_settings = apps.iter().filter(|app| app.is_in_settings);
-    policy.check_family_names(NAME, apps_in_settings.filter_map(App::families).flatten())
 }
 
 /// Parses the rules of one app. The caller fills in the name.

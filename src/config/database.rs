@@ -10,13 +10,9 @@ const DATABASE_ALARM_PERCENT: u64 = 40;
 
 /// Reads `DATABASE_URL`; `None` if the Durable Object is the database. It also validates the related settings.
 pub(super) fn url(lookup: &dyn Lookup) -> Result<Option<String>, SettingError> {
-    const JURISDICTION: &str = "DATABASE_JURISDICTION";
-    if !matches!(
-        read::optional(lookup, JURISDICTION).as_deref(),
-        None | Some("eu" | "fedramp")
-    ) {
-        return Err(SettingError::invalid(JURISDICTION, "must be eu or fedramp"));
-    }
+    read::parsed(lookup, "DATABASE_JURISDICTION", "must be eu or fedramp", |place| {
+        matches!(place, "eu" | "fedramp").then_some(())
+    })?;
     // `DATABASE` is the binding of the Durable Object.
     if read::optional(lookup, "DATABASE_URL").is_none() && lookup.get("DATABASE").is_some() {
         return Ok(None);

@@ -64,14 +64,16 @@ fn normalise_origin(origin: &str) -> String {
 
 /// `COMPANY_NAME`: the sender's name in templates. The default comes from the sender's mailbox.
 pub(super) fn company(lookup: &dyn Lookup, from: &str) -> Result<String, SettingError> {
-    match read::optional(lookup, "COMPANY_NAME") {
-        Some(name) if name.chars().count() <= COMPANY_CHARS_MAX && !name.contains(char::is_control) => Ok(name),
-        Some(_) => Err(SettingError::invalid(
-            "COMPANY_NAME",
-            "must be one line of at most 120 characters",
-        )),
-        None => Ok(name_or_domain(from)),
-    }
+    let name = read::parsed(
+        lookup,
+        "COMPANY_NAME",
+        "must be one line of at most 120 characters",
+        |name| {
+            let is_valid = name.chars().count() <= COMPANY_CHARS_MAX && !name.contains(char::is_control);
+            is_valid.then(|| name.to_owned())
+        },
+    )?;
+    Ok(name.unwrap_or_else(|| name_or_domain(from)))
 }
 
 /// Returns a mailbox's display name, or else its domain.

@@ -173,13 +173,25 @@ impl Config {
         let (providers, access) = providers::read(lookup, policy, &timing)?;
         let app_tokens = apps::app_tokens(lookup)?;
         let apps = apps::read(lookup, &app_tokens)?;
-        apps::check_families(&apps, policy)?;
+        // Rules in token secrets are not checked for unknown families, since a secret may outlive a family.
+        let apps_in_settings = apps.iter().filter(|app| app.is_in_settings);
+        policy.check_family_names("PRODUCER_RULES", apps_in_settings.filter_map(App::families).flatten())?;
         // The setting holds either the backup to wait for, or a marker which says that no backup will come.
         let (awaited_backup, leave_mails_marker) = match read::optional(lookup, "AWAITED_BACKUP") {
             Some(marker) if marker.starts_with(LEAVE_MAILS_PREFIX) => (None, Some(marker)),
             backup => (backup, None),
         };
-        let (keys, recipient_secret) = (keys(lookup)?, recipient_secret(lookup)?);
+        let keys = read::list(lookup, "KEY_SECRETS")
+            .map(|list| KeyRing::parse(&list))
+            .transpose()
+            .map_err(|_| SettingError::invalid("KEY_SECRETS", "must be 1 to 8 of id:base64, comma separated"))?;
+        // `Secret::parse` expects `id:base64`, but this setting has only the base64.
+        let recipient_secret = read::parsed(
+            lookup,
+            "RECIPIENT_SECRET",
+            "must be base64 of at least 16 bytes",
+            |text| Secret::parse(&format!("recipient:{text}")).ok(),
+        )?;
         let (database_limit_mb, database_alarm_mb) = database::sizes_mb(lookup)?;
         Ok(Self {
             forms: Forms::read(lookup, &sender)?,
@@ -258,31 +270,14 @@ fn sender(lookup: &dyn Lookup) -> Result<Sender, SettingError> {
     })
 }
 
-fn keys(lookup: &dyn Lookup) -> Result<Option<KeyRing>, SettingError> {
-    let keys = read::list(lookup, "KEY_SECRETS").map(|list| KeyRing::parse(&list));
-    keys.transpose()
-        .map_err(|_| SettingError::invalid("KEY_SECRETS", "must be 1 to 8 of id:base64, comma separated"))
-}
-
-fn recipient_secret(lookup: &dyn Lookup) -> Result<Option<Secret>, SettingError> {
-    // `Secret::parse` expects `id:base64`, but this setting has only the base64.
-    let secret = read::optional(lookup, "RECIPIENT_SECRET").map(|text| Secret::parse(&format!("recipient:{text}")));
-    secret
-        .transpose()
-        .map_err(|_| SettingError::invalid("RECIPIENT_SECRET", "must be base64 of at least 16 bytes"))
-}
-
 /// Reads the base URL of links in mails. It is required if mails go out with unsubscribe links.
 fn public_url(lookup: &dyn Lookup, policy: &Policy) -> Result<Option<String>, SettingError> {
     const NAME: &str = "PUBLIC_URL";
-    if read::optional(lookup, NAME).is_none() {
-        return if policy.has_unsubscribe_links() {
-            Err(SettingError::Missing(NAME))
-        } else {
-            Ok(None)
-        };
-    }
-    let url = read::address(lookup, NAME)?;
+    let url = match read::parsed(lookup, NAME, read::ADDRESS_RULE, read::base_url)? {
+        Some(url) => url,
+        None if policy.has_unsubscribe_links() => return Err(SettingError::Missing(NAME)),
+        None => return Ok(None),
+    };
     if url.len() > PUBLIC_URL_BYTES_MAX {
         return Err(SettingError::invalid(NAME, "must have at most 512 bytes"));
     }

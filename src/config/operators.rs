@@ -27,11 +27,7 @@ impl Role {
     /// Parses a rule such as `role=support`.
     fn of_rule(rule: &str) -> Option<Self> {
         let (name, word) = rule.split_once('=')?;
-        if name.trim() == "role" {
-            Self::of(word.trim())
-        } else {
-            None
-        }
+        Self::of(word.trim()).filter(|_| name.trim() == "role")
     }
 }
 
@@ -60,10 +56,9 @@ pub struct Operators {
 impl Operators {
     pub(super) fn read(lookup: &dyn Lookup) -> Result<Self, SettingError> {
         let is_rule = |rule: &str| rule.is_empty() || Role::of_rule(rule).is_some();
-        let tokens = TokenList::read(lookup, "OPERATOR_TOKENS", is_rule)?;
         Ok(Self {
+            tokens: TokenList::read(lookup, "OPERATOR_TOKENS", is_rule)?,
             rules: rules(lookup)?,
-            tokens,
             access: access(lookup)?,
             see_personal_data: match read::optional(lookup, "PERSONAL_DATA").as_deref() {
                 None | Some("on_request") => false,

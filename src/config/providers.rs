@@ -13,7 +13,6 @@ use crate::provider::webhook::EventChannels;
 use crate::provider::{self, Provider, ProviderSettings};
 
 const NAME: &str = "PROVIDER";
-const FALLBACK: &str = "FALLBACK_PROVIDER";
 /// The provider where `PROVIDER` is not set.
 const DEFAULT: &str = "resend";
 
@@ -33,19 +32,16 @@ pub(super) fn read_assignment(lookup: &dyn Lookup) -> Result<Providers, SettingE
         let (family, provider) = entry.split_once(':').ok_or(INVALID_LIST)?;
         of_families.insert(family.trim().to_owned(), named(provider)?);
     }
-    let fallback = read::optional(lookup, FALLBACK).map(|name| {
-        // The fallback is useful only if at least one family normally uses a different provider.
-        let is_another = |fallback: &&str| of_families.values().chain([&usual]).any(|primary| primary != fallback);
-        let rule = "must name one provider (resend, cloudflare, ses or smtp), and another one than PROVIDER";
-        named(&name)
-            .ok()
-            .filter(is_another)
-            .ok_or(SettingError::invalid(FALLBACK, rule))
-    });
+    // The fallback is useful only if at least one family normally uses a different provider.
+    let is_another = |fallback: &&str| of_families.values().chain([&usual]).any(|primary| primary != fallback);
+    let rule = "must name one provider (resend, cloudflare, ses or smtp), and another one than PROVIDER";
+    let fallback = read::parsed(lookup, "FALLBACK_PROVIDER", rule, |name| {
+        named(name).ok().filter(is_another)
+    })?;
     Ok(Providers {
         accounts: Vec::new(),
         usual,
-        fallback: fallback.transpose()?,
+        fallback,
         of_families,
     })
 }
@@ -158,7 +154,6 @@ impl Settings for SettingsLookup<'_> {
     }
 
     fn address(&self, name: &'static str) -> Result<String, BadSetting> {
-        self.required(name)?;
-        read::address(self.0, name).map_err(|_| BadSetting::Invalid(name, read::ADDRESS_RULE))
+        read::base_url(&self.required(name)?).ok_or(BadSetting::Invalid(name, read::ADDRESS_RULE))
     }
 }

@@ -108,6 +108,18 @@ pub(super) fn optional(lookup: &dyn Lookup, name: &str) -> Option<String> {
         .filter(|value| !value.is_empty())
 }
 
+/// Reads an optional setting with `parse`. If that returns `None`, the error says that the setting breaks `rule`.
+pub(super) fn parsed<T>(
+    lookup: &dyn Lookup,
+    name: &'static str,
+    rule: &'static str,
+    parse: impl Fn(&str) -> Option<T>,
+) -> Result<Option<T>, SettingError> {
+    optional(lookup, name)
+        .map(|text| parse(&text).ok_or(SettingError::invalid(name, rule)))
+        .transpose()
+}
+
 /// Whether the Worker has a service binding of this name.
 pub(super) fn has_binding(lookup: &dyn Lookup, name: &str) -> bool {
     lookup.get(name).is_some_and(|value| !value.trim().is_empty())
@@ -142,14 +154,11 @@ pub(super) fn address(lookup: &dyn Lookup, name: &'static str) -> Result<String,
 
 /// Reads a base URL that has a default.
 pub(super) fn address_or(lookup: &dyn Lookup, name: &'static str, default: &str) -> Result<String, SettingError> {
-    match optional(lookup, name) {
-        Some(_) => address(lookup, name),
-        None => Ok(default.to_owned()),
-    }
+    Ok(parsed(lookup, name, ADDRESS_RULE, base_url)?.unwrap_or(default.to_owned()))
 }
 
 /// Validates a base URL, and removes its trailing slash. `libsql://` means `https://`.
-fn base_url(text: &str) -> Option<String> {
+pub(super) fn base_url(text: &str) -> Option<String> {
     let (scheme, rest) = text.split_once("://")?;
     let scheme = match scheme {
         "https" | "libsql" => "https",
@@ -219,10 +228,8 @@ pub(super) fn has_invalid_tld(address: &str) -> bool {
 
 /// Reads a mailbox such as `Name <mail@example.com>`, normalised for sending.
 pub(super) fn mailbox(lookup: &dyn Lookup, name: &'static str) -> Result<Option<String>, SettingError> {
-    optional(lookup, name)
-        .map(|text| address::parse(&text).map(|parsed| parsed.mailbox()))
-        .transpose()
-        .map_err(|_| SettingError::invalid(name, "must be one mailbox, such as Name <mail@example.com>"))
+    let rule = "must be one mailbox, such as Name <mail@example.com>";
+    parsed(lookup, name, rule, |text| Some(address::parse(text).ok()?.mailbox()))
 }
 
 /// Normalises a domain by parsing it as part of a dummy email address; `None` if it is invalid.
