@@ -9,7 +9,9 @@ const NAME: &str = "ALLOWED_RECIPIENTS";
 
 /// Returns `None` if neither setting is set, so that everybody may be mailed. An empty list allows nobody.
 pub(super) fn read(lookup: &dyn Lookup) -> Result<Option<AllowList>, SettingError> {
-    let redirect_to = read::mailbox(lookup, "REDIRECT_TO")?.and_then(|mailbox| address::parse(&mailbox).ok());
+    let redirect_to = lookup
+        .mailbox("REDIRECT_TO")?
+        .and_then(|mailbox| address::parse(&mailbox).ok());
     let text = lookup.get(NAME);
     if text.is_none() && redirect_to.is_none() {
         return Ok(None);

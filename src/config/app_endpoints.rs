@@ -83,9 +83,9 @@ pub(super) struct WebhookSetting {
 
 /// Lists the entries of `APP_WEBHOOK_URL`, and the shared webhook if only its service binding is configured.
 pub(super) fn webhook_settings(lookup: &dyn Lookup) -> Vec<WebhookSetting> {
-    let [urls, types] = [URLS, EVENTS].map(|name| read::list(lookup, name).unwrap_or_default());
+    let [urls, types] = [URLS, EVENTS].map(|name| lookup.list(name).unwrap_or_default());
     let mut urls: Vec<_> = entries(&urls).map(|(name, url)| (name, Some(url))).collect();
-    if read::optional(lookup, BINDING).is_some() && !urls.iter().any(|(name, _)| *name == SHARED) {
+    if lookup.optional(BINDING).is_some() && !urls.iter().any(|(name, _)| *name == SHARED) {
         urls.push((SHARED, None));
     }
     let endpoint = |(name, url): (&str, Option<&str>)| WebhookSetting {
@@ -98,7 +98,7 @@ pub(super) fn webhook_settings(lookup: &dyn Lookup) -> Vec<WebhookSetting> {
 
 /// The names of the endpoints that have a secret.
 pub(super) fn names_with_secret(lookup: &dyn Lookup) -> Vec<String> {
-    let secrets = read::list(lookup, SECRETS).unwrap_or_default();
+    let secrets = lookup.list(SECRETS).unwrap_or_default();
     entries(&secrets).map(|(name, _)| name.to_owned()).collect()
 }
 
@@ -110,7 +110,7 @@ pub(super) fn read(
     app_tokens: &TokenList,
     apps: &[App],
 ) -> Result<Vec<AppEndpoint>, SettingError> {
-    let type_list = read::list(lookup, EVENTS).unwrap_or_default();
+    let type_list = lookup.list(EVENTS).unwrap_or_default();
     let webhooks = webhook_settings(lookup);
     let handlers = app_handlers::read(lookup, &app_tokens.bound, apps, &webhooks)?;
     let mut endpoints = webhook_endpoints(lookup, webhooks)?;
@@ -133,7 +133,7 @@ pub(super) fn read(
             ..AppEndpoint::default()
         });
     }
-    let forwards = read::switch(lookup, FORWARD, false)?;
+    let forwards = lookup.switch(FORWARD, false)?;
     // Without any endpoint, as in an app's tests, the remaining settings are ignored.
     if endpoints.is_empty() {
         return Ok(endpoints);
@@ -151,7 +151,7 @@ pub(super) fn read(
 
 /// Validates the webhooks, and adds their bindings and signing keys.
 fn webhook_endpoints(lookup: &dyn Lookup, webhooks: Vec<WebhookSetting>) -> Result<Vec<AppEndpoint>, SettingError> {
-    let secrets = read::list(lookup, SECRETS).unwrap_or_default();
+    let secrets = lookup.list(SECRETS).unwrap_or_default();
     let mut endpoints: Vec<AppEndpoint> = Vec::new();
     for WebhookSetting { name, url, types } in webhooks {
         let url = url.unwrap_or(BINDING_URL.to_owned());
@@ -169,7 +169,7 @@ fn webhook_endpoints(lookup: &dyn Lookup, webhooks: Vec<WebhookSetting>) -> Resu
         // An app called url, secrets, events or forward can have no binding, since those names are settings.
         let is_setting = [URLS, SECRETS, EVENTS, FORWARD].contains(&binding.as_str());
         endpoints.push(AppEndpoint {
-            binding: (!is_setting && read::has_binding(lookup, &binding)).then_some(binding),
+            binding: (!is_setting && lookup.has_binding(&binding)).then_some(binding),
             keys: signing_keys(&secrets, &name)?,
             types: validate_types(types)?,
             name,

@@ -14,7 +14,7 @@
 
 use super::app_endpoints::{SHARED, WebhookSetting, binding_of};
 use super::apps::App;
-use super::read::{self, Lookup, SettingError};
+use super::read::{Lookup, SettingError};
 
 const BINDING: &str = "APP_EVENTS";
 
@@ -36,7 +36,7 @@ pub(super) fn read(
     webhooks: &[WebhookSetting],
 ) -> Result<Vec<Handler>, SettingError> {
     let handler_if_set = |name: &str, binding: &str| {
-        read::has_binding(lookup, binding).then(|| Handler {
+        lookup.has_binding(binding).then(|| Handler {
             name: name.to_owned(),
             binding: binding.to_owned(),
         })

@@ -148,7 +148,7 @@ const MALFORMED: SettingError = SettingError::invalid(
 pub(super) fn app_tokens(lookup: &dyn Lookup) -> Result<TokenList, SettingError> {
     const BOUND: &str = "BINDING_APPS";
     let mut app_tokens = TokenList::read(lookup, "PRODUCER_TOKENS", |rules| parse(rules).is_ok())?;
-    let list = read::list(lookup, BOUND);
+    let list = lookup.list(BOUND);
     for name in list.iter().flat_map(|list| list.split(',')).map(str::trim) {
         if !is_name(name) || app_tokens.bound.iter().any(|other| other == name) {
             let rule = "must be names of apps, comma separated, each once and of 1 to 32 letters, digits, - and _";
@@ -172,7 +172,7 @@ pub(super) fn read(lookup: &dyn Lookup, app_tokens: &TokenList) -> Result<Vec<Ap
             ..app
         })
     };
-    let text = read::optional(lookup, NAME).unwrap_or_default();
+    let text = lookup.optional(NAME).unwrap_or_default();
     let mut apps: Vec<App> = Vec::new();
     for entry in read::entries(&text) {
         let (name, rules) = entry.ok_or(MALFORMED)?;

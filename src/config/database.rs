@@ -10,24 +10,24 @@ const DATABASE_ALARM_PERCENT: u64 = 40;
 
 /// Reads `DATABASE_URL`; `None` if the Durable Object is the database. It also validates the related settings.
 pub(super) fn url(lookup: &dyn Lookup) -> Result<Option<String>, SettingError> {
-    read::parsed(lookup, "DATABASE_JURISDICTION", "must be eu or fedramp", |place| {
+    lookup.parsed("DATABASE_JURISDICTION", "must be eu or fedramp", |place| {
         matches!(place, "eu" | "fedramp").then_some(())
     })?;
     // `DATABASE` is the binding of the Durable Object.
-    if read::optional(lookup, "DATABASE_URL").is_none() && lookup.get("DATABASE").is_some() {
+    if lookup.optional("DATABASE_URL").is_none() && lookup.get("DATABASE").is_some() {
         return Ok(None);
     }
-    let url = read::address(lookup, "DATABASE_URL")?;
+    let url = lookup.address("DATABASE_URL")?;
     if !read::is_loopback(&url) {
-        read::required(lookup, "DATABASE_TOKEN")?;
+        lookup.required("DATABASE_TOKEN")?;
     }
     Ok(Some(url))
 }
 
-/// Returns `DATABASE_LIMIT_MB` and `DATABASE_ALARM_MB`. The last arguments of `read::number` are a default and bounds.
+/// Returns `DATABASE_LIMIT_MB` and `DATABASE_ALARM_MB`. The last arguments of `Lookup::number` are a default and bounds.
 pub(super) fn sizes_mb(lookup: &dyn Lookup) -> Result<(u64, u64), SettingError> {
-    let limit = read::number(lookup, "DATABASE_LIMIT_MB", OBJECT_MB_MAX, (1, OBJECT_MB_MAX))?;
+    let limit = lookup.number("DATABASE_LIMIT_MB", OBJECT_MB_MAX, (1, OBJECT_MB_MAX))?;
     let by_default = limit.saturating_mul(DATABASE_ALARM_PERCENT).div_ceil(100);
-    let alarm = read::number(lookup, "DATABASE_ALARM_MB", by_default, (1, OBJECT_MB_MAX))?;
+    let alarm = lookup.number("DATABASE_ALARM_MB", by_default, (1, OBJECT_MB_MAX))?;
     Ok((limit, alarm))
 }

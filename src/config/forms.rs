@@ -30,9 +30,9 @@ impl Forms {
         let reply_address = sender.reply_to.as_ref().unwrap_or(&sender.from);
         Ok(Self {
             origins: Self::origins(lookup)?,
-            team: read::mailbox(lookup, "TEAM_MAIL")?.unwrap_or_else(|| reply_address.clone()),
-            turnstile_secret: read::optional(lookup, "TURNSTILE_SECRET"),
-            turnstile_url: read::address_or(lookup, "TURNSTILE_URL", TURNSTILE_URL)?,
+            team: lookup.mailbox("TEAM_MAIL")?.unwrap_or_else(|| reply_address.clone()),
+            turnstile_secret: lookup.optional("TURNSTILE_SECRET"),
+            turnstile_url: lookup.address_or("TURNSTILE_URL", TURNSTILE_URL)?,
         })
     }
 
@@ -40,7 +40,7 @@ impl Forms {
     pub(crate) fn origins(lookup: &dyn Lookup) -> Result<Vec<String>, SettingError> {
         const NAME: &str = "FORM_ORIGINS";
         const RULE: &str = "must be up to 16 origins such as https://www.example.com, comma separated";
-        let text = read::optional(lookup, NAME).unwrap_or_default();
+        let text = lookup.optional(NAME).unwrap_or_default();
         let mut origins = Vec::new();
         for origin in text.split(',').map(str::trim).filter(|origin| !origin.is_empty()) {
             let origin = normalise_origin(origin);
@@ -64,15 +64,10 @@ fn normalise_origin(origin: &str) -> String {
 
 /// `COMPANY_NAME`: the sender's name in templates. The default comes from the sender's mailbox.
 pub(super) fn company(lookup: &dyn Lookup, from: &str) -> Result<String, SettingError> {
-    let name = read::parsed(
-        lookup,
-        "COMPANY_NAME",
-        "must be one line of at most 120 characters",
-        |name| {
-            let is_valid = name.chars().count() <= COMPANY_CHARS_MAX && !name.contains(char::is_control);
-            is_valid.then(|| name.to_owned())
-        },
-    )?;
+    let name = lookup.parsed("COMPANY_NAME", "must be one line of at most 120 characters", |name| {
+        let is_valid = name.chars().count() <= COMPANY_CHARS_MAX && !name.contains(char::is_control);
+        is_valid.then(|| name.to_owned())
+    })?;
     Ok(name.unwrap_or_else(|| name_or_domain(from)))
 }
 

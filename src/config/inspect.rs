@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-use super::read::{self, Lookup, SettingError};
+use super::read::{Lookup, SettingError};
 use super::{
     App, Config, Forms, Operators, Policy, TokenList, WebhookSecrets, allowed, app_endpoints, app_handlers, apps,
     names, operators, providers,
@@ -51,7 +51,7 @@ pub fn check(settings: &ToolSettings) -> Value {
     }
 }
 
-fn validate(settings: &ToolSettings) -> Result<Value, SettingError> {
+fn validate(settings: &dyn Lookup) -> Result<Value, SettingError> {
     match Config::read(settings) {
         // `Config::read` cannot finish without the values of these two secrets, and calls them missing if they are
         // hidden. It reads them last, so all other settings were valid.
@@ -60,7 +60,7 @@ fn validate(settings: &ToolSettings) -> Result<Value, SettingError> {
         Ok(_) => {}
     }
     // The Worker tolerates a malformed value, but a deployment should still report it.
-    if let WebhookSecrets::Malformed = WebhookSecrets::parse(read::list(settings, "WEBHOOK_SECRETS").as_deref()) {
+    if let WebhookSecrets::Malformed = WebhookSecrets::parse(settings.list("WEBHOOK_SECRETS").as_deref()) {
         return Err(SettingError::invalid(
             "WEBHOOK_SECRETS",
             "must be the webhook's signing secret: whsec_ and base64",
@@ -98,9 +98,10 @@ pub fn parse<T: serde::Serialize>(
     settings: &ToolSettings,
     list_tokens: fn(&TokenList, &[App], &[&str], &Operators) -> T,
 ) -> Value {
+    let settings: &dyn Lookup = settings;
     let faults = &mut Vec::new();
     // The sender is not part of the result. It is read only to report a mistake in it.
-    value_or_report(faults, read::mailbox(settings, "MAIL_FROM"));
+    value_or_report(faults, settings.mailbox("MAIL_FROM"));
 
     let app_tokens = value_or_report(faults, apps::app_tokens(settings)).unwrap_or_default();
     let apps = value_or_report(faults, apps::read(settings, &app_tokens)).unwrap_or_default();

@@ -177,21 +177,19 @@ impl Config {
         let apps_in_settings = apps.iter().filter(|app| app.is_in_settings);
         policy.check_family_names("PRODUCER_RULES", apps_in_settings.filter_map(App::families).flatten())?;
         // The setting holds either the backup to wait for, or a marker which says that no backup will come.
-        let (awaited_backup, leave_mails_marker) = match read::optional(lookup, "AWAITED_BACKUP") {
+        let (awaited_backup, leave_mails_marker) = match lookup.optional("AWAITED_BACKUP") {
             Some(marker) if marker.starts_with(LEAVE_MAILS_PREFIX) => (None, Some(marker)),
             backup => (backup, None),
         };
-        let keys = read::list(lookup, "KEY_SECRETS")
+        let keys = lookup
+            .list("KEY_SECRETS")
             .map(|list| KeyRing::parse(&list))
             .transpose()
             .map_err(|_| SettingError::invalid("KEY_SECRETS", "must be 1 to 8 of id:base64, comma separated"))?;
         // `Secret::parse` expects `id:base64`, but this setting has only the base64.
-        let recipient_secret = read::parsed(
-            lookup,
-            "RECIPIENT_SECRET",
-            "must be base64 of at least 16 bytes",
-            |text| Secret::parse(&format!("recipient:{text}")).ok(),
-        )?;
+        let recipient_secret = lookup.parsed("RECIPIENT_SECRET", "must be base64 of at least 16 bytes", |text| {
+            Secret::parse(&format!("recipient:{text}")).ok()
+        })?;
         let (database_limit_mb, database_alarm_mb) = database::sizes_mb(lookup)?;
         Ok(Self {
             forms: Forms::read(lookup, &sender)?,
@@ -202,15 +200,16 @@ impl Config {
             database_alarm_mb,
             awaited_backup,
             leave_mails_marker,
-            deployment: read::optional(lookup, "DEPLOYMENT_ID"),
-            database_epoch: read::number(lookup, "DATABASE_EPOCH", 0, (0, EPOCH_MS_MAX))?.saturating_as(),
-            app_webhook_sha256: read::optional(lookup, "APP_WEBHOOK_SECRETS")
+            deployment: lookup.optional("DEPLOYMENT_ID"),
+            database_epoch: lookup.number("DATABASE_EPOCH", 0, (0, EPOCH_MS_MAX))?.saturating_as(),
+            app_webhook_sha256: lookup
+                .optional("APP_WEBHOOK_SECRETS")
                 .map(|list| hex::encode(Sha256::digest(list))),
             providers,
-            provider_scope: read::optional(lookup, "PROVIDER_SCOPE").unwrap_or_else(|| "main".to_owned()),
-            queue_name: read::required(lookup, "QUEUE_NAME")?,
-            dead_letter_queue_name: read::required(lookup, "DEAD_LETTER_QUEUE_NAME")?,
-            events_queue_name: read::optional(lookup, "EVENTS_QUEUE_NAME"),
+            provider_scope: lookup.optional("PROVIDER_SCOPE").unwrap_or_else(|| "main".to_owned()),
+            queue_name: lookup.required("QUEUE_NAME")?,
+            dead_letter_queue_name: lookup.required("DEAD_LETTER_QUEUE_NAME")?,
+            events_queue_name: lookup.optional("EVENTS_QUEUE_NAME"),
             app_endpoints: app_endpoints::read(lookup, &app_tokens, &apps)?,
             daily_limits: apps::daily_limits(&apps, &app_tokens, policy),
             apps,
@@ -219,14 +218,15 @@ impl Config {
             allowed_recipients: allowed::read(lookup)?,
             app_tokens,
             operators: Operators::read(lookup)?,
-            webhooks: WebhookSecrets::parse(read::list(lookup, "WEBHOOK_SECRETS").as_deref()),
-            quarantined_alarm_at: read::number(lookup, "PARKED_ALARM_AT", 1, (0, QUARANTINED_ALARM_AT_MAX))?
+            webhooks: WebhookSecrets::parse(lookup.list("WEBHOOK_SECRETS").as_deref()),
+            quarantined_alarm_at: lookup
+                .number("PARKED_ALARM_AT", 1, (0, QUARANTINED_ALARM_AT_MAX))?
                 .saturating_as(),
-            alarm_url: read::hook(lookup, "ALARM_URL")?,
+            alarm_url: lookup.hook("ALARM_URL")?,
             timing,
             policy,
             credentials: Credentials {
-                database: read::optional(lookup, "DATABASE_TOKEN"),
+                database: lookup.optional("DATABASE_TOKEN"),
                 providers: access,
                 secrets: Arc::new(own_secrets::read(lookup)),
             },
@@ -250,7 +250,7 @@ impl Config {
 }
 
 fn sender(lookup: &dyn Lookup) -> Result<Sender, SettingError> {
-    let environment = read::required(lookup, "ENVIRONMENT")?;
+    let environment = lookup.required("ENVIRONMENT")?;
     let legal = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'-' || byte == b'_';
     if environment.len() > ENVIRONMENT_BYTES_MAX || !environment.bytes().all(legal) {
         return Err(SettingError::invalid(
@@ -258,22 +258,22 @@ fn sender(lookup: &dyn Lookup) -> Result<Sender, SettingError> {
             "must be 1 to 64 letters, digits, - or _",
         ));
     }
-    // `read::mailbox` accepts an unset value, so check first that there is one.
-    read::required(lookup, "MAIL_FROM")?;
-    let from = read::mailbox(lookup, "MAIL_FROM")?.unwrap_or_default();
+    // `Lookup::mailbox` accepts an unset value, so check first that there is one.
+    lookup.required("MAIL_FROM")?;
+    let from = lookup.mailbox("MAIL_FROM")?.unwrap_or_default();
     Ok(Sender {
         company: forms::company(lookup, &from)?,
         from,
-        reply_to: read::mailbox(lookup, "MAIL_REPLY_TO")?,
+        reply_to: lookup.mailbox("MAIL_REPLY_TO")?,
         environment,
-        message_id: read::switch(lookup, "MESSAGE_ID_HEADER", true)?,
+        message_id: lookup.switch("MESSAGE_ID_HEADER", true)?,
     })
 }
 
 /// Reads the base URL of links in mails. It is required if mails go out with unsubscribe links.
 fn public_url(lookup: &dyn Lookup, policy: &Policy) -> Result<Option<String>, SettingError> {
     const NAME: &str = "PUBLIC_URL";
-    let url = match read::parsed(lookup, NAME, read::ADDRESS_RULE, read::base_url)? {
+    let url = match lookup.parsed(NAME, read::ADDRESS_RULE, read::base_url)? {
         Some(url) => url,
         None if policy.has_unsubscribe_links() => return Err(SettingError::Missing(NAME)),
         None => return Ok(None),

@@ -60,7 +60,7 @@ impl Operators {
             tokens: TokenList::read(lookup, "OPERATOR_TOKENS", is_rule)?,
             rules: rules(lookup)?,
             access: access(lookup)?,
-            see_personal_data: match read::optional(lookup, "PERSONAL_DATA").as_deref() {
+            see_personal_data: match lookup.optional("PERSONAL_DATA").as_deref() {
                 None | Some("on_request") => false,
                 Some("shown") => true,
                 Some(_) => return Err(SettingError::invalid("PERSONAL_DATA", "must be shown or on_request")),
@@ -137,7 +137,7 @@ pub(super) fn rules(lookup: &dyn Lookup) -> Result<Vec<(String, Role)>, SettingE
         "must be like helpdesk: role=support; ada@example.com: role=admin; @example.com: role=viewer; with each name once. A token's name has 1 to 32 letters, digits, - or _",
     );
     let mut rules: Vec<(String, Role)> = Vec::new();
-    for entry in read::entries(&read::optional(lookup, RULES).unwrap_or_default()) {
+    for entry in read::entries(&lookup.optional(RULES).unwrap_or_default()) {
         let (name, rule) = entry.ok_or(MALFORMED)?;
         let name = match name.split_once('@') {
             Some(("", domain)) => format!("@{}", read::domain(domain).ok_or(MALFORMED)?),
@@ -155,8 +155,8 @@ pub(super) fn rules(lookup: &dyn Lookup) -> Result<Vec<(String, Role)>, SettingE
 
 /// Reads the two Cloudflare Access settings, which must be set together; `None` if neither is set.
 fn access(lookup: &dyn Lookup) -> Result<Option<AccessApplication>, SettingError> {
-    let Some(domain) = read::optional(lookup, TEAM_DOMAIN).map(|domain| domain.to_ascii_lowercase()) else {
-        return match read::optional(lookup, AUDIENCE) {
+    let Some(domain) = lookup.optional(TEAM_DOMAIN).map(|domain| domain.to_ascii_lowercase()) else {
+        return match lookup.optional(AUDIENCE) {
             Some(_) => Err(SettingError::invalid(AUDIENCE, "needs ACCESS_TEAM_DOMAIN")),
             None => Ok(None),
         };
@@ -172,6 +172,6 @@ fn access(lookup: &dyn Lookup) -> Result<Option<AccessApplication>, SettingError
             TEAM_DOMAIN,
             "must be like acme.cloudflareaccess.com",
         ))?,
-        audience: read::required(lookup, AUDIENCE)?,
+        audience: lookup.required(AUDIENCE)?,
     }))
 }

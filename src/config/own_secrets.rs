@@ -6,12 +6,12 @@ use percent_encoding::percent_decode_str;
 use url::Url;
 
 use super::names;
-use super::read::{self, Lookup};
+use super::read::Lookup;
 use crate::mail::message::secrets::Secrets;
 
 pub(super) fn read(lookup: &dyn Lookup) -> Secrets {
     let names = names::all().filter(|name| names::is_secret(name));
-    let values = names.filter_map(|name| read::optional(lookup, name));
+    let values = names.filter_map(|name| lookup.optional(name));
     let strings_to_mask: Vec<String> = values.flat_map(|value| strings_to_mask(&value)).collect();
     Secrets::of(strings_to_mask.iter().map(String::as_str))
 }

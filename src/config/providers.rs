@@ -23,7 +23,7 @@ pub(super) fn read_assignment(lookup: &dyn Lookup) -> Result<Providers, SettingE
         NAME,
         "must name a provider (resend, cloudflare, ses or smtp), and may go on with family:provider for families that go out through another, comma separated",
     );
-    let text = read::list(lookup, NAME).unwrap_or_else(|| DEFAULT.to_owned());
+    let text = lookup.list(NAME).unwrap_or_else(|| DEFAULT.to_owned());
     let named = |name: &str| provider::named(name.trim()).map(Provider::name).ok_or(INVALID_LIST);
     let mut entries = text.split(',');
     let usual = named(entries.next().unwrap_or_default())?;
@@ -35,9 +35,7 @@ pub(super) fn read_assignment(lookup: &dyn Lookup) -> Result<Providers, SettingE
     // The fallback is useful only if at least one family normally uses a different provider.
     let is_another = |fallback: &&str| of_families.values().chain([&usual]).any(|primary| primary != fallback);
     let rule = "must name one provider (resend, cloudflare, ses or smtp), and another one than PROVIDER";
-    let fallback = read::parsed(lookup, "FALLBACK_PROVIDER", rule, |name| {
-        named(name).ok().filter(is_another)
-    })?;
+    let fallback = lookup.parsed("FALLBACK_PROVIDER", rule, |name| named(name).ok().filter(is_another))?;
     Ok(Providers {
         accounts: Vec::new(),
         usual,
@@ -71,7 +69,7 @@ pub(super) fn read(
             access => access.ok(),
         };
         // Without a rate limit of its own, the provider gets the general one.
-        let own_rate_limit = read::optional_number(lookup, provider.rate_limit_setting(), (0, CALLS_PER_SECOND_MAX))?;
+        let own_rate_limit = lookup.optional_number(provider.rate_limit_setting(), (0, CALLS_PER_SECOND_MAX))?;
         providers.accounts.push(Account {
             provider: name,
             is_configured: access.is_some(),
@@ -146,11 +144,11 @@ struct SettingsLookup<'a>(&'a dyn Lookup);
 
 impl Settings for SettingsLookup<'_> {
     fn optional(&self, name: &str) -> Option<String> {
-        read::optional(self.0, name)
+        self.0.optional(name)
     }
 
     fn required(&self, name: &'static str) -> Result<String, BadSetting> {
-        read::required(self.0, name).map_err(|_| BadSetting::Missing(name))
+        self.0.required(name).map_err(|_| BadSetting::Missing(name))
     }
 
     fn address(&self, name: &'static str) -> Result<String, BadSetting> {

@@ -4,6 +4,9 @@
 use crate::mail::codes::RefusalCode;
 use crate::mail::message::address;
 
+/// What `base_url` requires, for the error message.
+pub(super) const ADDRESS_RULE: &str = "must be an https:// (locally http://) address";
+
 /// Where settings come from: the Worker's bindings, a process's environment, a test's table.
 pub trait Lookup {
     /// The value of a variable or secret; `None` where it is not set.
@@ -99,62 +102,100 @@ impl SettingError {
     }
 }
 
-/// Reads a setting and trims it. An empty value counts as not set.
-pub(super) fn optional(lookup: &dyn Lookup, name: &str) -> Option<String> {
-    debug_assert!(super::names::is_known(name), "add {name} to names.rs");
-    lookup
-        .get(name)
-        .map(|value| value.trim().to_owned())
-        .filter(|value| !value.is_empty())
-}
+impl dyn Lookup + '_ {
+    /// Reads a setting and trims it. An empty value counts as not set.
+    pub(super) fn optional(&self, name: &str) -> Option<String> {
+        debug_assert!(super::names::is_known(name), "add {name} to names.rs");
+        self.get(name)
+            .map(|value| value.trim().to_owned())
+            .filter(|value| !value.is_empty())
+    }
 
-/// Reads an optional setting with `parse`. If that returns `None`, the error says that the setting breaks `rule`.
-pub(super) fn parsed<T>(
-    lookup: &dyn Lookup,
-    name: &'static str,
-    rule: &'static str,
-    parse: impl Fn(&str) -> Option<T>,
-) -> Result<Option<T>, SettingError> {
-    optional(lookup, name)
-        .map(|text| parse(&text).ok_or(SettingError::invalid(name, rule)))
-        .transpose()
-}
+    /// Reads an optional setting with `parse`. If that returns `None`, the error says that the setting breaks `rule`.
+    pub(super) fn parsed<T>(
+        &self,
+        name: &'static str,
+        rule: &'static str,
+        parse: impl Fn(&str) -> Option<T>,
+    ) -> Result<Option<T>, SettingError> {
+        self.optional(name)
+            .map(|text| parse(&text).ok_or(SettingError::invalid(name, rule)))
+            .transpose()
+    }
 
-/// Whether the Worker has a service binding of this name.
-pub(super) fn has_binding(lookup: &dyn Lookup, name: &str) -> bool {
-    lookup.get(name).is_some_and(|value| !value.trim().is_empty())
-}
+    /// Whether the Worker has a service binding of this name.
+    pub(super) fn has_binding(&self, name: &str) -> bool {
+        self.get(name).is_some_and(|value| !value.trim().is_empty())
+    }
 
-/// Reads a comma-separated list, ignoring a trailing comma.
-pub(super) fn list(lookup: &dyn Lookup, name: &str) -> Option<String> {
-    let text = optional(lookup, name)?;
-    let entries = text.trim_end_matches([',', ' ']);
-    (!entries.is_empty()).then(|| entries.to_owned())
+    /// Reads a comma-separated list, ignoring a trailing comma.
+    pub(super) fn list(&self, name: &str) -> Option<String> {
+        let text = self.optional(name)?;
+        let entries = text.trim_end_matches([',', ' ']);
+        (!entries.is_empty()).then(|| entries.to_owned())
+    }
+
+    /// Reads a required setting. A secret whose value is unavailable (`Lookup::is_hidden`) yields an empty string.
+    pub(super) fn required(&self, name: &'static str) -> Result<String, SettingError> {
+        self.optional(name)
+            .or_else(|| self.is_hidden(name).then(String::new))
+            .ok_or(SettingError::Missing(name))
+    }
+
+    /// Reads a required base URL.
+    pub(super) fn address(&self, name: &'static str) -> Result<String, SettingError> {
+        base_url(&self.required(name)?).ok_or(SettingError::invalid(name, ADDRESS_RULE))
+    }
+
+    /// Reads a base URL that has a default.
+    pub(super) fn address_or(&self, name: &'static str, default: &str) -> Result<String, SettingError> {
+        Ok(self.parsed(name, ADDRESS_RULE, base_url)?.unwrap_or(default.to_owned()))
+    }
+
+    /// Reads an optional webhook URL.
+    pub(super) fn hook(&self, name: &'static str) -> Result<Option<String>, SettingError> {
+        self.optional(name).map(|text| webhook_url(name, &text)).transpose()
+    }
+
+    /// Reads a mailbox such as `Name <mail@example.com>`, normalised for sending.
+    pub(super) fn mailbox(&self, name: &'static str) -> Result<Option<String>, SettingError> {
+        let rule = "must be one mailbox, such as Name <mail@example.com>";
+        self.parsed(name, rule, |text| Some(address::parse(text).ok()?.mailbox()))
+    }
+
+    /// Reads a setting that is `on` or `off`.
+    pub(super) fn switch(&self, name: &'static str, default: bool) -> Result<bool, SettingError> {
+        match self.optional(name).as_deref() {
+            None => Ok(default),
+            Some("on") => Ok(true),
+            Some("off") => Ok(false),
+            Some(_) => Err(SettingError::invalid(name, "must be on or off")),
+        }
+    }
+
+    /// Reads a whole number within `bounds`, which are its minimum and maximum.
+    pub(super) fn number(&self, name: &'static str, default: u64, bounds: (u64, u64)) -> Result<u64, SettingError> {
+        Ok(self.optional_number(name, bounds)?.unwrap_or(default))
+    }
+
+    /// A whole number within its bounds; `None` if it is not set.
+    pub(super) fn optional_number(
+        &self,
+        name: &'static str,
+        (least, most): (u64, u64),
+    ) -> Result<Option<u64>, SettingError> {
+        match self.optional(name).map(|text| text.parse()) {
+            None => Ok(None),
+            Some(Ok(value)) if (least..=most).contains(&value) => Ok(Some(value)),
+            Some(_) => Err(SettingError::OutOfBounds { name, least, most }),
+        }
+    }
 }
 
 /// Splits a setting such as `shop: mails=own; blog: mails=own` into names and their rules. An entry without a colon is `None`.
 pub(super) fn entries(text: &str) -> impl Iterator<Item = Option<(&str, &str)>> {
     let entries = text.split([';', '\n']).filter(|entry| !entry.trim().is_empty());
     entries.map(|entry| entry.split_once(':').map(|(name, rules)| (name.trim(), rules.trim())))
-}
-
-/// Reads a required setting. A secret whose value is unavailable (`Lookup::is_hidden`) yields an empty string.
-pub(super) fn required(lookup: &dyn Lookup, name: &'static str) -> Result<String, SettingError> {
-    optional(lookup, name)
-        .or_else(|| lookup.is_hidden(name).then(String::new))
-        .ok_or(SettingError::Missing(name))
-}
-
-pub(super) const ADDRESS_RULE: &str = "must be an https:// (locally http://) address";
-
-/// Reads a required base URL.
-pub(super) fn address(lookup: &dyn Lookup, name: &'static str) -> Result<String, SettingError> {
-    base_url(&required(lookup, name)?).ok_or(SettingError::invalid(name, ADDRESS_RULE))
-}
-
-/// Reads a base URL that has a default.
-pub(super) fn address_or(lookup: &dyn Lookup, name: &'static str, default: &str) -> Result<String, SettingError> {
-    Ok(parsed(lookup, name, ADDRESS_RULE, base_url)?.unwrap_or(default.to_owned()))
 }
 
 /// Validates a base URL, and removes its trailing slash. `libsql://` means `https://`.
@@ -172,11 +213,6 @@ pub(super) fn base_url(text: &str) -> Option<String> {
 /// Validates a base URL that must have no path, so that its only slashes are those of `://`.
 pub(super) fn origin(text: &str) -> Option<String> {
     base_url(text).filter(|url| url.matches('/').count() == 2)
-}
-
-/// Reads an optional webhook URL.
-pub(super) fn hook(lookup: &dyn Lookup, name: &'static str) -> Result<Option<String>, SettingError> {
-    optional(lookup, name).map(|text| webhook_url(name, &text)).transpose()
 }
 
 /// Validates a webhook URL from the setting `name`. It may have a query, as those of chat services do.
@@ -226,48 +262,10 @@ pub(super) fn has_invalid_tld(address: &str) -> bool {
     last_label.is_some_and(|last| last.eq_ignore_ascii_case("invalid"))
 }
 
-/// Reads a mailbox such as `Name <mail@example.com>`, normalised for sending.
-pub(super) fn mailbox(lookup: &dyn Lookup, name: &'static str) -> Result<Option<String>, SettingError> {
-    let rule = "must be one mailbox, such as Name <mail@example.com>";
-    parsed(lookup, name, rule, |text| Some(address::parse(text).ok()?.mailbox()))
-}
-
 /// Normalises a domain by parsing it as part of a dummy email address; `None` if it is invalid.
 pub(super) fn domain(text: &str) -> Option<String> {
     let parsed = address::from_parts(&format!("a@{text}"), None).ok()?;
     parsed.email.strip_prefix("a@").map(str::to_owned)
-}
-
-/// Reads a setting that is `on` or `off`.
-pub(super) fn switch(lookup: &dyn Lookup, name: &'static str, default: bool) -> Result<bool, SettingError> {
-    match optional(lookup, name).as_deref() {
-        None => Ok(default),
-        Some("on") => Ok(true),
-        Some("off") => Ok(false),
-        Some(_) => Err(SettingError::invalid(name, "must be on or off")),
-    }
-}
-
-pub(super) fn number(
-    lookup: &dyn Lookup,
-    name: &'static str,
-    default: u64,
-    bounds: (u64, u64),
-) -> Result<u64, SettingError> {
-    Ok(optional_number(lookup, name, bounds)?.unwrap_or(default))
-}
-
-/// A whole number within its bounds; `None` if it is not set.
-pub(super) fn optional_number(
-    lookup: &dyn Lookup,
-    name: &'static str,
-    (least, most): (u64, u64),
-) -> Result<Option<u64>, SettingError> {
-    match optional(lookup, name).map(|text| text.parse()) {
-        None => Ok(None),
-        Some(Ok(value)) if (least..=most).contains(&value) => Ok(Some(value)),
-        Some(_) => Err(SettingError::OutOfBounds { name, least, most }),
-    }
 }
 
 #[cfg(test)]
@@ -275,7 +273,7 @@ mod tests {
     use super::*;
 
     fn read(value: &str) -> Result<String, SettingError> {
-        address(&|_: &str| Some(value.to_owned()), "DATABASE_URL")
+        <dyn Lookup>::address(&|_: &str| Some(value.to_owned()), "DATABASE_URL")
     }
 
     #[test]
@@ -301,7 +299,7 @@ mod tests {
 
     #[test]
     fn a_webhook_url_may_have_a_query() {
-        let hook = |value: &str| hook(&|_: &str| Some(value.to_owned()), "ALARM_URL");
+        let hook = |value: &str| <dyn Lookup>::hook(&|_: &str| Some(value.to_owned()), "ALARM_URL");
         let chat = "https://chat.example/v1/spaces/A/messages/?key=a-b&token=c%3D";
         assert_eq!(hook(chat).unwrap().as_deref(), Some(chat));
         assert_eq!(

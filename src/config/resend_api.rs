@@ -1,6 +1,6 @@
 //! The settings of Sealpost's Resend-compatible API: `RESEND_IDS` and `RESEND_ACCOUNT_KEY`.
 
-use super::read::{self, Lookup, SettingError};
+use super::read::{Lookup, SettingError};
 use crate::provider::ProviderSettings;
 
 /// Resend's URL if `PROVIDER_URL` is not set, which is allowed when another provider sends the mails.
@@ -16,14 +16,14 @@ pub struct ResendApi {
 }
 
 pub(super) fn read(lookup: &dyn Lookup) -> Result<ResendApi, SettingError> {
-    let has_uuids = match read::optional(lookup, "RESEND_IDS").as_deref() {
+    let has_uuids = match lookup.optional("RESEND_IDS").as_deref() {
         None | Some("prefixed") => false,
         Some("uuid") => true,
         Some(_) => return Err(SettingError::invalid("RESEND_IDS", "must be uuid or prefixed")),
     };
-    let account = match read::optional(lookup, "RESEND_ACCOUNT_KEY") {
+    let account = match lookup.optional("RESEND_ACCOUNT_KEY") {
         Some(key) => Some(ProviderSettings {
-            url: read::address_or(lookup, "PROVIDER_URL", URL_DEFAULT)?,
+            url: lookup.address_or("PROVIDER_URL", URL_DEFAULT)?,
             key,
             ..ProviderSettings::default()
         }),

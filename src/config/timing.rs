@@ -16,7 +16,7 @@ use core::time::Duration;
 use az::SaturatingAs;
 
 use super::policy::Policy;
-use super::read::{Lookup, SettingError, number, optional_number};
+use super::read::{Lookup, SettingError};
 use crate::mail::time::rate_limit::Lane;
 use crate::mail::time::window::ProviderWindow;
 use crate::ports::subrequests::{CONSUMER_COST, Subrequests};
@@ -111,8 +111,8 @@ impl Timing {
     /// Reads the settings and checks that they are consistent.
     pub(super) fn read(lookup: &dyn Lookup) -> Result<Self, SettingError> {
         // Both helpers take a setting's name, its default and its `(minimum, maximum)`.
-        let ms = |name, default, bounds| number(lookup, name, default, bounds).map(Duration::from_millis);
-        let count = |name, default, bounds| number(lookup, name, default, bounds).map(u64::saturating_as::<u32>);
+        let ms = |name, default, bounds| lookup.number(name, default, bounds).map(Duration::from_millis);
+        let count = |name, default, bounds| lookup.number(name, default, bounds).map(u64::saturating_as::<u32>);
         let mut timing = Self {
             provider_timeout: ms("PROVIDER_TIMEOUT_MS", 10_000, (100, 60_000))?,
             database_timeout: ms("DATABASE_TIMEOUT_MS", 10_000, (100, 60_000))?,
@@ -148,7 +148,7 @@ impl Timing {
         timing.claim_time = timing.needed_claim_time();
         let default_ms = whole_ms(timing.claim_time).max(LEASE_MS_DEFAULT);
         timing.crashed_attempt_duration = ms("LEASE_MS", default_ms, (LEASE_MS_MIN, LEASE_MS_MAX))?;
-        let days = optional_number(lookup, "DELETE_AFTER_DAYS", (DELETE_AFTER_DAYS_MIN, 36_500))?;
+        let days = lookup.optional_number("DELETE_AFTER_DAYS", (DELETE_AFTER_DAYS_MIN, 36_500))?;
         timing.delete_after = days.map(|days| DAY.saturating_mul(days.saturating_as()).max(timing.retention));
         timing.check()?;
         Ok(timing)

@@ -14,7 +14,7 @@ use sha2::{Digest, Sha256};
 use subtle::ConstantTimeEq;
 
 use super::apps::{self, App};
-use super::read::{self, Lookup, SettingError};
+use super::read::{Lookup, SettingError};
 use crate::mail::id::is_ascii_word;
 use crate::mail::sorting::StableSort as _;
 
@@ -75,14 +75,14 @@ impl TokenList {
         setting: &'static str,
         are_valid_rules: fn(&str) -> bool,
     ) -> Result<Self, SettingError> {
-        let mut list = Self::parse(setting, read::list(lookup, setting))?;
+        let mut list = Self::parse(setting, lookup.list(setting))?;
         // `OPERATOR_TOKENS` becomes `OPERATOR_TOKEN_`.
         let prefix = format!("{}_", setting.trim_end_matches('S'));
         let mut secret_names = lookup.names();
         secret_names.retain(|secret_name| secret_name.starts_with(&prefix));
         secret_names.order_by_key(String::clone);
         for secret_name in secret_names {
-            let text = read::optional(lookup, &secret_name).unwrap_or_default();
+            let text = lookup.optional(&secret_name).unwrap_or_default();
             let (entry, rules) = text.split_once(char::is_whitespace).unwrap_or((&text, ""));
             let rules = rules.trim().to_owned();
             match token(entry, &secret_name) {
