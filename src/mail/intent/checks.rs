@@ -17,14 +17,14 @@ use serde_json::Value;
 
 use super::families::{FamilyLookup, PermissiveSettings};
 use super::request::{IntentRequest, check_body};
-use super::{Intent, invalid, schedule, send, tags};
+use super::{Intent, invalid, schedule, send};
 use crate::mail::codes::{FieldCode, RefusalCode};
 use crate::mail::message::attachment::check::Rules;
 use crate::mail::message::attachment::{self, Attachment, SMALL_FILE_BYTES_MAX, Upload, base64_len};
 use crate::mail::message::content::{Body, CONTENT_BYTES_MAX, MailContent, STORED_BYTES_MAX};
 use crate::mail::message::fields::{self, Member};
 use crate::mail::message::ready_content::{self, ContentRequest};
-use crate::mail::message::tags::Spelling;
+use crate::mail::message::tags::{self, Spelling};
 use crate::mail::message::{headers, locale, recipients};
 use crate::mail::problem::{Fault, FieldError, Pointer, Problem, Problems};
 use crate::mail::proof::canonical::canonical;

@@ -29,7 +29,6 @@ pub(crate) mod replay;
 mod request;
 mod schedule;
 mod send;
-mod tags;
 
 pub(crate) use checks::Checks;
 pub use families::{FamilyLookup, FamilyShape};

@@ -1,4 +1,5 @@
-//! Escapes (*cleans*) tag names and values reversibly, to fit the provider's character set.
+//! Validates a mail's tags, which are name-value pairs for the provider, and escapes (*cleans*) them reversibly to fit
+//! the provider's character set.
 //!
 //! Resend takes ASCII letters, digits, `_` and `-` in tag names and values. Replacing other characters by `_` would let
 //! two values collide, and an event finds its mail by a tag. So each other byte of the UTF-8 text becomes `--` and two
@@ -10,9 +11,10 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
+use super::fields::{self, Member};
 use crate::mail::codes::FieldCode;
 use crate::mail::id::is_ascii_word;
-use crate::mail::problem::Fault;
+use crate::mail::problem::{Fault, Problems};
 use crate::mail::sorting::StableSort;
 
 /// Longest tag name or value, in characters (Resend's limit).
@@ -26,8 +28,8 @@ pub const OUTBOX_ID_TAG: &str = "sealpost_id";
 /// Most tags that a caller may bring: the two above are always there.
 pub const USER_TAGS_MAX: usize = TAGS_MAX - 2;
 
-pub(crate) const TAGS_TOO_MANY: Fault = Fault::new(FieldCode::TagsTooMany, "Send at most 73 tags.");
-pub(crate) const TAG_INVALID: Fault = Fault::new(FieldCode::TagInvalid, "Send tag names and values of 1 to 256 bytes.");
+const TAGS_TOO_MANY: Fault = Fault::new(FieldCode::TagsTooMany, "Send at most 73 tags.");
+const TAG_INVALID: Fault = Fault::new(FieldCode::TagInvalid, "Send tag names and values of 1 to 256 bytes.");
 const TAG_RESERVED: Fault = Fault::new(FieldCode::TagReserved, "Choose another tag name; it is reserved.");
 const TAG_TOO_LONG: Fault = Fault::new(
     FieldCode::TagTooLong,
@@ -100,6 +102,30 @@ pub fn restore(cleaned: &str) -> Option<String> {
     let text = String::from_utf8(bytes).ok()?;
     // A text has other encodings (an escaped letter, upper-case hex). Only the one that we write is accepted.
     (clean(&text).ok()? == cleaned).then_some(text)
+}
+
+/// Validates a request's `tags`. Returns the valid ones, and adds an error to `problems` for each of the others.
+/// `spelling` selects how tags are escaped for the provider, which affects their length.
+pub(crate) fn check(sent: &Member<'_>, spelling: Spelling, problems: &mut Problems) -> BTreeMap<String, String> {
+    let Some(members) = sent.optional(problems, fields::object) else {
+        return BTreeMap::new();
+    };
+    if members.len() > USER_TAGS_MAX {
+        problems.refuse(&sent.path, TAGS_TOO_MANY);
+        return BTreeMap::new();
+    }
+    let fits = |text: &str| (1..=TAG_CHARS_MAX).contains(&text.len());
+    let mut tags = BTreeMap::new();
+    for (name, value) in members {
+        let checked = fields::valid_text(value, TAG_INVALID, |value| fits(name) && fits(value));
+        if let Some(value) = problems.ok_or_record(&sent.path.field(name), checked) {
+            tags.insert(name.clone(), value);
+        }
+    }
+    // Escape the tags as a trial and discard the result, so that a reserved or overlong tag fails here and not when the
+    // mail is sent.
+    problems.ok_or_record(&sent.path, clean_user(&tags, spelling));
+    tags
 }
 
 /// Checks and cleans a caller's tags, ordered by cleaned name.

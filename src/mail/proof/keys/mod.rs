@@ -4,12 +4,12 @@
 //! - The *fingerprint* covers the content. A known key with a different fingerprint is a conflict.
 //! - The *recipient hash* finds a person's mails and suppressions without storing the address.
 //!
+//! Further hashes find all revisions of one mail, a waiting mail by the `id` that its app gave it, and an invitation.
+//!
 //! Each is an HMAC-SHA256 over a label and a sequence of values, which `Parts` encodes.
 
-mod lookup_hashes;
 mod secrets;
 
-pub use lookup_hashes::{invitation_id, revisionless_keys, send_id_hash};
 pub use secrets::{KeyRing, SECRET_BYTES_MAX, SECRET_BYTES_MIN, SECRET_ID_BYTES_MAX, SECRETS_MAX, Secret, SecretError};
 
 use super::canonical::canonical;
@@ -28,6 +28,13 @@ const CALLER_LABEL: &str = "sealpost/key/caller/1";
 const FINGERPRINT_LABEL: &str = "sealpost/fingerprint/1";
 const RECIPIENT_LABEL: &str = "sealpost/recipient/1";
 const DOMAIN_LABEL: &str = "sealpost/domain/1";
+const KEY_FIELDS_LABEL: &str = "sealpost/fact/tuple/1";
+const IDEMPOTENCY_KEY_LABEL: &str = "sealpost/fact/caller/1";
+const SEND_ID_LABEL: &str = "sealpost/send-id/1";
+const INVITATION_LABEL: &str = "sealpost/invitation/1";
+
+/// The length of an invitation's id in hexadecimal digits: 128 bits, unguessable yet short enough for a link.
+const INVITATION_DIGITS: usize = 32;
 
 /// Returns the business key of the normalised identity, followed by that of the original spelling if it differs.
 ///
@@ -156,6 +163,44 @@ pub fn domain_hash(secret: &Secret, address: &Address) -> String {
     // The domain of a parsed address is lower-case ASCII already; the last @ is the one before it.
     let domain = address.email.rsplit('@').next().unwrap_or_default();
     Parts::new(secret, DOMAIN_LABEL, &[&domain.to_ascii_lowercase()]).finish()
+}
+
+/// Hashes a mail's deduplication key (`identity`) without its revision, under every active secret. Each result
+/// has 64 hexadecimal digits.
+///
+/// An app raises the *revision* to send a mail again under the same key. All revisions share these hashes, so a later
+/// one can find and reuse the one-time codes of an earlier one.
+pub fn revisionless_keys(ring: &KeyRing, family: &str, identity: &Identity) -> Vec<String> {
+    let label = match identity {
+        Identity::Tuple(_) => KEY_FIELDS_LABEL,
+        Identity::Caller(_) => IDEMPOTENCY_KEY_LABEL,
+    };
+    let hash = |secret, identity| {
+        let mut parts = Parts::new(secret, label, &[family]);
+        parts.identity(identity);
+        parts.finish()
+    };
+    // Hash the normalised key (trimmed, Unicode NFC), and also the original spelling if it differs.
+    let spellings = identity.spellings();
+    ring.accepted()
+        .flat_map(|secret| spellings.iter().map(move |identity| hash(secret, identity)))
+        .collect()
+}
+
+/// Hashes a request's `id`, which collapses several requests into one waiting mail, to 64 hexadecimal digits.
+///
+/// While a mail with this hash waits, another request with the same `id` records nothing. `secret` is the setting
+/// `RECIPIENT_SECRET`, which is never rotated, so every deployed version computes the same value.
+pub fn send_id_hash(secret: &Secret, family: &str, id: &str) -> String {
+    Parts::new(secret, SEND_ID_LABEL, &[family, id]).finish()
+}
+
+/// Derives the id of one person's invitation to one programme, so that a repeated invitation has the same id. The id in
+/// the link grants access, so it depends on the secret.
+pub fn invitation_id(secret: &Secret, programme_id: &str, address: &Address) -> String {
+    let mut id = Parts::new(secret, INVITATION_LABEL, &[programme_id, &address.lowercase()]).finish();
+    id.truncate(INVITATION_DIGITS);
+    id
 }
 
 #[cfg(test)]
