@@ -27,7 +27,7 @@
 use crate::config::{Config, KeySpaces, Owners};
 use crate::db::intake::revisions::RevisionKey;
 use crate::mail::intent::Intent;
-use crate::mail::proof::keys::{business_keys, revisionless_keys as notice_keys};
+use crate::mail::proof::keys::{business_key, business_keys, revisionless_key};
 
 /// How many lower revisions, besides revision 0, a correction looks up by business key.
 const REVISIONS_BELOW_MAX: u32 = 16;
@@ -37,16 +37,10 @@ const REVISIONS_BELOW_MAX: u32 = 16;
 pub(super) fn revision_keys(config: &Config, notices: &[Intent]) -> Vec<RevisionKey> {
     let owners = Owners::of_caller(config);
     let mut keys = Vec::new();
-    let mut earlier_notice_keys = Vec::new();
-    for (position, notice) in notices.iter().enumerate() {
+    let identities: Vec<_> = notices.iter().map(|notice| notice.identity.normalised()).collect();
+    for (notice, identity) in notices.iter().zip(&identities) {
+        let key_group = identities.iter().take_while(|other| *other != identity).count();
         let spaces = owners.key_spaces(&notice.family);
-        // Any one notice key is enough to tell whether this request has another revision of the same notice.
-        let notice_key = notice_keys(&config.keys, &spaces.current, &notice.identity)
-            .into_iter()
-            .next();
-        let earlier_position = earlier_notice_keys.iter().position(|other| *other == notice_key);
-        earlier_notice_keys.push(notice_key);
-        let key_group = earlier_position.unwrap_or(position);
         for space in spaces.former().chain([spaces.current.as_str()]) {
             keys.extend(keys_in_space(config, notice, key_group, &spaces, space));
         }
@@ -76,20 +70,17 @@ fn keys_in_space(
         // A confined app must not cancel other apps' notices, so the database ignores those in the `shared` space.
         is_shared: spaces.shared.as_deref() == Some(space),
     };
-    // Each secret gives one key for each spelling of the fields: the normalised one, and the app's if it differs.
-    // With the secrets A and B and two spellings, `all_notice_keys` is [A normalised, A as sent, B normalised, …].
-    let keys_per_secret = notice.identity.spellings().len();
-    let all_notice_keys = notice_keys(&config.keys, space, &notice.identity);
     let mut keys = Vec::new();
-    for (secret, notice_keys_of_secret) in config.keys.accepted().zip(all_notice_keys.chunks(keys_per_secret)) {
-        let keys_of_revision = |revision| business_keys(secret, space, &notice.identity, revision);
-        for (notice_key, revision_0_key) in notice_keys_of_secret.iter().zip(keys_of_revision(0)) {
-            keys.push(to_look_up(revision_0_key));
+    for secret in config.keys.accepted() {
+        // The spellings of the fields are the normalised one, and the app's if it differs.
+        for spelling in notice.identity.spellings() {
+            keys.push(to_look_up(business_key(secret, space, &spelling, 0)));
             keys.push(RevisionKey {
                 secret_id: stores_notice_keys.then(|| secret.id().to_owned()),
-                ..to_look_up(notice_key.clone())
+                ..to_look_up(revisionless_key(secret, space, &spelling))
             });
         }
+        let keys_of_revision = |revision| business_keys(secret, space, &notice.identity, revision);
         let recent_revisions = notice.revision.saturating_sub(REVISIONS_BELOW_MAX).max(1)..=notice.revision;
         keys.extend(recent_revisions.flat_map(keys_of_revision).map(to_look_up));
     }

@@ -57,11 +57,9 @@ pub enum KeyValue {
 }
 
 impl Identity {
-    /// Returns the spellings under which an earlier request for this mail is looked up.
-    ///
-    /// The first has its key fields trimmed and in Unicode NFC, so that a stray space does not cause a second mail. The
-    /// original follows if it differs, to find a mail that was recorded without normalising.
-    pub(crate) fn spellings(&self) -> Vec<Self> {
+    /// Returns the identity with its key fields trimmed and in Unicode NFC, so that a stray space does not cause a
+    /// second mail.
+    pub(crate) fn normalised(&self) -> Self {
         let mut normalised = self.clone();
         if let Self::Tuple(fields) = &mut normalised {
             for (_, value) in fields {
@@ -74,7 +72,13 @@ impl Identity {
                 }
             }
         }
-        let mut spellings = vec![normalised, self.clone()];
+        normalised
+    }
+
+    /// Returns the spellings under which an earlier request for this mail is looked up: the normalised one, and then
+    /// the original if it differs, to find a mail that was recorded without normalising.
+    pub(crate) fn spellings(&self) -> Vec<Self> {
+        let mut spellings = vec![self.normalised(), self.clone()];
         spellings.dedup();
         spellings
     }

@@ -165,26 +165,30 @@ pub fn domain_hash(secret: &Secret, address: &Address) -> String {
     Parts::new(secret, DOMAIN_LABEL, &[&domain.to_ascii_lowercase()]).finish()
 }
 
-/// Hashes a mail's deduplication key (`identity`) without its revision, under every active secret. Each result
-/// has 64 hexadecimal digits.
-///
-/// An app raises the *revision* to send a mail again under the same key. All revisions share these hashes, so a later
-/// one can find and reuse the one-time codes of an earlier one.
+/// Returns the [`revisionless_key`] of each spelling of the identity, under every active secret.
 pub fn revisionless_keys(ring: &KeyRing, family: &str, identity: &Identity) -> Vec<String> {
+    let spellings = identity.spellings();
+    ring.accepted()
+        .flat_map(|secret| {
+            spellings
+                .iter()
+                .map(|identity| revisionless_key(secret, family, identity))
+        })
+        .collect()
+}
+
+/// Hashes a mail's deduplication key (`identity`) without its revision, to 64 hexadecimal digits.
+///
+/// An app raises the *revision* to send a mail again under the same key. All revisions share this hash, so a later one
+/// can find and reuse the one-time codes of an earlier one.
+pub fn revisionless_key(secret: &Secret, family: &str, identity: &Identity) -> String {
     let label = match identity {
         Identity::Tuple(_) => KEY_FIELDS_LABEL,
         Identity::Caller(_) => IDEMPOTENCY_KEY_LABEL,
     };
-    let hash = |secret, identity| {
-        let mut parts = Parts::new(secret, label, &[family]);
-        parts.identity(identity);
-        parts.finish()
-    };
-    // Hash the normalised key (trimmed, Unicode NFC), and also the original spelling if it differs.
-    let spellings = identity.spellings();
-    ring.accepted()
-        .flat_map(|secret| spellings.iter().map(move |identity| hash(secret, identity)))
-        .collect()
+    let mut parts = Parts::new(secret, label, &[family]);
+    parts.identity(identity);
+    parts.finish()
 }
 
 /// Hashes a request's `id`, which collapses several requests into one waiting mail, to 64 hexadecimal digits.
