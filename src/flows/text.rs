@@ -130,12 +130,9 @@ pub(super) fn message(value: &Value) -> Result<String, Fault> {
 
 /// Validates an id that the caller has chosen, such as that of a form submission.
 pub(super) fn id(value: &Value) -> Result<String, Fault> {
-    let text = fields::text(value)?;
-    if (ID_CHARS_MIN..=ID_CHARS_MAX).contains(&text.len()) && is_ascii_word(text, b"-_") {
-        Ok(text.to_owned())
-    } else {
-        Err(ID_INVALID)
-    }
+    fields::valid_text(value, ID_INVALID, |id| {
+        (ID_CHARS_MIN..=ID_CHARS_MAX).contains(&id.len()) && is_ascii_word(id, b"-_")
+    })
 }
 
 /// A web address that a mail may link to.
