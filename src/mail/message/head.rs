@@ -76,9 +76,9 @@ impl Head {
     /// Reads what [`Self::to_members`] wrote into this object.
     pub(super) fn from_stored(object: &Value) -> Self {
         Self {
-            from: stored::read_addresses(object.get("from")).pop(),
-            reply_to: stored::read_addresses(object.get("replyTo")),
-            headers: stored::read_texts(object.get("headers")),
+            from: stored::read_addresses(object, "from").pop(),
+            reply_to: stored::read_addresses(object, "replyTo"),
+            headers: stored::read(object, "headers"),
         }
     }
 }
@@ -97,11 +97,7 @@ impl<'a> HeadRequest<'a> {
         }
         let [from, reply_to, headers] = members;
         Head {
-            from: if from.get().is_some() {
-                from.address(problems)
-            } else {
-                None
-            },
+            from: from.get().and_then(|_| from.address(problems)),
             reply_to: reply_to.addresses(REPLY_TO_MAX, REPLY_TO_TOO_MANY, problems),
             headers: check_headers(headers, allowance, problems),
         }

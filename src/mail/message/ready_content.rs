@@ -53,9 +53,12 @@ impl ReadyContent {
     }
 
     /// Reads what [`Self::to_members`] wrote.
-    pub(super) fn from_stored(object: &Value) -> Option<Self> {
-        let [subject, html, text] = ["subject", "html", "text"].map(|name| stored::read_text(object.get(name)));
-        subject.map(|subject| Self { subject, html, text })
+    pub(super) fn from_stored(object: &Value) -> Self {
+        Self {
+            subject: stored::read(object, "subject"),
+            html: stored::read(object, "html"),
+            text: stored::read(object, "text"),
+        }
     }
 }
 

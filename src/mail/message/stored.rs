@@ -1,8 +1,9 @@
-//! Helpers that write and read parts of a mail's stored JSON content. The readers skip invalid values. That is safe,
+//! Helpers that write and read parts of a mail's stored JSON content. The readers ignore invalid values. That is safe,
 //! because `MailContent::from_json` serialises the result again and rejects any difference.
 
 use std::collections::BTreeMap;
 
+use serde::de::DeserializeOwned;
 use serde_json::{Map, Value, json};
 
 use super::address::Address;
@@ -23,29 +24,21 @@ pub(super) fn address(Address { email, name }: &Address) -> Value {
     object([("email", json!(email)), ("name", json!(name))]).into()
 }
 
-pub(super) fn read_text(value: Option<&Value>) -> Option<String> {
-    value?.as_str().map(str::to_owned)
+/// Reads a member of an object. If it is absent or has another type, the result is empty: `None`, no entries, or 0.
+pub(super) fn read<T: DeserializeOwned + Default>(object: &Value, name: &str) -> T {
+    let member = object.get(name).and_then(|value| T::deserialize(value).ok());
+    member.unwrap_or_default()
 }
 
-pub(super) fn read_texts(value: Option<&Value>) -> BTreeMap<String, String> {
-    let mut texts = BTreeMap::new();
-    for (name, text) in value.and_then(Value::as_object).into_iter().flatten() {
-        texts.extend(text.as_str().map(|text| (name.clone(), text.to_owned())));
-    }
-    texts
-}
-
-/// Reads one address or a list of them.
-pub(super) fn read_addresses(value: Option<&Value>) -> Vec<Address> {
-    let list = match value {
+/// Reads a member that is one address or a list of them.
+pub(super) fn read_addresses(object: &Value, name: &str) -> Vec<Address> {
+    let list = match object.get(name) {
         Some(Value::Array(list)) => list.as_slice(),
         entry => entry.map(core::slice::from_ref).unwrap_or_default(),
     };
-    let read = |entry: &Value| {
-        Some(Address {
-            email: read_text(entry.get("email"))?,
-            name: read_text(entry.get("name")),
-        })
+    let address = |entry| Address {
+        email: read(entry, "email"),
+        name: read(entry, "name"),
     };
-    list.iter().filter_map(read).collect()
+    list.iter().map(address).collect()
 }

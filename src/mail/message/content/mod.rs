@@ -164,28 +164,23 @@ impl MailContent {
                 let content = value.get("content")?;
                 (
                     Head::from_stored(content),
-                    Body::Ready(Box::new(ReadyContent::from_stored(content)?)),
+                    Body::Ready(Box::new(ReadyContent::from_stored(content))),
                 )
             }
         };
-        let [to, more_to, cc, bcc] = ["to", "moreTo", "cc", "bcc"].map(|name| stored::read_addresses(value.get(name)));
+        let [to, more_to, cc, bcc] = ["to", "moreTo", "cc", "bcc"].map(|name| stored::read_addresses(&value, name));
         Some(Self {
             recipients: Recipients::new([to, more_to].concat(), cc, bcc)?,
             head,
-            subject: stored::read_text(value.get("subject")),
+            subject: stored::read(&value, "subject"),
             body,
-            tags: stored::read_texts(value.get("tags")),
+            tags: stored::read(&value, "tags"),
             tag_spelling: value.get("plainTags").map_or(Spelling::Escaped, |_| Spelling::Plain),
-            time_zone: stored::read_text(value.get("timeZone")),
+            time_zone: stored::read(&value, "timeZone"),
             // Validated again, because the locale goes into an HTML attribute and a link without escaping.
             locale: value.get("locale").and_then(Value::as_str).and_then(locale::parse),
-            secret: stored::read_texts(value.get(SECRET)),
-            attachments: value
-                .get("attachments")
-                .and_then(Value::as_u64)
-                .unwrap_or(0)
-                .try_into()
-                .ok()?,
+            secret: stored::read(&value, SECRET),
+            attachments: stored::read(&value, "attachments"),
         })
     }
 
