@@ -37,7 +37,8 @@ pub struct FamilyShape {
     pub is_forbidden: bool,
 }
 
-/// Finds families by name.
+/// Finds families by name, and answers what else validation asks of the configuration. The defaults allow every zone,
+/// secret and sender.
 pub trait FamilyLookup {
     /// All families.
     fn shapes(&self) -> &[FamilyShape];
@@ -48,10 +49,14 @@ pub trait FamilyLookup {
     }
 
     /// Whether a time zone of this well-formed name exists.
-    fn has_zone(&self, name: &str) -> bool;
+    fn has_zone(&self, _name: &str) -> bool {
+        true
+    }
 
     /// Whether the family's template uses the secret (a one-time code or link) of this name.
-    fn prints_secret(&self, family: &FamilyShape, name: &str) -> bool;
+    fn prints_secret(&self, _family: &FamilyShape, _name: &str) -> bool {
+        true
+    }
 
     /// Returns the field of this mail that the family's template cannot render, or that its provider cannot carry. The
     /// path starts at the intent. The default finds nothing.
@@ -64,7 +69,7 @@ pub trait FamilyLookup {
         None
     }
 
-    /// Whether the app's token may use the sender in `head`. By default every sender is allowed.
+    /// Whether the app's token may use the sender in `head`.
     fn allows_sender(&self, _family: &FamilyShape, _head: &Head) -> bool {
         true
     }
@@ -112,14 +117,6 @@ impl FamilyLookup for PermissiveSettings {
         core::slice::from_ref(&self.0)
     }
 
-    fn has_zone(&self, _name: &str) -> bool {
-        true
-    }
-
-    fn prints_secret(&self, _family: &FamilyShape, _name: &str) -> bool {
-        true
-    }
-
     fn has_file_store(&self) -> bool {
         true
     }
@@ -134,10 +131,5 @@ impl FamilyLookup for Vec<FamilyShape> {
     /// Without a platform, only UTC is known.
     fn has_zone(&self, name: &str) -> bool {
         name == "UTC"
-    }
-
-    /// Without templates, every secret counts as printed.
-    fn prints_secret(&self, _family: &FamilyShape, _name: &str) -> bool {
-        true
     }
 }

@@ -58,15 +58,16 @@ impl From<Address> for Recipients {
 impl Recipients {
     /// `None` if `to` is empty.
     pub fn new(to: Vec<Address>, cc: Vec<Address>, bcc: Vec<Address>) -> Option<Self> {
-        let mut to = to.into_iter();
-        let first = to.next()?;
-        let lists = [(Role::To, to), (Role::Cc, cc.into_iter()), (Role::Bcc, bcc.into_iter())];
-        let others = lists
-            .into_iter()
-            .flat_map(|(role, list)| list.map(move |address| (role, address)));
+        let lists = [(Role::To, to), (Role::Cc, cc), (Role::Bcc, bcc)].into_iter();
+        Self::in_order(lists.flat_map(|(role, list)| list.into_iter().map(move |address| (role, address))))
+    }
+
+    /// Takes recipients that are ordered by role, so `to` is empty unless the first belongs to it.
+    fn in_order(mut all: impl Iterator<Item = (Role, Address)>) -> Option<Self> {
+        let (_, first) = all.next().filter(|(role, _)| *role == Role::To)?;
         Some(Self {
             first,
-            others: others.collect(),
+            others: all.collect(),
         })
     }
 
@@ -122,11 +123,7 @@ impl Recipients {
                 selected.push((role, address.clone()));
             }
         }
-        let mut selected = selected.into_iter();
-        // The list is ordered by role, so `to` is empty unless the first entry belongs to it.
-        let (_, first) = selected.next().filter(|(role, _)| *role == Role::To)?;
-        let others = selected.collect();
-        Some((Self { first, others }, left_out))
+        Some((Self::in_order(selected.into_iter())?, left_out))
     }
 }
 
