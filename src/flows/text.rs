@@ -1,5 +1,6 @@
 //! Validates and normalises the text fields of forms: names, single lines, messages, ids and links.
 
+use az::SaturatingAs;
 use serde_json::Value;
 
 use super::links::has_link;
@@ -158,13 +159,8 @@ pub(super) fn day(at: Millis) -> String {
         "November",
         "December",
     ];
-    // The text is in RFC 3339, such as `2026-12-17T09:30:00Z`.
-    let text = at.to_string();
-    let mut parts = text.split(['-', 'T']);
-    let year = parts.next().unwrap_or_default();
-    let month = parts.next().and_then(|month| month.parse::<usize>().ok()).unwrap_or(0);
-    let day = parts.next().unwrap_or_default().trim_start_matches('0');
-    let month = month.checked_sub(1).and_then(|month| MONTHS.get(month)).unwrap_or(&"");
+    let (year, month, day) = at.date();
+    let month = MONTHS.get(month.saturating_as::<usize>() - 1).unwrap_or(&"");
     format!("{day} {month} {year}")
 }
 

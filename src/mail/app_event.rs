@@ -65,19 +65,21 @@ impl AppEventType {
         if !is_provider_event {
             return Self::of_status(Status::of(code)?);
         }
-        Some(match EventKind::of(code) {
-            // An unsubscribe is stored like a provider event, but has no `EventKind`.
-            None if code == "unsubscribed" => Self::Unsubscribed,
+        // An unsubscribe is stored like a provider event, but has no `EventKind`.
+        if code == "unsubscribed" {
+            return Some(Self::Unsubscribed);
+        }
+        Some(match EventKind::of(code)? {
             // The app already gets `email.sent` when the mail's state changes.
-            None | Some(EventKind::Scheduled | EventKind::Sent) => return None,
-            Some(EventKind::Delayed) => Self::DeliveryDelayed,
-            Some(EventKind::Delivered) => Self::Delivered,
-            Some(EventKind::Opened) => Self::Opened,
-            Some(EventKind::Clicked) => Self::Clicked,
-            Some(EventKind::Failed) => Self::Failed,
-            Some(EventKind::Suppressed) => Self::Suppressed,
-            Some(EventKind::Bounced) => Self::Bounced,
-            Some(EventKind::Complained) => Self::Complained,
+            EventKind::Scheduled | EventKind::Sent => return None,
+            EventKind::Delayed => Self::DeliveryDelayed,
+            EventKind::Delivered => Self::Delivered,
+            EventKind::Opened => Self::Opened,
+            EventKind::Clicked => Self::Clicked,
+            EventKind::Failed => Self::Failed,
+            EventKind::Suppressed => Self::Suppressed,
+            EventKind::Bounced => Self::Bounced,
+            EventKind::Complained => Self::Complained,
         })
     }
 

@@ -6,7 +6,7 @@ use core::fmt;
 use std::borrow::Cow;
 
 use serde::de::{DeserializeSeed, Deserializer, Error, MapAccess, SeqAccess, Visitor};
-use serde_json::{Map, Number, Value};
+use serde_json::{Map, Value};
 
 use super::problem::{Fault, FieldError, Pointer};
 use crate::mail::codes::FieldCode;
@@ -92,16 +92,16 @@ fn replace_lone_surrogates(bytes: &[u8]) -> Option<Vec<u8>> {
     const ESCAPE_BYTES: usize = 6;
     // Returns the UTF-16 code unit of a `\uXXXX` escape at this offset.
     let unit = |at: usize| {
-        let escape = bytes.get(at..at.saturating_add(ESCAPE_BYTES))?;
+        let escape = bytes.get(at..at + ESCAPE_BYTES)?;
         let digits = core::str::from_utf8(escape.strip_prefix(b"\\u")?).ok()?;
         u16::from_str_radix(digits, 16).ok()
     };
-    let (mut normalised, mut at) = (None, 0_usize);
+    let (mut normalised, mut at) = (None, 0);
     while let Some(byte) = bytes.get(at) {
-        let next = at.saturating_add(ESCAPE_BYTES);
+        let next = at + ESCAPE_BYTES;
         at = match (*byte, unit(at), unit(next)) {
             // A valid pair of a high and a low surrogate is kept.
-            (b'\\', Some(0xd800..=0xdbff), Some(0xdc00..=0xdfff)) => next.saturating_add(ESCAPE_BYTES),
+            (b'\\', Some(0xd800..=0xdbff), Some(0xdc00..=0xdfff)) => next + ESCAPE_BYTES,
             (b'\\', Some(0xd800..=0xdfff), _) => {
                 let text = normalised.get_or_insert_with(|| bytes.to_vec());
                 if let Some(escape) = text.get_mut(at..next) {
@@ -110,8 +110,8 @@ fn replace_lone_surrogates(bytes: &[u8]) -> Option<Vec<u8>> {
                 next
             }
             // Skip the escaped character too, so that the second backslash of `\\` starts no escape.
-            (b'\\', _, _) => at.saturating_add(2),
-            _ => at.saturating_add(1),
+            (b'\\', _, _) => at + 2,
+            _ => at + 1,
         };
     }
     normalised
@@ -169,7 +169,7 @@ impl Node<'_> {
 
     /// Checks the depth before the members are read, so that the recursion stays bounded.
     fn enter<E: Error>(&self) -> Result<(), E> {
-        if self.depth >= DATA_DEPTH_MAX.saturating_add(LEVELS_AROUND_DATA) {
+        if self.depth >= DATA_DEPTH_MAX + LEVELS_AROUND_DATA {
             return Err(self.refuse(TOO_DEEP));
         }
         Ok(())
@@ -221,9 +221,10 @@ impl<'de> Visitor<'de> for Node<'_> {
     }
 
     fn visit_f64<E: Error>(self, value: f64) -> Result<Value, E> {
-        match Number::from_f64(value) {
-            Some(number) if value.abs() < EXACT_BELOW => Ok(Value::Number(number)),
-            _ => Err(self.refuse(NUMBER_INEXACT)),
+        if value.abs() < EXACT_BELOW {
+            Ok(value.into())
+        } else {
+            Err(self.refuse(NUMBER_INEXACT))
         }
     }
 
@@ -234,13 +235,11 @@ impl<'de> Visitor<'de> for Node<'_> {
     fn visit_seq<A: SeqAccess<'de>>(self, mut elements: A) -> Result<Value, A::Error> {
         self.enter()?;
         let mut list = Vec::new();
-        loop {
-            match elements.next_element_seed(self.child(|place| place.index(list.len())))? {
-                Some(element) => list.push(element),
-                None => return Ok(Value::Array(list)),
-            }
+        while let Some(element) = elements.next_element_seed(self.child(|place| place.index(list.len())))? {
+            list.push(element);
             self.count()?;
         }
+        Ok(Value::Array(list))
     }
 
     fn visit_map<A: MapAccess<'de>>(self, mut members: A) -> Result<Value, A::Error> {

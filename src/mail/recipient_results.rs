@@ -147,8 +147,7 @@ impl RecipientResults {
             return None;
         }
         // An opened or clicked mail is reported as delivered.
-        let delivery_name = kind.delivery();
-        EventKind::of(delivery_name)
+        EventKind::of(kind.delivery())
     }
 
     /// Whether this is a non-permanent bounce, and other events show that the mail arrived after all.

@@ -27,31 +27,25 @@ pub struct SendSettings<'a> {
 }
 
 impl SendSettings<'_> {
+    fn deployed(&self, family: &str) -> Option<&FamilyVersion> {
+        self.families.iter().find(|version| version.family.name == family)
+    }
+
     /// Returns the family's mode; `None` if the deployed version does not have the family.
     pub(crate) fn mode_of(&self, family: &str) -> Option<Mode> {
-        Some(
-            self.families
-                .iter()
-                .find(|version| version.family.name == family)?
-                .family
-                .mode,
-        )
+        Some(self.deployed(family)?.family.mode)
     }
 
     /// Whether the mail's family is deployed and has this setting.
     pub(super) fn family_has(&self, mail: &Mail, setting: fn(&Family) -> bool) -> bool {
-        self.families
-            .iter()
-            .any(|version| version.family.name == mail.family && setting(&version.family))
+        self.deployed(&mail.family)
+            .is_some_and(|version| setting(&version.family))
     }
 
     /// Whether the deployed version has the family and the template to render this mail.
     pub(crate) fn can_render(&self, mail: &Mail) -> bool {
-        self.families.iter().any(|version| {
-            version.family.name == mail.family
-                && version.family.template == mail.template.as_deref()
-                && version.can_be_rendered()
-        })
+        self.deployed(&mail.family)
+            .is_some_and(|version| version.family.template == mail.template.as_deref() && version.can_be_rendered())
     }
 
     /// Whether the provider and the account of the mail's frozen request are still configured.

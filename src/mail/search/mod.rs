@@ -40,21 +40,25 @@ fn fold(text: &str) -> String {
     let mut folded = String::with_capacity(text.len());
     for letter in letters {
         // Unicode does not decompose these.
-        match letter {
-            'æ' => folded.push_str("ae"),
-            'œ' => folded.push_str("oe"),
-            'þ' => folded.push_str("th"),
-            'ø' => folded.push('o'),
-            'ł' => folded.push('l'),
-            'đ' | 'ð' => folded.push('d'),
-            'ħ' => folded.push('h'),
-            'ŧ' => folded.push('t'),
-            'ŋ' => folded.push('n'),
-            'ə' => folded.push('e'),
-            '\u{2018}' | '\u{2019}' | '\u{2bb}' | '\u{2bc}' => folded.push('\''),
-            '\u{2010}'..='\u{2015}' | '\u{2212}' => folded.push('-'),
-            other => folded.push(other),
-        }
+        let plain = match letter {
+            'æ' => "ae",
+            'œ' => "oe",
+            'þ' => "th",
+            'ø' => "o",
+            'ł' => "l",
+            'đ' | 'ð' => "d",
+            'ħ' => "h",
+            'ŧ' => "t",
+            'ŋ' => "n",
+            'ə' => "e",
+            '\u{2018}' | '\u{2019}' | '\u{2bb}' | '\u{2bc}' => "'",
+            '\u{2010}'..='\u{2015}' | '\u{2212}' => "-",
+            other => {
+                folded.push(other);
+                continue;
+            }
+        };
+        folded.push_str(plain);
     }
     folded
 }

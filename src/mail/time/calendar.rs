@@ -58,7 +58,7 @@ const fn days_since_epoch(year: i64, month: i64, day: i64) -> i64 {
 }
 
 /// Returns year, month and day for a day number counted from 1970. It is the inverse of `days_since_epoch`.
-const fn date(days: i64) -> (i64, i64, i64) {
+pub(super) const fn date(days: i64) -> (i64, i64, i64) {
     let days = days + EPOCH_DAYS;
     let in_cycle = days.rem_euclid(CYCLE_DAYS);
     // Take out the leap days (every 4 years, except every 100, but every 400), so that each year has 365 days.

@@ -66,6 +66,11 @@ impl Millis {
         (0..=LAST_MS).contains(&at).then_some(Self(at))
     }
 
+    /// Its year, month and day in UTC.
+    pub(crate) const fn date(self) -> (i64, i64, i64) {
+        calendar::date(self.0.div_euclid(DAY_MS))
+    }
+
     /// Reads an RFC 3339 time with an offset (RFC 3339, section 5.6), also with a space for the T and without the colon
     /// in the offset, as many programs print it.
     ///

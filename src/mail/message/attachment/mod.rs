@@ -91,8 +91,7 @@ impl StoredFile {
     pub(crate) fn first_in(body: &str) -> Option<(&str, Self, &str)> {
         // User text cannot fake this pattern, because inside a JSON string every quotation mark is escaped.
         const OPENING: &str = r#":"\u0000file "#;
-        let at = body.find(OPENING)?;
-        let rest = body.get(at.saturating_add(OPENING.len())..)?;
+        let (before, rest) = body.split_once(OPENING)?;
         let (reference, after) = rest.split_at_checked(rest.find('"')?)?;
         let mut words = reference.split(' ');
         let file = Self {
@@ -101,7 +100,7 @@ impl StoredFile {
             sha256: words.next()?.to_owned(),
         };
         // The 2 keeps the colon and the opening quotation mark.
-        Some((body.get(..at.saturating_add(2))?, file, after))
+        Some((body.get(..before.len() + 2)?, file, after))
     }
 }
 
