@@ -28,10 +28,6 @@ const AMOUNT_INVALID: Fault = Fault::new(
     FieldCode::AmountInvalid,
     "Send an amount such as 50 or 49.90, greater than zero.",
 );
-const AMOUNT_AMBIGUOUS: Fault = Fault::new(
-    FieldCode::AmountAmbiguous,
-    "Write 1250 or 1.25: what was sent can be read as both.",
-);
 const CURRENCY_INVALID: Fault = Fault::new(
     FieldCode::CurrencyInvalid,
     "Send a currency as three capital letters, such as EUR.",
@@ -118,8 +114,9 @@ fn validate_amount(member: &Member<'_>, problems: &mut Problems) -> Option<Strin
         Amount::Unambiguous(amount) => Some(amount),
         Amount::Ambiguous([one, other]) => {
             problems.add(FieldError {
+                path: member.path.as_str().to_owned(),
+                code: FieldCode::AmountAmbiguous,
                 detail: format!("Write {one} or {other}: what was sent can be read as both.").into(),
-                ..AMOUNT_AMBIGUOUS.at(&member.path)
             });
             None
         }

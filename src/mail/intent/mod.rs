@@ -48,7 +48,6 @@ pub const BODY_BYTES_MAX: usize = 4 * 1024 * 1024;
 /// The maximum number of intents in a request. They are recorded in one transaction and queued in one batch.
 pub const INTENTS_MAX: usize = 100;
 
-const JSON_INVALID: Fault = Fault::new(FieldCode::JsonInvalid, "Send one JSON document in UTF-8.");
 const LIST_EXPECTED: Fault = Fault::new(FieldCode::IntentsExpected, "Send a list of 1 to 100 intents.");
 
 // Declares the body's OpenAPI schema, and a struct of its unvalidated fields.
@@ -183,8 +182,9 @@ pub(crate) fn read_document(body: &[u8], bytes_max: usize) -> Result<Value, Prob
     json::read(body).map_err(|error| match error {
         ReadError::Syntax { line, column } => Problem {
             errors: vec![FieldError {
+                path: String::new(),
+                code: FieldCode::JsonInvalid,
                 detail: json::advice(body, line, column).into(),
-                ..JSON_INVALID.at(&Pointer::default())
             }],
             code: RefusalCode::JsonInvalid,
         },
