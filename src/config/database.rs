@@ -24,7 +24,7 @@ pub(super) fn url(lookup: &dyn Lookup) -> Result<Option<String>, SettingError> {
     Ok(Some(url))
 }
 
-/// Returns `DATABASE_LIMIT_MB` and `DATABASE_ALARM_MB`. The last arguments of `Lookup::number` are a default and bounds.
+/// Returns `DATABASE_LIMIT_MB` and `DATABASE_ALARM_MB`.
 pub(super) fn sizes_mb(lookup: &dyn Lookup) -> Result<(u64, u64), SettingError> {
     let limit = lookup.number("DATABASE_LIMIT_MB", OBJECT_MB_MAX, (1, OBJECT_MB_MAX))?;
     let by_default = limit.saturating_mul(DATABASE_ALARM_PERCENT).div_ceil(100);

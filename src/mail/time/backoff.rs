@@ -6,7 +6,7 @@ use az::SaturatingAs;
 
 /// No wait between attempts is longer: a mail should leave within the hour after an outage ends.
 pub const BACKOFF_CAP: Duration = Duration::from_secs(3_600);
-/// Doublings after which the cap has long been reached; keeps the shift in range.
+/// The wait grows no further after this many doublings. Any base from 55 ms on has reached the cap by then.
 const DOUBLINGS_MAX: u32 = 16;
 
 /// Returns `base` doubled `doublings` times, but at most `cap`.
