@@ -111,6 +111,12 @@ impl fmt::Debug for Identity {
     }
 }
 
+impl fmt::Debug for KeyValue {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.write_str("KeyValue(..)")
+    }
+}
+
 // `request!` turns each field into a `Member`: unvalidated JSON with its path. The types written here only
 // describe the fields in OpenAPI.
 request! {
