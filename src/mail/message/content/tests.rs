@@ -21,11 +21,7 @@ fn with_content() -> MailContent {
             headers: [("X-A".to_owned(), "1".to_owned())].into(),
             ..Head::default()
         },
-        body: Body::Ready(
-            ReadyContent::from_stored(&json!({ "subject": "Hi", "text": "t" }))
-                .unwrap()
-                .into(),
-        ),
+        body: Body::Ready(ReadyContent::from_stored(&json!({ "subject": "Hi", "text": "t" })).into()),
         tags: BTreeMap::new(),
         attachments: 2,
         ..with_data(json!({}))
