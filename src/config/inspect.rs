@@ -54,7 +54,7 @@ pub fn check(settings: &ToolSettings) -> Value {
 fn validate(settings: &dyn Lookup) -> Result<Value, SettingError> {
     match Config::read(settings) {
         // `Config::read` cannot finish without the values of these two secrets, and calls them missing if they are
-        // hidden. It reads them last, so all other settings were valid.
+        // hidden. It reports that last, so all other settings were valid.
         Err(SettingError::Missing(name @ ("KEY_SECRETS" | "RECIPIENT_SECRET"))) if settings.is_hidden(name) => {}
         Err(error) => return Err(error),
         Ok(_) => {}
