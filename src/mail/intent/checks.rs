@@ -117,19 +117,9 @@ impl<'a> Checks<'a> {
         let families = self.families;
         let (family, identity, revision) = request.mail_key.check(families, problems);
         let has_unsubscribe_link = family.is_some_and(|family| family.has_unsubscribe_link);
-        // An unsubscribe link belongs to one person, so a mail with one may have only one recipient.
-        let recipient_limit = if has_unsubscribe_link {
-            recipients::ONE
-        } else {
-            recipients::MANY
-        };
-        let is_resend_api = self.emails_request_hash.is_some();
-        let (allowed_headers, tag_spelling) = match (is_resend_api, has_unsubscribe_link) {
-            (true, _) => (headers::FOR_RESEND_API, Spelling::Plain),
-            (false, true) => (headers::WITH_UNSUBSCRIBE_LINK, Spelling::Escaped),
-            (false, false) => (headers::WITHOUT_UNSUBSCRIBE_LINK, Spelling::Escaped),
-        };
-        let recipients = request.recipients.check(recipient_limit, problems);
+        let recipients = request
+            .recipients
+            .check(recipient_limit(has_unsubscribe_link), problems);
 
         let content_fields = if request.content.is_sent() {
             request.content.fields(problems, ContentRequest::take)
@@ -139,13 +129,15 @@ impl<'a> Checks<'a> {
         let body = check_body(request, content_fields.as_deref(), family, problems);
         // The head (`from`, `replyTo` and `headers`) may be at the top level or inside `content`.
         let head_in_content = content_fields.as_ref().map(|content| &content.head);
-        let head = request.head.check(head_in_content, allowed_headers, problems);
+        let head = request
+            .head
+            .check(head_in_content, self.allowed_headers(has_unsubscribe_link), problems);
         let subject = request.subject.optional(problems, |value| match family {
             Some(family) if !family.has_template => Err(SUBJECT_MISPLACED),
             _ => ready_content::subject(value),
         });
 
-        let tags = tags::check(&request.tags, tag_spelling, problems);
+        let tags = tags::check(&request.tags, self.tag_spelling(), problems);
         let schedule = schedule::check(&request.schedule, family, families, problems);
         let locale = request.locale.optional(problems, |value| {
             locale::parse(fields::text(value)?).ok_or(LOCALE_INVALID)
@@ -153,7 +145,7 @@ impl<'a> Checks<'a> {
         // While a mail with this `id` waits, another intent with the same one creates no second mail.
         let send_id = request.send.id.optional(problems, send::collapse_key);
         // `secret` holds the mail's one-time codes and links.
-        let secret = if is_resend_api {
+        let secret = if self.is_resend_api() {
             send::secrets_of_any_shape(request.send.secret.get().unwrap_or(&Value::Null))
         } else {
             send::check_secret(request, family, families, problems)
@@ -182,7 +174,7 @@ impl<'a> Checks<'a> {
             tag_spelling: if tags.is_empty() {
                 Spelling::Escaped
             } else {
-                tag_spelling
+                self.tag_spelling()
             },
             tags,
             time_zone: schedule.time_zone,
@@ -225,6 +217,37 @@ impl<'a> Checks<'a> {
             send_id,
             refusal,
         })
+    }
+
+    fn is_resend_api(self) -> bool {
+        self.emails_request_hash.is_some()
+    }
+
+    fn allowed_headers(self, has_unsubscribe_link: bool) -> headers::Allowance {
+        if self.is_resend_api() {
+            headers::FOR_RESEND_API
+        } else if has_unsubscribe_link {
+            headers::WITH_UNSUBSCRIBE_LINK
+        } else {
+            headers::WITHOUT_UNSUBSCRIBE_LINK
+        }
+    }
+
+    fn tag_spelling(self) -> Spelling {
+        if self.is_resend_api() {
+            Spelling::Plain
+        } else {
+            Spelling::Escaped
+        }
+    }
+}
+
+/// An unsubscribe link belongs to one person, so a mail with one may have only one recipient.
+fn recipient_limit(has_unsubscribe_link: bool) -> recipients::Limit {
+    if has_unsubscribe_link {
+        recipients::ONE
+    } else {
+        recipients::MANY
     }
 }
 

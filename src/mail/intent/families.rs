@@ -37,8 +37,7 @@ pub struct FamilyShape {
     pub is_forbidden: bool,
 }
 
-/// Finds families by name, and answers what else validation asks of the configuration. The defaults allow every zone,
-/// secret and sender.
+/// Finds families by name.
 pub trait FamilyLookup {
     /// All families.
     fn shapes(&self) -> &[FamilyShape];
@@ -49,14 +48,10 @@ pub trait FamilyLookup {
     }
 
     /// Whether a time zone of this well-formed name exists.
-    fn has_zone(&self, _name: &str) -> bool {
-        true
-    }
+    fn has_zone(&self, name: &str) -> bool;
 
     /// Whether the family's template uses the secret (a one-time code or link) of this name.
-    fn prints_secret(&self, _family: &FamilyShape, _name: &str) -> bool {
-        true
-    }
+    fn prints_secret(&self, family: &FamilyShape, name: &str) -> bool;
 
     /// Returns the field of this mail that the family's template cannot render, or that its provider cannot carry. The
     /// path starts at the intent. The default finds nothing.
@@ -69,7 +64,7 @@ pub trait FamilyLookup {
         None
     }
 
-    /// Whether the app's token may use the sender in `head`.
+    /// Whether the app's token may use the sender in `head`. By default every sender is allowed.
     fn allows_sender(&self, _family: &FamilyShape, _head: &Head) -> bool {
         true
     }
@@ -117,6 +112,14 @@ impl FamilyLookup for PermissiveSettings {
         core::slice::from_ref(&self.0)
     }
 
+    fn has_zone(&self, _name: &str) -> bool {
+        true
+    }
+
+    fn prints_secret(&self, _family: &FamilyShape, _name: &str) -> bool {
+        true
+    }
+
     fn has_file_store(&self) -> bool {
         true
     }
@@ -131,5 +134,10 @@ impl FamilyLookup for Vec<FamilyShape> {
     /// Without a platform, only UTC is known.
     fn has_zone(&self, name: &str) -> bool {
         name == "UTC"
+    }
+
+    /// Without templates, every secret counts as printed.
+    fn prints_secret(&self, _family: &FamilyShape, _name: &str) -> bool {
+        true
     }
 }

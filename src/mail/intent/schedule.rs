@@ -53,6 +53,15 @@ request! {
     }
 }
 
+/// The instant from which durations count.
+#[derive(Clone, Copy)]
+enum BusinessAt {
+    Given(Millis),
+    /// The field is invalid. That is already reported, so it must not also be reported as missing.
+    Refused,
+    Absent,
+}
+
 /// From when until when a mail may go out; either side may be open.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Window {
@@ -88,8 +97,11 @@ pub(super) fn check(
     } else {
         times.business_at.optional(problems, fields::time)
     };
-    // An invalid `businessAt` is already reported, so a duration must not also report it as missing.
-    let from = times.business_at.get().map(|_| business_at).ok_or(BUSINESS_AT_REQUIRED);
+    let from = match business_at {
+        Some(at) => BusinessAt::Given(at),
+        None if times.business_at.is_sent() => BusinessAt::Refused,
+        None => BusinessAt::Absent,
+    };
     let parse_time_or_duration = |value| parse_time_or_duration(value, from);
     let requested = Window {
         opens: times
@@ -124,16 +136,18 @@ pub(super) fn check(
     }
 }
 
-/// Parses a time, or a duration relative to `from`, the request's `businessAt`. That is an error if it is absent, and
-/// `None` if it is invalid.
-fn parse_time_or_duration(value: &Value, from: Result<Option<Millis>, Fault>) -> Result<Option<Millis>, Fault> {
+/// Parses a time, or a duration relative to `businessAt`. Returns `None` for a duration if `businessAt` was invalid.
+fn parse_time_or_duration(value: &Value, from: BusinessAt) -> Result<Option<Millis>, Fault> {
     let text = fields::text(value)?;
     if !looks_like_duration(text) {
         return fields::time(value).map(Some);
     }
     let ms = parse_duration(text)?;
-    let Some(from) = from? else { return Ok(None) };
-    from.shifted(ms).map(Some).ok_or(fields::TIME_OUT_OF_RANGE)
+    match from {
+        BusinessAt::Given(from) => from.shifted(ms).map(Some).ok_or(fields::TIME_OUT_OF_RANGE),
+        BusinessAt::Refused => Ok(None),
+        BusinessAt::Absent => Err(BUSINESS_AT_REQUIRED),
+    }
 }
 
 fn hours_from(at: Millis, hours: i32) -> Millis {
