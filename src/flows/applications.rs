@@ -22,6 +22,7 @@ use crate::mail::id::request_id;
 use crate::mail::json::without_nulls;
 use crate::mail::message::fields::{self, Member};
 use crate::mail::problem::{Fault, Problems};
+use crate::mail::status::Status;
 use crate::pipeline::intake::{AcceptedIntent, IntakeError, new_intents, refuse_unless_duplicate};
 use crate::ports::World;
 use crate::ports::database::DatabaseError;
@@ -141,16 +142,15 @@ pub async fn decide_application<W: World>(
             return Ok(Outcome::Unknown);
         };
         if let Some(decision) = current.decision {
+            // `outbox_id`, `mail_seq` and `status` all describe the mail that announced the current decision.
             let replaces_current_mail = request.replaces == current.outbox_id;
             if decision == request.decision
-                && let Some(mail) = current_mail_as_duplicate(&current)
-                && !(replaces_current_mail && mail.accepted_intent.status.reached_nobody())
+                && let (Some(mail_id), Some(seq), Some(status)) = (&current.outbox_id, current.mail_seq, current.status)
             {
-                return Ok(Outcome::Decided {
-                    decision,
-                    mail,
-                    to_publish: Vec::new(),
-                });
+                let needs_new_mail = replaces_current_mail && status.reached_nobody();
+                if !needs_new_mail {
+                    return Ok(repeated_decision(decision, mail_id.clone(), seq, status));
+                }
             }
             if !replaces_current_mail {
                 return Ok(Outcome::Conflict {
@@ -167,23 +167,27 @@ pub async fn decide_application<W: World>(
     Err(DatabaseError::Busy.into())
 }
 
-/// Returns the mail that announced the current decision, as the response to a repetition of that decision lists it.
-fn current_mail_as_duplicate(application: &Application) -> Option<FlowMail> {
-    Some(FlowMail {
-        family: FAMILY.to_owned(),
-        accepted_intent: AcceptedIntent {
-            id: application.outbox_id.clone()?,
-            seq: application.mail_seq?,
-            duplicate: true,
-            // The API's value for a duplicate that was recognised by its deduplication key.
-            duplicate_of: Some("key"),
-            status: application.status?,
-            cause: None,
-            waits_for: None,
-            stopped_by: None,
-            secret: None,
+/// The outcome of a repeated decision, with the id, sequence number and status of its earlier mail.
+fn repeated_decision(decision: Decision, id: String, seq: i64, status: Status) -> Outcome {
+    Outcome::Decided {
+        decision,
+        mail: FlowMail {
+            family: FAMILY.to_owned(),
+            accepted_intent: AcceptedIntent {
+                id,
+                seq,
+                duplicate: true,
+                // The API's value for a duplicate that was recognised by its deduplication key.
+                duplicate_of: Some("key"),
+                status,
+                cause: None,
+                waits_for: None,
+                stopped_by: None,
+                secret: None,
+            },
         },
-    })
+        to_publish: Vec::new(),
+    }
 }
 
 fn decision(value: &Value) -> Result<Decision, Fault> {

@@ -127,6 +127,8 @@ rules! {
 struct Colleague {
     invitation_id: String,
     address: Address,
+    /// Their positions in the request, which may list them more than once.
+    listed_at: Vec<usize>,
     /// The ids and mail keys that this invitation would have had in former key spaces.
     former: Vec<FormerInvitation>,
 }
@@ -146,9 +148,10 @@ pub async fn invite_colleagues<W: World>(world: &W, config: &Config, request: &V
         inviter: &request.inviter_name,
     };
     let (new, recorded) = record(world, config, &request, programme, &mut colleagues, now).await?;
-    let (mut mails, to_publish) = build_mail_results(&new, &recorded, config, now)?;
-    let items = request.colleagues.into_iter().filter_map(|entry| match entry {
-        Ok(address) => next_result(&address, &colleagues, &mut mails),
+    let (mails, to_publish) = build_mail_results(&new, &recorded, config, now)?;
+    let entries = request.colleagues.into_iter().enumerate();
+    let items = entries.filter_map(|(position, entry)| match entry {
+        Ok(_) => result_at(position, &colleagues, &mails),
         Err(error) => Some(Item::Refused { error }),
     });
     Ok(Done {
@@ -165,32 +168,38 @@ fn distinct_colleagues(
     scoped_programme_id: &str,
 ) -> Vec<Colleague> {
     let mut colleagues: Vec<Colleague> = Vec::new();
-    for address in request.colleagues.iter().flatten() {
+    for (position, entry) in request.colleagues.iter().enumerate() {
+        let Ok(address) = entry else { continue };
         let invitation_id = invitation_id(&config.recipient_secret, scoped_programme_id, address);
-        if colleagues.iter().all(|other| other.invitation_id != invitation_id) {
-            colleagues.push(Colleague {
+        match colleagues.iter_mut().find(|other| other.invitation_id == invitation_id) {
+            Some(colleague) => colleague.listed_at.push(position),
+            None => colleagues.push(Colleague {
                 invitation_id,
                 address: address.clone(),
+                listed_at: vec![position],
                 former: former_invitations(config, owners, request, address),
-            });
+            }),
         }
     }
     colleagues
 }
 
-/// Returns the result for one entry of the request. Each colleague has one of the `mails`, which is then marked as a
-/// duplicate, in case the request lists them again.
-fn next_result(address: &Address, colleagues: &[Colleague], mails: &mut [FlowMail]) -> Option<Item> {
+/// Returns the result for the valid address at this position of the request. Each colleague has one of the `mails`.
+fn result_at(position: usize, colleagues: &[Colleague], mails: &[FlowMail]) -> Option<Item> {
     let (colleague, mail) = colleagues
         .iter()
         .zip(mails)
-        .find(|(colleague, _)| colleague.address.email.eq_ignore_ascii_case(&address.email))?;
+        .find(|(colleague, _)| colleague.listed_at.contains(&position))?;
+    let is_listed_earlier = colleague.listed_at.first() != Some(&position);
+    let duplicate = mail.accepted_intent.duplicate || is_listed_earlier;
     let invitation = Invitation {
         invitation_id: colleague.invitation_id.clone(),
-        accepted_intent: mail.accepted_intent.clone(),
+        accepted_intent: AcceptedIntent {
+            duplicate,
+            ..mail.accepted_intent.clone()
+        },
     };
-    mail.accepted_intent.duplicate = true;
-    Some(if invitation.accepted_intent.duplicate {
+    Some(if duplicate {
         Item::AlreadyInvited(invitation)
     } else {
         Item::Invited(invitation)

@@ -93,7 +93,8 @@ pub fn next_step<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -
     }
     // If one of several recipients was suppressed after freezing, a new request has to leave them out.
     let may_mail_all_recipients = conditions.suppression_in_request(mail, now).is_none();
-    if conditions.settings.keeps_request_of(mail) && may_mail_all_recipients {
+    let can_reuse_request = conditions.settings.keeps_request_of(mail) && may_mail_all_recipients;
+    if can_reuse_request {
         NextStep::Send(Payload::Frozen)
     } else {
         NextStep::Send(Payload::New)

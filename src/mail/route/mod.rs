@@ -76,18 +76,21 @@ pub fn route<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> Re
 /// The family's provider comes first until it has failed this mail. If both providers have, they alternate. A fallback
 /// that has refused the mail permanently is left out.
 pub fn providers_of(mail: &Mail, providers: &Providers) -> Vec<&'static str> {
-    let is_left_out = |provider: &str| {
-        providers.is_fallback_of(&mail.family, provider)
-            && mail.refusals_by(provider).is_some_and(|refusals| refusals.for_good)
-    };
-    let mut candidates = Vec::from_iter(providers.candidates_for(&mail.family));
-    candidates.retain(|provider| !is_left_out(provider));
-    // `None` sorts first, so providers that have failed go last. Among those, `mail.refusals` has the one that refused
-    // most recently last.
-    candidates.order_by_key(|provider| {
-        has_failed(mail, provider).then(|| mail.refusals.iter().position(|entry| entry.provider == *provider))
-    });
-    candidates
+    let (mut preferred, mut failed) = (Vec::new(), Vec::new());
+    for provider in providers.candidates_for(&mail.family) {
+        let has_refused_for_good = mail.refusals_by(provider).is_some_and(|refusals| refusals.for_good);
+        if has_refused_for_good && providers.is_fallback_of(&mail.family, provider) {
+            continue;
+        }
+        if has_failed(mail, provider) {
+            failed.push(provider);
+        } else {
+            preferred.push(provider);
+        }
+    }
+    // `mail.refusals` has the provider that refused most recently last.
+    failed.order_by_key(|provider| mail.refusals.iter().position(|entry| entry.provider == *provider));
+    [preferred, failed].concat()
 }
 
 impl<'a> Route<'_, 'a> {
