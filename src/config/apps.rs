@@ -206,6 +206,13 @@ pub(super) fn daily_limits(apps: &[App], app_tokens: &TokenList, policy: &Policy
     apps.iter().filter_map(limit).collect()
 }
 
+/// Fails if `PRODUCER_RULES` names an unknown family. Rules in token secrets are not checked, since a secret may
+/// outlive a family.
+pub(super) fn check_families(apps: &[App], policy: &Policy) -> Result<(), SettingError> {
+    let apps_in_settings = apps.iter().filter(|app| app.is_in_settings);
+    policy.check_family_names(NAME, apps_in_settings.filter_map(App::families).flatten())
+}
+
 /// Parses the rules of one app. The caller fills in the name.
 pub(super) fn parse(rules: &str) -> Result<App, SettingError> {
     let invalid_rule = |rule| SettingError::invalid(NAME, rule);

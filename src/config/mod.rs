@@ -173,23 +173,13 @@ impl Config {
         let (providers, access) = providers::read(lookup, policy, &timing)?;
         let app_tokens = apps::app_tokens(lookup)?;
         let apps = apps::read(lookup, &app_tokens)?;
-        // Rules in token secrets are not checked for unknown families, since a secret may outlive a family.
-        let apps_in_settings = apps.iter().filter(|app| app.is_in_settings);
-        policy.check_family_names("PRODUCER_RULES", apps_in_settings.filter_map(App::families).flatten())?;
+        apps::check_families(&apps, policy)?;
         // The setting holds either the backup to wait for, or a marker which says that no backup will come.
         let (awaited_backup, leave_mails_marker) = match lookup.optional("AWAITED_BACKUP") {
             Some(marker) if marker.starts_with(LEAVE_MAILS_PREFIX) => (None, Some(marker)),
             backup => (backup, None),
         };
-        let keys = lookup
-            .list("KEY_SECRETS")
-            .map(|list| KeyRing::parse(&list))
-            .transpose()
-            .map_err(|_| SettingError::invalid("KEY_SECRETS", "must be 1 to 8 of id:base64, comma separated"))?;
-        // `Secret::parse` expects `id:base64`, but this setting has only the base64.
-        let recipient_secret = lookup.parsed("RECIPIENT_SECRET", "must be base64 of at least 16 bytes", |text| {
-            Secret::parse(&format!("recipient:{text}")).ok()
-        })?;
+        let (keys, recipient_secret) = (keys(lookup)?, recipient_secret(lookup)?);
         let (database_limit_mb, database_alarm_mb) = database::sizes_mb(lookup)?;
         Ok(Self {
             forms: Forms::read(lookup, &sender)?,
@@ -267,6 +257,19 @@ fn sender(lookup: &dyn Lookup) -> Result<Sender, SettingError> {
         reply_to: lookup.mailbox("MAIL_REPLY_TO")?,
         environment,
         message_id: lookup.switch("MESSAGE_ID_HEADER", true)?,
+    })
+}
+
+fn keys(lookup: &dyn Lookup) -> Result<Option<KeyRing>, SettingError> {
+    let keys = lookup.list("KEY_SECRETS").map(|list| KeyRing::parse(&list));
+    keys.transpose()
+        .map_err(|_| SettingError::invalid("KEY_SECRETS", "must be 1 to 8 of id:base64, comma separated"))
+}
+
+fn recipient_secret(lookup: &dyn Lookup) -> Result<Option<Secret>, SettingError> {
+    // `Secret::parse` expects `id:base64`, but this setting has only the base64.
+    lookup.parsed("RECIPIENT_SECRET", "must be base64 of at least 16 bytes", |text| {
+        Secret::parse(&format!("recipient:{text}")).ok()
     })
 }
 

@@ -39,6 +39,7 @@ pub(super) fn revision_keys(config: &Config, notices: &[Intent]) -> Vec<Revision
     let mut keys = Vec::new();
     let identities: Vec<_> = notices.iter().map(|notice| notice.identity.normalised()).collect();
     for (notice, identity) in notices.iter().zip(&identities) {
+        // All notices belong to one family, so those with equal identities are revisions of each other.
         let key_group = identities.iter().take_while(|other| *other != identity).count();
         let spaces = owners.key_spaces(&notice.family);
         for space in spaces.former().chain([spaces.current.as_str()]) {
@@ -75,9 +76,10 @@ fn keys_in_space(
         // The spellings of the fields are the normalised one, and the app's if it differs.
         for spelling in notice.identity.spellings() {
             keys.push(to_look_up(business_key(secret, space, &spelling, 0)));
+            let notice_key = revisionless_key(secret, space, &spelling);
             keys.push(RevisionKey {
                 secret_id: stores_notice_keys.then(|| secret.id().to_owned()),
-                ..to_look_up(revisionless_key(secret, space, &spelling))
+                ..to_look_up(notice_key)
             });
         }
         let keys_of_revision = |revision| business_keys(secret, space, &notice.identity, revision);

@@ -52,7 +52,8 @@ impl ReadyContent {
         ])
     }
 
-    /// Reads what [`Self::to_members`] wrote.
+    /// Reads what [`Self::to_members`] wrote. A missing subject becomes empty, so it serialises to other JSON than was
+    /// stored, which `MailContent::from_json` rejects.
     pub(super) fn from_stored(object: &Value) -> Self {
         Self {
             subject: stored::read(object, "subject"),

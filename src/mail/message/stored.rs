@@ -30,7 +30,7 @@ pub(super) fn read<T: DeserializeOwned + Default>(object: &Value, name: &str) ->
     member.unwrap_or_default()
 }
 
-/// Reads a member that is one address or a list of them.
+/// Reads a member that is one address or a list of them. An invalid entry becomes an empty address.
 pub(super) fn read_addresses(object: &Value, name: &str) -> Vec<Address> {
     let list = match object.get(name) {
         Some(Value::Array(list)) => list.as_slice(),

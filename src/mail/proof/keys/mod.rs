@@ -28,8 +28,8 @@ const CALLER_LABEL: &str = "sealpost/key/caller/1";
 const FINGERPRINT_LABEL: &str = "sealpost/fingerprint/1";
 const RECIPIENT_LABEL: &str = "sealpost/recipient/1";
 const DOMAIN_LABEL: &str = "sealpost/domain/1";
-const KEY_FIELDS_LABEL: &str = "sealpost/fact/tuple/1";
-const IDEMPOTENCY_KEY_LABEL: &str = "sealpost/fact/caller/1";
+const REVISIONLESS_TUPLE_LABEL: &str = "sealpost/fact/tuple/1";
+const REVISIONLESS_CALLER_LABEL: &str = "sealpost/fact/caller/1";
 const SEND_ID_LABEL: &str = "sealpost/send-id/1";
 const INVITATION_LABEL: &str = "sealpost/invitation/1";
 
@@ -183,8 +183,8 @@ pub fn revisionless_keys(ring: &KeyRing, family: &str, identity: &Identity) -> V
 /// can find and reuse the one-time codes of an earlier one.
 pub fn revisionless_key(secret: &Secret, family: &str, identity: &Identity) -> String {
     let label = match identity {
-        Identity::Tuple(_) => KEY_FIELDS_LABEL,
-        Identity::Caller(_) => IDEMPOTENCY_KEY_LABEL,
+        Identity::Tuple(_) => REVISIONLESS_TUPLE_LABEL,
+        Identity::Caller(_) => REVISIONLESS_CALLER_LABEL,
     };
     let mut parts = Parts::new(secret, label, &[family]);
     parts.identity(identity);
