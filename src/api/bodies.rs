@@ -68,12 +68,12 @@ impl BodyReader {
     /// Creates a reader with the limits for this request's endpoint and caller.
     pub fn new(config: &Config, request: &Request<'_>) -> Self {
         let endpoint = match request.method {
-            "POST" | "PATCH" | "PUT" | "DELETE" => endpoint(request.method, request.path).map(|(endpoint, _)| endpoint),
+            "POST" | "PATCH" | "PUT" | "DELETE" => {
+                endpoint(request.method, request.path).map(|(endpoint, ..)| endpoint)
+            }
             _ => None,
         };
-        let text_bytes_max = endpoint
-            .as_ref()
-            .map_or(0, |endpoint| text_bytes_max(config, request, endpoint));
+        let text_bytes_max = endpoint.map_or(0, |endpoint| text_bytes_max(config, request, endpoint));
         // The number is the depth in the JSON at which a mail's members are found: 1 for a single mail, 2 for a list of
         // mails, and 3 for `{"intents": [...]}`. `Strict` accepts files only as base64; `Lenient` also accepts the
         // other encodings that Resend's SDKs use.
@@ -135,7 +135,7 @@ impl BodyReader {
 
 /// Returns the size limit of the body without its files. It is 0 if the endpoint ignores the body or will refuse the
 /// caller.
-fn text_bytes_max(config: &Config, request: &Request<'_>, endpoint: &Endpoint<'_>) -> usize {
+fn text_bytes_max(config: &Config, request: &Request<'_>, endpoint: Endpoint<'_>) -> usize {
     let is_app = auth::app(&config.app_tokens, request).is_ok();
     let is_operator = auth::operator(&config.operators, request).is_ok();
     let (is_read, bytes_max) = match endpoint {
@@ -144,13 +144,13 @@ fn text_bytes_max(config: &Config, request: &Request<'_>, endpoint: &Endpoint<'_
         Endpoint::Flow(_) if is_app => (true, BODY_BYTES_MAX),
         // These callers need no token: a public form is checked by its origin, a provider event or an unsubscribe link
         // by its signature, and the dashboard by its cookie.
-        Endpoint::Flow(_) | Endpoint::ProviderEvents(_) | Endpoint::Unsubscribe(_) | Endpoint::Dashboard(_) => {
+        Endpoint::Flow(_) | Endpoint::ProviderEvents | Endpoint::Unsubscribe | Endpoint::Dashboard => {
             (true, SMALL_BYTES_MAX)
         }
-        Endpoint::Operation(operation, _) => (is_operator || (is_app && operation.for_apps), SMALL_BYTES_MAX),
+        Endpoint::Operation(operation) => (is_operator || (is_app && operation.for_apps), SMALL_BYTES_MAX),
         Endpoint::Resubscribe => (is_app, SMALL_BYTES_MAX),
         Endpoint::Mcp => (is_operator, SMALL_BYTES_MAX),
-        Endpoint::Backup(_) => (is_operator, backup::BODY_BYTES_MAX),
+        Endpoint::Backup => (is_operator, backup::BODY_BYTES_MAX),
         Endpoint::Health | Endpoint::Metrics | Endpoint::Preflight | Endpoint::Statuses | Endpoint::Events => return 0,
     };
     if is_read { bytes_max } else { 0 }

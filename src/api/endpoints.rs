@@ -7,8 +7,8 @@
 use super::emails::Emails;
 use crate::operate::catalogue::Method::{self, Get, Patch, Post};
 use crate::operate::catalogue::{Operation, value_in};
+use crate::provider;
 use crate::provider::resend::areas::Target;
-use crate::provider::{self, Provider};
 use Access::{ByHandler, Form, Operator, Producer};
 
 /// The method of a browser's CORS preflight, which every public form accepts.
@@ -16,30 +16,29 @@ const OPTIONS: &str = "OPTIONS";
 /// The possible methods, in the order of an `Allow` header. HEAD is accepted wherever GET is.
 const METHODS: [&str; 4] = ["GET", "POST", "PATCH", OPTIONS];
 
-/// The handler that a request goes to, with the value of the path's placeholder.
+/// The handler that a request goes to.
+#[derive(Clone, Copy)]
 pub(super) enum Endpoint<'a> {
-    Operation(&'static Operation, &'a str),
-    /// With the name of the step.
-    Backup(&'a str),
-    /// With the segments of the path after `/dashboard`.
-    Dashboard(Vec<&'a str>),
-    Emails(Emails<'a>),
+    Operation(&'static Operation),
+    Backup,
+    Dashboard,
+    Emails(Emails),
     Events,
-    Flow(Flow<'a>),
+    Flow(Flow),
     Health,
     Mcp,
     Metrics,
     /// A request that is proxied to Resend, for example one about contacts or domains.
     ResendProxy(Target<'a>),
     Preflight,
-    /// Signed events of this provider.
-    ProviderEvents(&'static dyn Provider),
+    /// A provider reports a delivery or a bounce, for example.
+    ProviderEvents,
     RecordIntents,
     /// An app submits a backlog of mails, or only asks how many of them would be new.
     RecordReplay,
     Resubscribe,
     Statuses,
-    Unsubscribe(&'a str),
+    Unsubscribe,
     /// An app asks for its letterbox rows to be recorded at once.
     Wake,
 }
@@ -49,22 +48,22 @@ impl Endpoint<'_> {
     pub(super) const fn is_for_apps(&self, access: Access) -> bool {
         matches!(access, Producer | Form)
             || matches!(self, Self::Health)
-            || matches!(self, Self::Operation(operation, _) if operation.for_apps)
+            || matches!(self, Self::Operation(operation) if operation.for_apps)
     }
 }
 
 /// The endpoints below `/v1/flows`.
 #[derive(Clone, Copy)]
-pub(super) enum Flow<'a> {
+pub(super) enum Flow {
     RequestDemo,
     Pledge,
     Apply,
     ListApplications,
-    ShowApplication(&'a str),
-    Decide(&'a str),
+    ShowApplication,
+    Decide,
     Invite,
     ListInvitations,
-    ShowInvitation(&'a str),
+    ShowInvitation,
     RenewalNotices,
 }
 
@@ -97,86 +96,88 @@ pub struct Route {
     pub query: &'static [(&'static str, bool)],
     /// Whether the placeholder, which then ends the path, may hold several segments.
     takes_subpaths: bool,
-    endpoint: ToEndpoint,
+    /// Validates the placeholder's value. With an invalid one, such as an unknown provider, the route does not match.
+    accepts: fn(&str) -> bool,
+    endpoint: Endpoint<'static>,
 }
-
-/// Builds the endpoint from the placeholder's value. Returns `None` for an invalid value, such as an unknown provider.
-type ToEndpoint = fn(&str) -> Option<Endpoint<'_>>;
 
 /// All routes except the operations. They are searched in order, so the busiest is first.
 #[rustfmt::skip]
 pub const ROUTES: &[Route] = &[
-    route(Post, "/v1/intents", Producer, 202, |_| Some(Endpoint::RecordIntents),
+    route(Post, "/v1/intents", Producer, 202, Endpoint::RecordIntents,
         "Records 1 to 100 intents, all or none."),
-    route(Get, "/v1/intents", Producer, 200, |_| Some(Endpoint::Statuses),
+    route(Get, "/v1/intents", Producer, 200, Endpoint::Statuses,
         "Gets the state of up to 100 intents or letterbox rows.")
         .with_query(&[("ids", true)]),
-    route(Post, "/emails", Producer, 200, |_| Some(Endpoint::Emails(Emails::Send)),
+    route(Post, "/emails", Producer, 200, Endpoint::Emails(Emails::Send),
         "Resend's API: records one mail."),
-    route(Post, "/emails/batch", Producer, 200, |_| Some(Endpoint::Emails(Emails::SendBatch)),
+    route(Post, "/emails/batch", Producer, 200, Endpoint::Emails(Emails::SendBatch),
         "Resend's API: records 1 to 100 mails."),
-    route(Get, "/emails", Producer, 200, |_| Some(Endpoint::Emails(Emails::List)),
+    route(Get, "/emails", Producer, 200, Endpoint::Emails(Emails::List),
         "Resend's API: lists the app's mails.")
         .with_query(&[("limit", false), ("after", false), ("before", false)]),
-    route(Get, "/emails/{id}", Producer, 200, |id| (id != "batch").then_some(Endpoint::Emails(Emails::Get(id))),
-        "Resend's API: shows one of the app's mails."),
-    route(Patch, "/emails/{id}", Producer, 200, |id| (id != "batch").then_some(Endpoint::Emails(Emails::Update(id))),
-        "Resend's API: reschedules a mail."),
-    route(Post, "/emails/{id}/cancel", Producer, 200, |id| Some(Endpoint::Emails(Emails::Cancel(id))),
+    route(Get, "/emails/{id}", Producer, 200, Endpoint::Emails(Emails::Get),
+        "Resend's API: shows one of the app's mails.")
+        .only_if(|id| id != "batch"),
+    route(Patch, "/emails/{id}", Producer, 200, Endpoint::Emails(Emails::Update),
+        "Resend's API: reschedules a mail.")
+        .only_if(|id| id != "batch"),
+    route(Post, "/emails/{id}/cancel", Producer, 200, Endpoint::Emails(Emails::Cancel),
         "Resend's API: cancels a mail."),
-    route(Get, "/v1/events", Producer, 200, |_| Some(Endpoint::Events),
+    route(Get, "/v1/events", Producer, 200, Endpoint::Events,
         "Lists the events of the app's mails, without gaps.")
         .with_query(&[("after", false), ("limit", false)]),
-    route(Post, "/v1/replays", Producer, 202, |_| Some(Endpoint::RecordReplay),
+    route(Post, "/v1/replays", Producer, 202, Endpoint::RecordReplay,
         "Resubmits a backlog of mails, or counts the new ones."),
-    route(Post, "/v1/wake", Producer, 200, |_| Some(Endpoint::Wake),
+    route(Post, "/v1/wake", Producer, 200, Endpoint::Wake,
         "Records the waiting letterbox rows as mails at once."),
-    route(Post, "/v1/resubscribe", Producer, 200, |_| Some(Endpoint::Resubscribe),
+    route(Post, "/v1/resubscribe", Producer, 200, Endpoint::Resubscribe,
         "Subscribes somebody again who had unsubscribed."),
-    route(Post, "/v1/flows/demo-requests", Form, 202, |_| Some(Endpoint::Flow(Flow::RequestDemo)),
+    route(Post, "/v1/flows/demo-requests", Form, 202, Endpoint::Flow(Flow::RequestDemo),
         "Records a demo request."),
-    route(Post, "/v1/flows/applications", Form, 202, |_| Some(Endpoint::Flow(Flow::Apply)),
+    route(Post, "/v1/flows/applications", Form, 202, Endpoint::Flow(Flow::Apply),
         "Records an application."),
-    route(Get, "/v1/flows/applications", Producer, 200, |_| Some(Endpoint::Flow(Flow::ListApplications)),
+    route(Get, "/v1/flows/applications", Producer, 200, Endpoint::Flow(Flow::ListApplications),
         "Lists applications.")
         .with_query(&[("state", false), ("limit", false), ("after", false)]),
-    route(Get, "/v1/flows/applications/{id}", Producer, 200, |id| Some(Endpoint::Flow(Flow::ShowApplication(id))),
+    route(Get, "/v1/flows/applications/{id}", Producer, 200, Endpoint::Flow(Flow::ShowApplication),
         "Shows an application."),
-    route(Post, "/v1/flows/applications/{id}/decision", Producer, 202, |id| Some(Endpoint::Flow(Flow::Decide(id))),
+    route(Post, "/v1/flows/applications/{id}/decision", Producer, 202, Endpoint::Flow(Flow::Decide),
         "Decides about an application."),
-    route(Post, "/v1/flows/invitations", Producer, 202, |_| Some(Endpoint::Flow(Flow::Invite)),
+    route(Post, "/v1/flows/invitations", Producer, 202, Endpoint::Flow(Flow::Invite),
         "Invites up to 100 colleagues."),
-    route(Get, "/v1/flows/invitations", Producer, 200, |_| Some(Endpoint::Flow(Flow::ListInvitations)),
+    route(Get, "/v1/flows/invitations", Producer, 200, Endpoint::Flow(Flow::ListInvitations),
         "Lists the invitations of a programme.")
         .with_query(&[("programmeId", true), ("limit", false), ("after", false)]),
-    route(Get, "/v1/flows/invitations/{id}", Producer, 200, |id| Some(Endpoint::Flow(Flow::ShowInvitation(id))),
+    route(Get, "/v1/flows/invitations/{id}", Producer, 200, Endpoint::Flow(Flow::ShowInvitation),
         "Shows an invitation."),
-    route(Post, "/v1/flows/pledges", Form, 202, |_| Some(Endpoint::Flow(Flow::Pledge)),
+    route(Post, "/v1/flows/pledges", Form, 202, Endpoint::Flow(Flow::Pledge),
         "Records a pledge and its receipt."),
-    route(Post, "/v1/flows/renewal-notices", Producer, 202, |_| Some(Endpoint::Flow(Flow::RenewalNotices)),
+    route(Post, "/v1/flows/renewal-notices", Producer, 202, Endpoint::Flow(Flow::RenewalNotices),
         "Adds renewal notices."),
-    route(Post, "/v1/receipts/{provider}", ByHandler, 200, |name| provider::named(name).map(Endpoint::ProviderEvents),
-        "Receives a provider event."),
-    route(Get, "/v1/unsubscribe/{token}", ByHandler, 200, |token| Some(Endpoint::Unsubscribe(token)),
+    route(Post, "/v1/receipts/{provider}", ByHandler, 200, Endpoint::ProviderEvents,
+        "Receives a provider event.")
+        .only_if(|name| provider::named(name).is_some()),
+    route(Get, "/v1/unsubscribe/{token}", ByHandler, 200, Endpoint::Unsubscribe,
         "Asks a recipient whether to unsubscribe."),
-    route(Post, "/v1/unsubscribe/{token}", ByHandler, 200, |token| Some(Endpoint::Unsubscribe(token)),
+    route(Post, "/v1/unsubscribe/{token}", ByHandler, 200, Endpoint::Unsubscribe,
         "Unsubscribes the recipient."),
-    route(Get, "/health", ByHandler, 200, |_| Some(Endpoint::Health),
+    route(Get, "/health", ByHandler, 200, Endpoint::Health,
         "Reports whether mail goes out."),
-    route(Get, "/metrics", Operator, 200, |_| Some(Endpoint::Metrics),
+    route(Get, "/metrics", Operator, 200, Endpoint::Metrics,
         "Gives the figures in Prometheus' text format."),
-    route(Post, "/mcp", Operator, 200, |_| Some(Endpoint::Mcp),
+    route(Post, "/mcp", Operator, 200, Endpoint::Mcp,
         "Takes one message of the Model Context Protocol."),
-    route(Post, "/v1/backup/{step}", Operator, 200, |step| Some(Endpoint::Backup(step)), ""),
-    route(Get, "/dashboard", ByHandler, 200, |_| Some(Endpoint::Dashboard(Vec::new())),
+    route(Post, "/v1/backup/{step}", Operator, 200, Endpoint::Backup, ""),
+    route(Get, "/dashboard", ByHandler, 200, Endpoint::Dashboard,
         "Shows the overview, or asks for a token."),
     // No form posts to this path, so its usual response is the sign-in page, with status 401.
-    route(Post, "/dashboard", ByHandler, 401, |_| Some(Endpoint::Dashboard(Vec::new())),
+    route(Post, "/dashboard", ByHandler, 401, Endpoint::Dashboard,
         "Takes no form: responds with the sign-in page, or with an error page."),
-    route(Get, "/dashboard/{page}", ByHandler, 200, |page| Some(Endpoint::Dashboard(page.split('/').collect())),
+    route(Get, "/dashboard/{page}", ByHandler, 200, Endpoint::Dashboard,
         "Shows a page of the dashboard.")
         .with_subpaths(),
-    route(Post, "/dashboard/{page}", ByHandler, 200, |page| Some(Endpoint::Dashboard(page.split('/').collect())),
+    route(Post, "/dashboard/{page}", ByHandler, 200, Endpoint::Dashboard,
         "Takes a form of the dashboard.")
         .with_subpaths(),
 ];
@@ -186,7 +187,7 @@ const fn route(
     path: &'static str,
     access: Access,
     status: u16,
-    endpoint: ToEndpoint,
+    endpoint: Endpoint<'static>,
     about: &'static str,
 ) -> Route {
     Route {
@@ -197,6 +198,7 @@ const fn route(
         about,
         query: &[],
         takes_subpaths: false,
+        accepts: |_| true,
         endpoint,
     }
 }
@@ -213,21 +215,26 @@ impl Route {
         }
     }
 
+    const fn only_if(self, accepts: fn(&str) -> bool) -> Self {
+        Self { accepts, ..self }
+    }
+
     /// Returns the value of the placeholder in `path`, or `None` if `path` does not match this route.
     fn value_in<'a>(&self, path: &'a str) -> Option<&'a str> {
         if self.takes_subpaths {
             path.strip_prefix(self.path.split_once('{')?.0)
         } else {
-            value_in(self.path, path)
+            value_in(self.path, path).filter(|value| (self.accepts)(value))
         }
     }
 }
 
-/// Finds the endpoint of a method and a path, and what the router has to check before it calls the handler.
-pub(super) fn endpoint<'a>(method: &str, mut path: &'a str) -> Option<(Endpoint<'a>, Access)> {
+/// Finds the endpoint of a method and a path, what the router has to check before it calls the handler, and the value
+/// of the path's placeholder, which is empty if there is none.
+pub(super) fn endpoint<'a>(method: &str, mut path: &'a str) -> Option<(Endpoint<'a>, Access, &'a str)> {
     // `Target::of` recognises the paths of Resend's API that Sealpost does not serve itself, such as `/contacts`.
     if let Some(target) = Target::of(path) {
-        return Some((Endpoint::ResendProxy(target), Producer));
+        return Some((Endpoint::ResendProxy(target), Producer, ""));
     }
     // Resend's SDKs append their path to a base URL that may end in a slash.
     if let Some(rest) = path.strip_prefix('/')
@@ -240,14 +247,13 @@ pub(super) fn endpoint<'a>(method: &str, mut path: &'a str) -> Option<(Endpoint<
         path = path.trim_end_matches('/');
     }
     if let Some((operation, value)) = Operation::at(method, path) {
-        return Some((Endpoint::Operation(operation, value), ByHandler));
+        return Some((Endpoint::Operation(operation), ByHandler, value));
     }
     if method == OPTIONS {
-        return is_public_form(path).then_some((Endpoint::Preflight, Form));
+        return is_public_form(path).then_some((Endpoint::Preflight, Form, ""));
     }
     let mut routes = ROUTES.iter().filter(|route| route.method.as_str() == method);
-    // A route matches if the path fits its pattern, and the placeholder's value is valid.
-    routes.find_map(|route| Some(((route.endpoint)(route.value_in(path)?)?, route.access)))
+    routes.find_map(|route| Some((route.endpoint, route.access, route.value_in(path)?)))
 }
 
 /// Whether pages of other origins may post a form to this path.

@@ -26,33 +26,36 @@ use crate::pipeline::intake::{AcceptedIntent, IntakeError};
 use crate::ports::World;
 
 /// Handles a request for a flow. Unless the flow is a public form, the router has already checked the app's token.
+///
+/// `id` is that of the application or invitation, if the path has one.
 pub(super) async fn respond<W: World>(
     world: &W,
     config: &Config,
     request: &Request<'_>,
-    flow: Flow<'_>,
+    flow: Flow,
+    id: &str,
 ) -> Result<Response, Failure> {
     let json_body = || read_json(request).map_err(Response::uncached);
     let response = match flow {
         // An app may access a flow's records only if it may send that flow's kind of mail (`caller_may_use`). An
         // *isolated* app is further restricted to its own data. That excludes all applications, because they come from
         // public forms and belong to no app.
-        Flow::ListApplications | Flow::ShowApplication(_) | Flow::Decide(_)
+        Flow::ListApplications | Flow::ShowApplication | Flow::Decide
             if config.isolated_caller().is_some() || !config.caller_may_use("application_decision") =>
         {
             return Ok(Response::not_allowed());
         }
-        Flow::ListInvitations | Flow::ShowInvitation(_) if !config.caller_may_use("invitation") => {
+        Flow::ListInvitations | Flow::ShowInvitation if !config.caller_may_use("invitation") => {
             return Ok(Response::not_allowed());
         }
         Flow::RequestDemo => return public_form(world, config, request, request_demo).await,
         Flow::Pledge => return public_form(world, config, request, pledge).await,
         Flow::Apply => return public_form(world, config, request, apply).await,
         Flow::ListApplications => list_applications(world, request).await,
-        Flow::ShowApplication(id) => show_application(world, id).await,
+        Flow::ShowApplication => show_application(world, id).await,
         Flow::ListInvitations => list_invitations(world, config, request).await,
-        Flow::ShowInvitation(id) => show_invitation(world, config, id).await,
-        Flow::Decide(id) => decide(world, config, id, &json_body()?).await,
+        Flow::ShowInvitation => show_invitation(world, config, id).await,
+        Flow::Decide => decide(world, config, id, &json_body()?).await,
         Flow::Invite => invite(world, config, &json_body()?).await,
         Flow::RenewalNotices => renewal_notices(world, config, &json_body()?).await,
     };

@@ -8,8 +8,8 @@ use crate::operate::handler::Failure;
 use crate::pipeline::app_events::forward::forward;
 use crate::pipeline::provider_events::receive;
 use crate::ports::{CallResult, Log as _, Mailer as _, World};
-use crate::provider::Provider;
 use crate::provider::webhook::{Trust, Verified, Webhook, WebhookRefusal};
+use crate::provider::{self, Provider};
 
 /// The size limit of an event. Real events have a few thousand bytes.
 const EVENT_BYTES_MAX: usize = 256 * 1024;
@@ -24,9 +24,10 @@ const PROVIDER_UNREACHABLE: WebhookRefusal = WebhookRefusal {
 pub(crate) async fn respond<W: World>(
     world: &W,
     config: &Config,
-    provider: &dyn Provider,
     request: &Request<'_>,
+    provider_name: &str,
 ) -> Result<Response, Failure> {
+    let provider = provider::named(provider_name).ok_or_else(Response::no_such_endpoint)?;
     let body = request.body_within(EVENT_BYTES_MAX, "Send at most 256 KiB.")?;
     let webhook = Webhook {
         headers: request.headers,

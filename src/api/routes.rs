@@ -50,7 +50,8 @@ pub(super) fn for_caller(request: &Request<'_>, mut response: Response) -> Respo
 }
 
 async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Result<Response, Failure> {
-    let Some((endpoint, access)) = endpoint(request.method, request.path) else {
+    // `value` is that of the path's placeholder, such as a mail's id.
+    let Some((endpoint, access, value)) = endpoint(request.method, request.path) else {
         let allowed = methods(request.path).join(", ").replace("GET", "GET, HEAD");
         if allowed.is_empty() {
             return Ok(Response::no_such_endpoint());
@@ -84,7 +85,7 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
     }
     // This database is waiting for a backup to be restored into it. Until then it lacks the mails, so even a read would
     // give a wrong result.
-    if config.awaited_backup.is_some() && !matches!(endpoint, Endpoint::Backup(_) | Endpoint::Health) {
+    if config.awaited_backup.is_some() && !matches!(endpoint, Endpoint::Backup | Endpoint::Health) {
         return Err(DatabaseError::Closed.into());
     }
     // An app's request is handled with a configuration that carries the app's name and rules.
@@ -93,38 +94,42 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
     Ok(match endpoint {
         // Both apps and operators may call these operations on a mail, so the caller is tried as each in turn. One who
         // is neither is refused as an app, unless an invalid setting is what keeps an operator out.
-        Endpoint::Operation(operation, id) if operation.for_apps => match require_app() {
-            Ok(_) if is_outbox_id(id) => run_for_app(world, app_config, request, operation, id).await?,
+        Endpoint::Operation(operation) if operation.for_apps => match require_app() {
+            Ok(_) if is_outbox_id(value) => run_for_app(world, app_config, request, operation, value).await?,
             Ok(_) => no_such_intent(),
             Err(refusal_as_app) => match require_operator() {
-                Ok(operator) => to_response(operate(world, config, request, &operator, operation, id).await, None),
+                Ok(operator) => to_response(operate(world, config, request, &operator, operation, value).await, None),
                 Err(misconfigured) if misconfigured.code() == Some(RefusalCode::SettingInvalid) => misconfigured,
                 Err(_) => refusal_as_app,
             },
         },
-        // The other operations are for operators only. `value` is the path's parameter, such as a mail's id.
-        Endpoint::Operation(operation, value) => to_response(
+        // The other operations are for operators only.
+        Endpoint::Operation(operation) => to_response(
             operate(world, config, request, &require_operator()?, operation, value).await,
             request.header("accept"),
         ),
-        Endpoint::Backup(step) => {
-            backup::respond(world, config, request, require_operator()?.require(Role::Admin)?, step).await?
+        Endpoint::Backup => {
+            backup::respond(world, config, request, require_operator()?.require(Role::Admin)?, value).await?
         }
-        Endpoint::Dashboard(rest) => dashboard::respond(world, config, request, &rest).await,
-        Endpoint::Emails(endpoint) => emails::respond(world, app_config, request, endpoint).await?,
+        Endpoint::Dashboard => {
+            // The segments after `/dashboard`.
+            let rest = Vec::from_iter(request.path.split('/').skip(2));
+            dashboard::respond(world, config, request, &rest).await
+        }
+        Endpoint::Emails(endpoint) => emails::respond(world, app_config, request, endpoint, value).await?,
         Endpoint::Events => events::respond(world, app_config, request).await?,
-        Endpoint::Flow(flow) => flows::respond(world, app_config, request, flow).await?,
+        Endpoint::Flow(flow) => flows::respond(world, app_config, request, flow, value).await?,
         Endpoint::Health => health::respond(world, config, request).await,
         Endpoint::Mcp => mcp::respond(world, config, request, &require_operator()?).await,
         Endpoint::Metrics => metrics::show(world, config).await?,
         Endpoint::ResendProxy(target) => emails::proxy_to_resend(world, app_config, request, target).await,
         Endpoint::Preflight => forms::preflight(config, request),
-        Endpoint::ProviderEvents(provider) => provider_events::respond(world, config, provider, request).await?,
+        Endpoint::ProviderEvents => provider_events::respond(world, config, request, value).await?,
         Endpoint::RecordIntents => intents::respond(world, app_config, request).await,
         Endpoint::RecordReplay => replays::respond(world, app_config, request).await?,
         Endpoint::Resubscribe => resubscribe::respond(world, app_config, request).await?,
         Endpoint::Statuses => letterbox::list(world, app_config, request).await?,
-        Endpoint::Unsubscribe(token) => unsubscribe::respond(world, config, request, token).await,
+        Endpoint::Unsubscribe => unsubscribe::respond(world, config, request, value).await,
         // `/v1/wake` processes the letterbox, a table into which apps insert requests for mail. Without a database URL,
         // the database is a Durable Object.
         Endpoint::Wake if config.database_url.is_none() => Response::problem(

@@ -24,32 +24,36 @@ use crate::ports::World;
 
 /// The endpoints below `/emails`.
 #[derive(Clone, Copy)]
-pub(super) enum Emails<'a> {
+pub(super) enum Emails {
     Send,
     SendBatch,
     List,
-    Get(&'a str),
-    Update(&'a str),
-    Cancel(&'a str),
+    Get,
+    Update,
+    Cancel,
 }
 
 /// Handles a request of the app in `config.caller`. The router converts refusals into Resend's error format.
+///
+/// `id` is the mail's id, if the path has one.
 pub(super) async fn respond<W: World>(
     world: &W,
     config: &Config,
     request: &Request<'_>,
-    endpoint: Emails<'_>,
+    endpoint: Emails,
+    id: &str,
 ) -> Result<Response, Failure> {
     let app = config.caller.as_ref().map_or("", |app| &app.name);
-    // The app's mails may be stored under its own name or those of its tokens. `normalise_id` puts a UUID in lower
-    // case.
+    // The app's mails may be stored under its own name or those of its tokens.
     let names = &config.caller.as_ref().map(App::names).unwrap_or_default();
+    // This puts a UUID in lower case.
+    let id = &normalise_id(id);
     let response = match endpoint {
         Emails::Send | Emails::SendBatch => send::send(world, config, request, endpoint).await,
         Emails::List => stored::list(world, config, request, app).await,
-        Emails::Get(id) => stored::get(world, config, request, names, &normalise_id(id)).await,
-        Emails::Update(id) => stored::update(world, config, request, names, &normalise_id(id)).await,
-        Emails::Cancel(id) => stored::cancel(world, names, &normalise_id(id)).await,
+        Emails::Get => stored::get(world, config, request, names, id).await,
+        Emails::Update => stored::update(world, config, request, names, id).await,
+        Emails::Cancel => stored::cancel(world, names, id).await,
     };
     Ok(response?.uncached())
 }

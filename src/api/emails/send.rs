@@ -55,7 +55,7 @@ pub(super) async fn send<W: World>(
     world: &W,
     config: &Config,
     request: &Request<'_>,
-    endpoint: Emails<'_>,
+    endpoint: Emails,
 ) -> Result<Response, Failure> {
     let mut left_out = Vec::new();
     let response = handle_request(world, config, request, endpoint, &mut left_out).await;
@@ -77,7 +77,7 @@ async fn handle_request<W: World>(
     world: &W,
     config: &Config,
     request: &Request<'_>,
-    endpoint: Emails<'_>,
+    endpoint: Emails,
     left_out_codes: &mut Vec<(usize, &'static str)>,
 ) -> Result<Response, Failure> {
     let mode = if matches!(endpoint, Emails::Send) {
