@@ -15,38 +15,38 @@ use crate::operate::health;
 
 /// Returns the body types for a method and path, such as `GET /health`.
 ///
-/// `json::<T>()` gives the type of the response. The routes of operators' actions (*operations*) are not listed here:
-/// their types come from `operate::catalogue`.
+/// `json` takes the type of the response, and `exchange` those of the request and the response. The routes of
+/// operators' actions (*operations*) are not listed here: their types come from `operate::catalogue`.
 #[rustfmt::skip]
 pub fn bodies(name: &str) -> Option<Bodies> {
     Some(match name {
-        "POST /v1/intents" => json::<intents::Recorded>().with_request::<intent::IntentsRequest>(),
+        "POST /v1/intents" => exchange::<intent::IntentsRequest, intents::Recorded>(),
         "GET /v1/intents" => json::<letterbox::IntentStates>(),
         "GET /v1/events" => json::<events::EventPage>(),
-        "POST /v1/replays" => json::<replays::ReplayResponse>().or_status(200).with_request::<intent::replay::ReplayBody>(),
-        "POST /v1/wake" => json::<letterbox::IntentStates>().with_request::<letterbox::WakeRequest>(),
-        "POST /v1/resubscribe" => json::<resubscribe::Resubscribed>().with_request::<resubscribe::ResubscribeRequest>(),
+        "POST /v1/replays" => exchange::<intent::replay::ReplayBody, replays::ReplayResponse>().or_status(200),
+        "POST /v1/wake" => exchange::<letterbox::WakeRequest, letterbox::IntentStates>(),
+        "POST /v1/resubscribe" => exchange::<resubscribe::ResubscribeRequest, resubscribe::Resubscribed>(),
 
-        "POST /emails" => json::<send::EmailId>().with_request::<translate::bodies::EmailRequest>(),
-        "POST /emails/batch" => json::<send::EmailBatch>().with_request::<translate::bodies::EmailBatchRequest>(),
+        "POST /emails" => exchange::<translate::bodies::EmailRequest, send::EmailId>(),
+        "POST /emails/batch" => exchange::<translate::bodies::EmailBatchRequest, send::EmailBatch>(),
         "GET /emails" => json::<stored::EmailList>(),
         "GET /emails/{id}" => json::<stored::WholeEmail>(),
-        "PATCH /emails/{id}" => json::<stored::ChangedEmail>().with_request::<translate::bodies::EmailUpdateRequest>(),
+        "PATCH /emails/{id}" => exchange::<translate::bodies::EmailUpdateRequest, stored::ChangedEmail>(),
         "POST /emails/{id}/cancel" => json::<stored::ChangedEmail>(),
 
-        "POST /v1/flows/demo-requests" => json::<forms::FormRecorded>().with_request::<demo_requests::DemoRequest>(),
-        "POST /v1/flows/applications" => json::<forms::FormRecorded>().with_request::<applications::ApplicationRequest>(),
-        "POST /v1/flows/pledges" => json::<forms::FormRecorded>().with_request::<pledges::PledgeRequest>(),
+        "POST /v1/flows/demo-requests" => exchange::<demo_requests::DemoRequest, forms::FormRecorded>(),
+        "POST /v1/flows/applications" => exchange::<applications::ApplicationRequest, forms::FormRecorded>(),
+        "POST /v1/flows/pledges" => exchange::<pledges::PledgeRequest, forms::FormRecorded>(),
         "GET /v1/flows/applications" => json::<Paged<flows::ShownApplication>>(),
         "GET /v1/flows/applications/{id}" => json::<flows::ShownApplication>(),
-        "POST /v1/flows/applications/{id}/decision" => json::<flows::Decided>().with_request::<applications::DecisionRequest>(),
-        "POST /v1/flows/invitations" => json::<flows::Invited>().with_request::<invitations::InvitationsRequest>(),
+        "POST /v1/flows/applications/{id}/decision" => exchange::<applications::DecisionRequest, flows::Decided>(),
+        "POST /v1/flows/invitations" => exchange::<invitations::InvitationsRequest, flows::Invited>(),
         "GET /v1/flows/invitations" => json::<Paged<flows::ShownInvitation>>(),
         "GET /v1/flows/invitations/{id}" => json::<flows::ShownInvitation>(),
-        "POST /v1/flows/renewal-notices" => json::<flows::NoticesRecorded>().with_request::<renewals::NoticesRequest>(),
+        "POST /v1/flows/renewal-notices" => exchange::<renewals::NoticesRequest, flows::NoticesRecorded>(),
 
-        "POST /v1/receipts/{provider}" => json::<provider_events::Received>().with_request::<ExternalObject>(),
-        "POST /mcp" => json::<ExternalObject>().or_status(202).or_status(400).or_status(403).or_status(404).with_request::<ExternalObject>(),
+        "POST /v1/receipts/{provider}" => exchange::<ExternalObject, provider_events::Received>(),
+        "POST /mcp" => exchange::<ExternalObject, ExternalObject>().or_status(202).or_status(400).or_status(403).or_status(404),
         "GET /health" => json::<health::Health>().or_status(503),
         "GET /metrics" => text("text/plain"),
         "GET /v1/unsubscribe/{token}" | "POST /v1/unsubscribe/{token}" => text(HTML),
@@ -96,6 +96,13 @@ fn json<T: JsonSchema>() -> Bodies {
     }
 }
 
+fn exchange<Request: JsonSchema, Response: JsonSchema>() -> Bodies {
+    Bodies {
+        request: Some(SchemaGenerator::subschema_for::<Request>),
+        ..json::<Response>()
+    }
+}
+
 fn text(media_type: &'static str) -> Bodies {
     Bodies {
         media_type,
@@ -104,11 +111,6 @@ fn text(media_type: &'static str) -> Bodies {
 }
 
 impl Bodies {
-    fn with_request<T: JsonSchema>(mut self) -> Self {
-        self.request = Some(SchemaGenerator::subschema_for::<T>);
-        self
-    }
-
     fn or_status(mut self, status: u16) -> Self {
         self.other_statuses.push(status);
         self
