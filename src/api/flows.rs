@@ -6,16 +6,16 @@
 use serde_json::Value;
 
 use super::endpoints::Flow;
-use super::forms::{json_invalid, receive};
+use super::forms::{json_invalid, public_form};
 use crate::config::{Config, Owners};
 use crate::db::flows::applications::{self, Application};
 use crate::db::flows::invitations::{self, Invitation};
+use crate::flows::FlowMail;
 use crate::flows::applications::{Outcome, apply, decide_application};
 use crate::flows::demo_requests::request_demo;
 use crate::flows::invitations::{Item, invite_colleagues};
 use crate::flows::pledges::pledge;
 use crate::flows::renewals::record_notices;
-use crate::flows::{Done, FlowMail};
 use crate::http::lists::{Page, query_invalid};
 use crate::http::message::{Request, Response};
 use crate::http::responses::{OrNull, ProblemDocument, Time, responses};
@@ -48,9 +48,9 @@ pub(super) async fn respond<W: World>(
         Flow::ListInvitations | Flow::ShowInvitation if !config.caller_may_use("invitation") => {
             return Ok(Response::not_allowed());
         }
-        Flow::RequestDemo => return public_form(world, config, request, request_demo).await,
-        Flow::Pledge => return public_form(world, config, request, pledge).await,
-        Flow::Apply => return public_form(world, config, request, apply).await,
+        Flow::RequestDemo => return Ok(public_form(world, config, request, request_demo).await?),
+        Flow::Pledge => return Ok(public_form(world, config, request, pledge).await?),
+        Flow::Apply => return Ok(public_form(world, config, request, apply).await?),
         Flow::ListApplications => list_applications(world, request).await,
         Flow::ShowApplication => show_application(world, id).await,
         Flow::ListInvitations => list_invitations(world, config, request).await,
@@ -60,18 +60,6 @@ pub(super) async fn respond<W: World>(
         Flow::RenewalNotices => renewal_notices(world, config, &json_body()?).await,
     };
     Ok(response?.uncached())
-}
-
-/// Checks a public form and its sender, and passes its fields to `record`.
-async fn public_form<W: World>(
-    world: &W,
-    config: &Config,
-    request: &Request<'_>,
-    record: impl AsyncFnOnce(&W, &Config, &Value) -> Result<Done, IntakeError>,
-) -> Result<Response, Failure> {
-    let form = receive(world, config, request).await?;
-    let done = record(world, config, &form.fields).await;
-    Ok(form.respond(world, done))
 }
 
 fn read_json(request: &Request<'_>) -> Result<Value, Response> {

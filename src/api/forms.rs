@@ -31,14 +31,7 @@ const RESULT_PARAMETERS: [&str; 3] = ["submitted", "problem", "fields"];
 /// How long a browser may cache the preflight, in seconds.
 const PREFLIGHT_SECONDS: &str = "600";
 
-/// A form that may be recorded, and how its sender wants the response.
-pub(crate) struct Form {
-    /// Its fields.
-    pub(crate) fields: Value,
-    reply: Reply,
-}
-
-/// How the response goes back.
+/// How the sender of a form wants the response.
 enum Reply {
     /// As JSON. Only the response to an app lists the mails.
     Data { lists_mails: bool },
@@ -91,11 +84,13 @@ fn origin_refused() -> Response {
     )
 }
 
-/// Parses a form and checks its sender.
-///
-/// # Errors
-/// Returns the refusal to send if the form or its sender is not accepted.
-pub(crate) async fn receive<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Result<Form, Response> {
+/// Parses a public form, checks its sender, and passes its fields to `record`.
+pub(super) async fn public_form<W: World>(
+    world: &W,
+    config: &Config,
+    request: &Request<'_>,
+    record: impl AsyncFnOnce(&W, &Config, &Value) -> Result<Done, IntakeError>,
+) -> Result<Response, Response> {
     let is_app = auth::app(&config.app_tokens, request).is_ok();
     if !is_app {
         if config.forms.origins.is_empty() {
@@ -133,22 +128,22 @@ pub(crate) async fn receive<W: World>(world: &W, config: &Config, request: &Requ
             ));
         }
     };
-    let form = Form { fields, reply };
     // This hidden field is a honeypot for bots. The form is refused openly instead of being dropped, because a
     // browser's autofill may have filled the field for a real person.
     if controls.leave_empty.is_some() {
         let advice = "Leave the hidden field empty: only programs fill it in.";
-        return Err(form.refuse(&[], Response::problem(RefusalCode::HiddenFieldFilled, advice)));
+        return Err(reply.refuse(&[], Response::problem(RefusalCode::HiddenFieldFilled, advice)));
     }
     if !is_app {
         // The page gives each form an `id`, by which a repeat is recognised.
-        let id = form.fields.get("id").and_then(Value::as_str).unwrap_or_default();
+        let id = fields.get("id").and_then(Value::as_str).unwrap_or_default();
         let token = controls.widget_token.or(controls.turnstile_token);
         check_sender(world, config, request.client_ip, id, token)
             .await
-            .map_err(|refusal| form.refuse(&[], refusal))?;
+            .map_err(|refusal| reply.refuse(&[], refusal))?;
     }
-    Ok(form)
+    let done = record(world, config, &fields).await;
+    Ok(reply.respond(world, done))
 }
 
 pub(super) fn json_invalid() -> Response {
@@ -180,9 +175,9 @@ fn is_within_origins(origins: &[String], url: &str) -> bool {
         })
 }
 
-impl Form {
+impl Reply {
     /// Builds the response from the result of recording the form.
-    pub(crate) fn respond<W: World>(self, world: &W, done: Result<Done, IntakeError>) -> Response {
+    fn respond<W: World>(self, world: &W, done: Result<Done, IntakeError>) -> Response {
         let done = match done {
             Ok(done) => done,
             Err(IntakeError::Request(problem)) => {
@@ -207,8 +202,8 @@ impl Form {
             ("duplicate", Field::Number(i64::from(done.duplicate))),
         ];
         world.log().write(Level::Info, LogCode::FormRecorded, &fields);
-        let response = match self.reply {
-            Reply::Data { lists_mails } => {
+        let response = match self {
+            Self::Data { lists_mails } => {
                 // A form user must not learn whether we know an address, or the state of its mail.
                 let mails = lists_mails.then_some(done.mails.as_slice());
                 Response::json(
@@ -220,23 +215,23 @@ impl Form {
                     },
                 )
             }
-            Reply::Redirect(url) => redirect_back(&url, &[("submitted", &done.id)]),
-            Reply::Page => confirmation(200),
+            Self::Redirect(url) => redirect_back(&url, &[("submitted", &done.id)]),
+            Self::Page => confirmation(200),
         };
         response.then_publish(done.to_publish)
     }
 
     /// Returns the refusal as it is, or a redirect to the page with the code and the refused fields.
     fn refuse(&self, errors: &[FieldError], response: Response) -> Response {
-        match &self.reply {
+        match self {
             // After a server error the form may have been recorded, so there is no redirect. The reloaded page would
             // give the form a new `id`, and submitting it again would record it twice.
-            Reply::Redirect(url) if response.status < 500 => {
+            Self::Redirect(url) if response.status < 500 => {
                 let code = response.code().map_or("", RefusalCode::as_str);
                 let fields: Vec<&str> = errors.iter().map(|error| error.path.trim_start_matches('/')).collect();
                 redirect_back(url, &[("problem", code), ("fields", &fields.join(" "))])
             }
-            Reply::Redirect(_) | Reply::Page | Reply::Data { .. } => response,
+            Self::Redirect(_) | Self::Page | Self::Data { .. } => response,
         }
     }
 }
