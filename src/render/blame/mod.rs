@@ -11,7 +11,6 @@
 //! Of the failed expression's operands, only `"free"` contradicts its site. The look-up that gave this very string has
 //! the path `items.2.price`. If several values may be at fault, their common parent is reported.
 
-mod expression;
 mod operands;
 
 use std::error::Error as _;
@@ -22,7 +21,6 @@ use minijinja::{Error, ErrorKind, Value};
 use crate::render::error::{InvalidData, RenderError};
 use crate::render::refusal::Refusal;
 use crate::render::trace::{LookUp, Trace, path_of_object};
-use expression::expression_of;
 use operands::{Verdict, checked_operands, name_in_site, suspects_among, type_verdict};
 
 /// A value's path in the data.
@@ -78,6 +76,35 @@ fn innermost(error: &Error) -> &Error {
 fn undefined_name(error: &Error) -> Option<&str> {
     let detail = error.detail().filter(|detail| detail.contains("` is undefined"))?;
     detail.split('`').nth(1)
+}
+
+/// Returns the source of the failed expression. In `a ~ item.price|round`, the engine points only to `round`, and this
+/// extends that range backwards to `item.price|round`.
+fn expression_of(error: &Error) -> Option<&str> {
+    let source = error.template_source()?;
+    let Some(range) = error.range() else {
+        return source.lines().nth(error.line()?.checked_sub(1)?);
+    };
+    if let Some(tag) = source.get(range.clone()).filter(|text| text.starts_with('{')) {
+        return Some(tag);
+    }
+    // Walk left over names, dots, filters and bracketed groups, and stop at anything else, such as an operator.
+    let (mut start, mut depth) = (range.start, 0_usize);
+    for (at, character) in source.get(..range.start)?.char_indices().rev() {
+        let is_beside_bar = || {
+            let (before, after) = source.split_at_checked(at).unwrap_or_default();
+            before.trim_end().ends_with('|') || after.trim_start().starts_with('|')
+        };
+        match character {
+            ')' | ']' | '}' => depth += 1,
+            '(' | '[' | '{' if depth > 0 => depth -= 1,
+            '|' | '.' | '_' => {}
+            _ if depth > 0 || character.is_alphanumeric() || (character.is_whitespace() && is_beside_bar()) => {}
+            _ => break,
+        }
+        start = at;
+    }
+    source.get(start..range.end)
 }
 
 /// The evidence about one failure. Each method looks for a path in it, and returns `None` if it finds none.
