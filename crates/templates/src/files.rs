@@ -1,13 +1,13 @@
 //! Reads and parses the files below `templates/`. It also resolves the file names that templates refer to, and finds a
 //! file's translations (`body.de.html` for `body.html`).
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::ops::Range;
 
 use minijinja::machinery::{ast::Stmt, parse};
 use minijinja::syntax::SyntaxConfig;
 
-use sealpost_languages::{DEFAULT_FILES, IsDefaultLanguage, keys};
+use sealpost_languages::{DEFAULT_FILES, keys};
 
 use crate::{Folder, css, encoding, mistake};
 
@@ -100,7 +100,7 @@ impl Files {
     /// the untranslated files are written in that language.
     pub(crate) fn in_language(&self, name: &str, language: &str, is_default_language: bool) -> Option<&str> {
         // `keys` lists the languages to try, best first: for example `de-at`, `de`, and "" for the untranslated file.
-        keys(language, IsDefaultLanguage(is_default_language))
+        keys(language, is_default_language)
             .iter()
             .find_map(|key| self.exact_translation(name, key))
     }
@@ -123,12 +123,6 @@ impl Files {
         };
         self.translations(&format!("{stem}.{ending}"))
             .any(|(_, other)| other == file)
-    }
-
-    /// The languages that any of these files is translated into.
-    pub(crate) fn languages<'n>(&self, names: impl IntoIterator<Item = &'n str>) -> BTreeSet<String> {
-        let translations = names.into_iter().flat_map(|name| self.translations(name));
-        translations.map(|(language, _)| language).collect()
     }
 
     /// The translations of a file, such as `body.de-AT.html`, each with its language in lower case.

@@ -9,7 +9,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use sealpost_languages::{DEFAULT_FILES, IsDefaultLanguage, default_key, is_same_language, keys};
+use sealpost_languages::{DEFAULT_FILES, default_key, is_same_language, keys};
 use serde_json::{Value as Json, json};
 use sha2::{Digest, Sha256};
 
@@ -204,7 +204,8 @@ fn next_language(
     visited: &BTreeSet<String>,
 ) -> Option<String> {
     let names = part_files.iter().map(String::as_str).chain(used_files.iter().copied());
-    let mut all = with_traditional(files.languages(names));
+    let translations = names.flat_map(|name| files.translations(name));
+    let mut all = with_traditional(translations.map(|(language, _)| language).collect());
     all.insert(DEFAULT_FILES.to_owned());
     all.difference(visited).next().cloned()
 }
@@ -231,7 +232,7 @@ fn choose_parts<'a>(
     let subject = files.in_language(subject, language, is_default_language)?;
     // Both bodies come from one language. A missing text part is made from the HTML, not taken from another language.
     // `keys` lists the translations to try, best first, such as `de-at`, `de` and "".
-    for key in keys(language, IsDefaultLanguage(is_default_language)) {
+    for key in keys(language, is_default_language) {
         let [html, text] = [html, text].map(|body| files.exact_translation(body, &key));
         if html.is_some() || text.is_some() {
             return Some([Some(subject), html, text]);

@@ -217,7 +217,12 @@ fn read_family(name: &str, mut table: toml::Value, others: &[(String, FileFamily
         }
     }
     let mut family: FileFamily = table.try_into().map_err(|error| error.to_string())?;
-    check_name(name)?;
+    if !is_snake_case(name) {
+        return Err(format!(
+            "the name must be snake_case: a lower-case letter, then lower-case letters, digits and single \
+             underscores, at most {NAME_CHARS_MAX} characters"
+        ));
+    }
     if !has_prefix {
         family.prefix = if is_built_in { "em".to_owned() } else { prefix_of(name) };
     } else if !is_prefix(&family.prefix) {
@@ -250,16 +255,6 @@ fn prefix_of(name: &str) -> String {
         .map(|byte| char::from(b'a' + byte % 26));
     let letters = name.chars().filter(char::is_ascii_lowercase);
     letters.take(4).chain(hashed.take(4)).collect()
-}
-
-fn check_name(name: &str) -> Result<(), String> {
-    if !is_snake_case(name) {
-        return Err(format!(
-            "the name must be snake_case: a lower-case letter, then lower-case letters, digits and single \
-             underscores, at most {NAME_CHARS_MAX} characters"
-        ));
-    }
-    Ok(())
 }
 
 fn check_template_settings(family: &FileFamily) -> Result<(), String> {
