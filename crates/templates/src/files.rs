@@ -28,6 +28,16 @@ pub(crate) struct File {
     pub(crate) text: String,
 }
 
+impl File {
+    /// Reads and decodes the file at a path in the project's folder.
+    pub(crate) fn read(folder: &Folder<'_>, path: &str) -> Result<Self, String> {
+        let bytes = (folder.read)(path).map_err(|error| format!("{path} cannot be read: {error}"))?;
+        let saved = encoding::decode(path, &bytes)?;
+        let text = encoding::normalise(path, &saved)?;
+        Ok(Self { saved, text })
+    }
+}
+
 /// Every file by its path below `templates/`. A read error is kept, and reported only if a template uses the file.
 pub(crate) struct Files(pub(crate) BTreeMap<String, Result<File, String>>);
 
@@ -37,10 +47,7 @@ pub(crate) type Parsed<'a> = BTreeMap<&'a str, Result<Stmt<'a>, Vec<String>>>;
 impl Files {
     pub(crate) fn read(folder: &Folder<'_>) -> Self {
         let read = |name: &str| {
-            let path = format!("templates/{name}");
-            let bytes = (folder.read)(&path).map_err(|error| format!("{path} cannot be read: {error}"))?;
-            let saved = encoding::decode(&path, &bytes)?;
-            let mut text = encoding::normalise(&path, &saved)?;
+            let File { saved, mut text } = File::read(folder, &format!("templates/{name}"))?;
             // Whitespace around a subject is not part of the subject.
             if name.contains("/subject.") {
                 text = text.trim_end().trim_start_matches([' ', '\t']).to_owned();

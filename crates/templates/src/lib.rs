@@ -21,7 +21,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::{fs, path::Path};
 
 use families::{FILE, FileFamily};
-use files::{Files, language_key};
+use files::{File, Files, language_key};
 use serde_json::{Value as Json, json};
 use template::Template;
 use usage::{Analyser, Findings};
@@ -81,7 +81,7 @@ pub struct Samples {
 /// # Errors
 /// One text that lists every error with its file, its line and how to fix it.
 pub fn compile(folder: &Folder<'_>, is_known: &dyn Fn(Callable, &str) -> bool) -> Result<Compiled, String> {
-    let families = families::read(&read_families_file(folder)?)?;
+    let families = families::read(&File::read(folder, FILE)?.text)?;
     let files = Files::read(folder);
     let parsed = files.parse();
 
@@ -108,13 +108,19 @@ pub fn compile(folder: &Folder<'_>, is_known: &dyn Fn(Callable, &str) -> bool) -
         ));
         findings
             .mistakes
-            .extend(file_errors(family_name, &family_language, template, &files));
+            .extend(template.file_errors(family_name, &family_language, &files));
     }
 
     let mut mistakes = Vec::new();
     // The texts of the unsubscribe page, by language.
     let page = page::read(&files, &mut mistakes);
-    let samples = read_all_samples(&templates, &files, &mut mistakes);
+    let mut samples = BTreeMap::new();
+    for (name, template) in &templates {
+        match read_samples(template, &files) {
+            Ok(found) => drop(samples.insert(name.to_string(), found)),
+            Err(mistake) => mistakes.push(mistake),
+        }
+    }
     mistakes.extend(findings.mistakes.iter().cloned());
     if !mistakes.is_empty() {
         return Err(mistakes.join("\n"));
@@ -168,23 +174,6 @@ pub fn compile_folder(root: &Path) -> Result<Compiled, String> {
     compile(&folder, &|_, _| true)
 }
 
-fn read_families_file(folder: &Folder<'_>) -> Result<String, String> {
-    let bytes = (folder.read)(FILE).map_err(|error| format!("{FILE} cannot be read: {error}"))?;
-    encoding::normalise(FILE, &encoding::decode(FILE, &bytes)?)
-}
-
-/// The errors in the set of files of a family's template.
-fn file_errors(family_name: &str, language: &str, template: &Template<'_>, files: &Files) -> Vec<String> {
-    let errors = template.file_errors(files, language).into_iter();
-    if template.languages.is_empty() {
-        // The template is usable in no language. Its name may be misspelt, so point to the family's entry.
-        return errors
-            .map(|error| format!("{FILE}: family {family_name:?}: {error}"))
-            .collect();
-    }
-    errors.collect()
-}
-
 /// Returns the text of each file as the Worker gets it. The edits mainly add checks, so that a mail whose data lacks a
 /// printed value is refused instead of being sent with a gap.
 fn edited_sources<'a>(files: &Files, findings: &'a Findings) -> BTreeMap<&'a String, String> {
@@ -222,21 +211,6 @@ fn translations(templates: &BTreeMap<&str, Template<'_>>, files: &Files) -> Json
         }
     }
     json!(tables)
-}
-
-fn read_all_samples(
-    templates: &BTreeMap<&str, Template<'_>>,
-    files: &Files,
-    mistakes: &mut Vec<String>,
-) -> BTreeMap<String, Samples> {
-    let mut samples = BTreeMap::new();
-    for (name, template) in templates {
-        match read_samples(template, files) {
-            Ok(found) => drop(samples.insert(name.to_string(), found)),
-            Err(mistake) => mistakes.push(mistake),
-        }
-    }
-    samples
 }
 
 /// Reads a template's `sample.json`, or generates placeholder data if there is none.

@@ -9,8 +9,8 @@ use crate::css::SEPARATOR;
 const CONTEXT_CHARS: usize = 50;
 
 /// Hints for syntax errors, as (substrings to look for, hint). They recognise other template languages, and tags that a
-/// tool has mangled. The last entry matches every line.
-const HINTS: [(&[&str], &str); 9] = [
+/// tool has mangled.
+const HINTS: [(&[&str], &str); 8] = [
     (
         &["\u{a0}"],
         "This line has a no-break space (U+00A0), which no tag may have",
@@ -47,25 +47,31 @@ const HINTS: [(&[&str], &str); 9] = [
         ],
         "Jinja has {% else %}, {% elif … %}, {% if not … %}, {% set … %} and {# comments #}",
     ),
-    (
-        &[""],
-        "Correct the tag (a filter's arguments go in parentheses), or put text that is not Jinja between {% raw %} and {% endraw %}",
-    ),
 ];
+
+/// The hint for a line that matches none of [`HINTS`].
+const GENERAL_HINT: &str = "Correct the tag (a filter's arguments go in parentheses), or put text that is not Jinja between {% raw %} and {% endraw %}";
 
 /// A position in a template, as an error or warning shows it.
 #[derive(Clone)]
 pub(crate) struct Location {
     file_and_line: String,
+    /// The part of the line around the position.
     excerpt: String,
 }
 
 impl Location {
     pub(crate) fn new(file: &str, source: &str, offset: usize) -> Self {
-        let line = source.get(..offset).unwrap_or(source).matches('\n').count() + 1;
+        let (before, after) = source.split_at_checked(offset).unwrap_or((source, ""));
+        let line = before.matches('\n').count() + 1;
+        let before = before.rsplit('\n').next().unwrap_or_default();
+        let skipped = before.chars().count().saturating_sub(CONTEXT_CHARS);
+        let after = after.chars().take_while(|c| *c != '\n').take(CONTEXT_CHARS);
+        let excerpt = String::from_iter(before.chars().skip(skipped).chain(after));
         Self {
             file_and_line: format!("templates/{file}: line {line}"),
-            excerpt: excerpt(source, offset),
+            // `SEPARATOR` is a marker that the compiler has put into each literal `{#`, and that the author never wrote.
+            excerpt: excerpt.replace(SEPARATOR, "").trim().to_owned(),
         }
     }
 
@@ -110,25 +116,9 @@ pub(crate) fn of_syntax(file: &str, source: &str, error: &Error) -> String {
         Some(start) if detail.contains("end of comment") => start,
         _ => error.range().map_or(end, |range| range.start.min(end)),
     };
-    let text = excerpt(source, offset);
-    let mut hints = HINTS.iter();
-    let hint = hints.find(|(signs, _)| signs.iter().any(|sign| text.contains(sign)));
-    let hint = hint.map_or("", |(_, hint)| hint);
-    Location::new(file, source, offset).describe(&format!("{detail}. {hint}."))
-}
-
-/// Returns the part of the line around `offset`, without the marker that the compiler inserts into a
-/// literal `{#` (`SEPARATOR`).
-fn excerpt(source: &str, offset: usize) -> String {
-    let (before, after) = source.split_at_checked(offset).unwrap_or((source, ""));
-    let before = before.rsplit('\n').next().unwrap_or_default();
-    let skipped = before.chars().count().saturating_sub(CONTEXT_CHARS);
-    let after = after.chars().take_while(|c| *c != '\n').take(CONTEXT_CHARS);
-    let text: String = before
-        .chars()
-        .skip(skipped)
-        .chain(after)
-        .filter(|c| *c != SEPARATOR)
-        .collect();
-    text.trim().to_owned()
+    let location = Location::new(file, source, offset);
+    let is_in_excerpt = |sign: &&str| location.excerpt.contains(sign);
+    let hint = HINTS.iter().find(|(signs, _)| signs.iter().any(is_in_excerpt));
+    let hint = hint.map_or(GENERAL_HINT, |(_, hint)| hint);
+    location.describe(&format!("{detail}. {hint}."))
 }

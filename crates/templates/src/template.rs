@@ -13,7 +13,7 @@ use sealpost_languages::{DEFAULT_FILES, default_key, is_same_language, keys};
 use serde_json::{Value as Json, json};
 use sha2::{Digest, Sha256};
 
-use crate::families::FileFamily;
+use crate::families::{FILE, FileFamily};
 use crate::files::Files;
 use crate::languages::LanguageFeatures;
 use crate::shape::{Kind, Shape};
@@ -96,7 +96,7 @@ impl<'a> Template<'a> {
     }
 
     /// Returns an error for each empty file, and one if the subject or body is missing in a family's default language.
-    pub(crate) fn file_errors(&self, files: &Files, language: &str) -> Vec<String> {
+    pub(crate) fn file_errors(&self, family: &str, language: &str, files: &Files) -> Vec<String> {
         let name = self.name;
         let is_empty = |file: &&str| files.get(file).is_some_and(|file| file.text.trim().is_empty());
         let chosen_files = self.languages.values().flatten().flatten().copied();
@@ -113,9 +113,12 @@ impl<'a> Template<'a> {
             } else {
                 "subject.txt"
             };
-            file_errors.push(format!(
-                "templates/{name}/{file} cannot be read: there is no such file. Create it."
-            ));
+            let mut error = format!("templates/{name}/{file} cannot be read: there is no such file. Create it.");
+            if self.languages.is_empty() {
+                // The template is usable in no language. Its name may be misspelt, so point to the family's entry.
+                error = format!("{FILE}: family {family:?}: {error}");
+            }
+            file_errors.push(error);
         }
         file_errors
     }
