@@ -28,6 +28,9 @@ const ROUNDING: [&str; 5] = [
     "notation",
 ];
 
+/// The options of one of `Intl`'s classes.
+pub(super) type Options = Map<String, Json>;
+
 pub(super) fn add_to(engine: &mut Environment<'static>) {
     engine.add_filter("money", money);
     engine.add_filter("number", number);
@@ -46,10 +49,8 @@ fn money(state: &State<'_, '_>, value: &Value, currency: &Value, kwargs: Kwargs)
     let is_code = |code: &&str| code.len() == 3 && code.bytes().all(|byte| byte.is_ascii_alphabetic());
     let code = currency.as_str().filter(is_code).ok_or_else(|| invalid(currency))?;
     let mut options = options_of(&kwargs)?;
-    options.extend([
-        ("style".to_owned(), json!("currency")),
-        ("currency".to_owned(), json!(code)),
-    ]);
+    options.insert("style".to_owned(), json!("currency"));
+    options.insert("currency".to_owned(), json!(code));
     let mut amount = digits(value)?;
     let decimals = fraction_digits(code);
     if options.remove("minor").is_some() && kwargs.get::<&Value>("minor")?.is_true() {
@@ -65,7 +66,7 @@ fn money(state: &State<'_, '_>, value: &Value, currency: &Value, kwargs: Kwargs)
         let max_decimals = min_decimals.unwrap_or_default().max(decimals as u64);
         options.insert("maximumFractionDigits".to_owned(), json!(max_decimals));
     }
-    call_intl(state, Formatter::Number, &options.into(), &amount.into())
+    call_intl(state, Formatter::Number, options, amount.into())
 }
 
 /// `count|number`, `weight|number(2)`, or `rate|number(style="percent")`.
@@ -76,7 +77,7 @@ fn number(state: &State<'_, '_>, value: &Value, decimals: Option<u8>, kwargs: Kw
             options.insert(name.to_owned(), json!(decimals));
         }
     }
-    call_intl(state, Formatter::Number, &options.into(), &digits(value)?.into())
+    call_intl(state, Formatter::Number, options, digits(value)?.into())
 }
 
 /// `count|plural(one="# item", other="# items")`, where `#` becomes the number. A `zero` form is used for 0 in every
@@ -85,10 +86,10 @@ fn plural(state: &State<'_, '_>, value: &Value, forms: Kwargs) -> Result<Value, 
     let amount = digits(value)?;
     let category = match amount.as_str() {
         "0" if forms.has("zero") => "zero".to_owned(),
-        _ => call_intl(state, Formatter::Plural, &json!({}), &json!(amount))?,
+        _ => call_intl(state, Formatter::Plural, Map::new(), json!(amount))?,
     };
     let form: &Value = forms.get(if forms.has(&category) { &category } else { "other" })?;
-    let count = call_intl(state, Formatter::Number, &json!({}), &json!(amount))?;
+    let count = call_intl(state, Formatter::Number, Map::new(), json!(amount))?;
     Ok(with_safety_of(form, form.to_string().replacen('#', &count, 1)))
 }
 
@@ -106,7 +107,7 @@ fn digits(value: &Value) -> Result<String, Error> {
 }
 
 /// Converts a filter's named arguments into options for `Intl`. Anything but a string or integer becomes a boolean.
-pub(super) fn options_of(kwargs: &Kwargs) -> Result<Map<String, Json>, Error> {
+pub(super) fn options_of(kwargs: &Kwargs) -> Result<Options, Error> {
     let mut options = Map::new();
     for name in kwargs.args() {
         let value: &Value = kwargs.get(name)?;
@@ -124,12 +125,12 @@ pub(super) fn options_of(kwargs: &Kwargs) -> Result<Map<String, Json>, Error> {
 pub(super) fn call_intl(
     state: &State<'_, '_>,
     formatter: Formatter,
-    options: &Json,
-    value: &Json,
+    options: Options,
+    value: Json,
 ) -> Result<String, Error> {
     state.consume_fuel(FUEL_PER_CALL)?;
     let filter_context = FilterContext::of(state)?;
     let intl = filter_context.intl.ok_or_else(template_failed)?;
-    intl.format(formatter, &filter_context.lang, options, value)
+    intl.format(formatter, &filter_context.lang, &options.into(), &value)
         .ok_or_else(|| ErrorKind::InvalidOperation.into())
 }

@@ -10,12 +10,12 @@
 
 use minijinja::value::Kwargs;
 use minijinja::{Environment, Error, ErrorKind, State, Value};
-use serde_json::{Map, Value as Json, json};
+use serde_json::{Value as Json, json};
 
 use crate::mail::time::Millis;
 use crate::ports::intl::Formatter;
 use crate::render::engine::FilterContext;
-use crate::render::formats::{call_intl, options_of};
+use crate::render::formats::{Options, call_intl, options_of};
 use crate::render::refusal::invalid;
 
 /// A Unix time below this is in seconds: as milliseconds it would lie before 1974.
@@ -33,23 +33,10 @@ const EXTRA_PARTS: [&str; 5] = ["era", "dayPeriod", "second", "fractionalSecondD
 /// 2033-04-05T06:07:00Z in Unix ms. Formatting this sample shows which parts a style pads with zeros.
 const SAMPLE_MS: i64 = 1_996_294_020_000;
 
-type Options = Map<String, Json>;
-
-#[derive(Clone, Copy)]
-enum Filter {
-    Date,
-    Time,
-    DateTime,
-}
-
 pub(super) fn add_to(engine: &mut Environment<'static>) {
-    for (name, filter) in [
-        ("date", Filter::Date),
-        ("time", Filter::Time),
-        ("datetime", Filter::DateTime),
-    ] {
+    for filter in ["date", "time", "datetime"] {
         engine.add_filter(
-            name,
+            filter,
             move |state: &State<'_, '_>, value: &Value, style: Option<&str>, kwargs: Kwargs| {
                 format_time(state, value, style, filter, &kwargs)
             },
@@ -61,23 +48,23 @@ fn format_time(
     state: &State<'_, '_>,
     value: &Value,
     style: Option<&str>,
-    filter: Filter,
+    filter: &str,
     kwargs: &Kwargs,
 ) -> Result<String, Error> {
-    let time = parse_time(value).filter(|time| time.unix_ms.abs() <= TIME_MS_MAX);
-    let ParsedTime { unix_ms, is_instant } = time.ok_or_else(|| invalid(value))?;
+    let time = parse_time(value).filter(|(unix_ms, _)| unix_ms.abs() <= TIME_MS_MAX);
+    let (unix_ms, is_instant) = time.ok_or_else(|| invalid(value))?;
     let mut options = options_of(kwargs)?;
     let has_any = |parts: &[&str]| parts.iter().any(|part| options.contains_key(*part));
     let has_parts = has_any(&MAIN_PARTS) || has_any(&EXTRA_PARTS);
     let uses_default_style = !has_any(&MAIN_PARTS) && !has_any(&STYLES);
     if style.is_some() || uses_default_style {
         match filter {
-            Filter::Date => set_default(&mut options, "dateStyle", style.unwrap_or("long")),
-            Filter::Time => set_default(&mut options, "timeStyle", style.unwrap_or("short")),
-            Filter::DateTime => {
-                set_default(&mut options, "dateStyle", style.unwrap_or("long"));
-                set_default(&mut options, "timeStyle", "short");
-            }
+            "time" => set_default(&mut options, "timeStyle", style.unwrap_or("short")),
+            _ => set_default(&mut options, "dateStyle", style.unwrap_or("long")),
+        }
+        // The style that `datetime` is given applies only to the date.
+        if filter == "datetime" {
+            set_default(&mut options, "timeStyle", "short");
         }
     }
     if has_parts {
@@ -88,7 +75,7 @@ fn format_time(
         .unwrap_or(json!(FilterContext::of(state)?.time_zone));
     // A time without an offset was parsed as UTC, so formatting it in UTC prints it as written.
     options.insert("timeZone".to_owned(), if is_instant { zone } else { json!("UTC") });
-    call_intl(state, Formatter::DateTime, &options.into(), &json!(unix_ms))
+    call_intl(state, Formatter::DateTime, options, json!(unix_ms))
 }
 
 /// Expands `dateStyle` and `timeStyle` into part options, because `Intl` rejects a style combined with parts.
@@ -111,19 +98,13 @@ fn spell_out_styles(state: &State<'_, '_>, options: &mut Options) -> Result<(), 
 
 /// Formats [`SAMPLE_MS`] in one style, with the 12-hour or 24-hour clock that `options` ask for.
 fn format_sample(state: &State<'_, '_>, options: &Options, style_option: &str, style: &Json) -> Result<String, Error> {
-    let mut sample_options = Map::new();
+    let mut sample_options = options.clone();
+    sample_options.retain(|name, _| name == "hour12" || name == "hourCycle");
     sample_options.insert(style_option.to_owned(), style.clone());
-    for (option, value) in [
-        ("timeZone", "UTC"),
-        ("calendar", "gregory"),
-        ("numberingSystem", "latn"),
-    ] {
-        sample_options.insert(option.to_owned(), json!(value));
-    }
-    for clock in ["hour12", "hourCycle"] {
-        sample_options.extend(options.get(clock).map(|value| (clock.to_owned(), value.clone())));
-    }
-    call_intl(state, Formatter::DateTime, &sample_options.into(), &json!(SAMPLE_MS))
+    set_default(&mut sample_options, "timeZone", "UTC");
+    set_default(&mut sample_options, "calendar", "gregory");
+    set_default(&mut sample_options, "numberingSystem", "latn");
+    call_intl(state, Formatter::DateTime, sample_options, json!(SAMPLE_MS))
 }
 
 fn add_date_parts(options: &mut Options, style: &str, sample: &str) {
@@ -170,29 +151,19 @@ fn set_default(options: &mut Options, name: &str, value: &str) {
     options.entry(name).or_insert(json!(value));
 }
 
-struct ParsedTime {
-    unix_ms: f64,
-    /// False for a date, or a time without an offset. Those are not converted to the recipient's zone.
-    is_instant: bool,
-}
-
-fn parse_time(value: &Value) -> Option<ParsedTime> {
+/// Returns the time in Unix ms, and whether it is an instant. A date, or a time without an offset, is none, and is not
+/// converted to the recipient's zone.
+fn parse_time(value: &Value) -> Option<(f64, bool)> {
     if value.is_number() {
         let number = f64::try_from(value.clone()).ok()?;
         let ms_per_unit = if number.abs() < SECONDS_MAX { 1_000.0 } else { 1.0 };
-        return Some(ParsedTime {
-            unix_ms: number * ms_per_unit,
-            is_instant: true,
-        });
+        return Some((number * ms_per_unit, true));
     }
     let text = value.as_str()?;
     // Try the suffixes that complete RFC 3339: none, or the missing offset, seconds or time of day.
     for suffix in ["", "Z", ":00Z", "T00:00:00Z"] {
         if let Ok(time) = Millis::parse_rfc3339(&format!("{text}{suffix}")) {
-            return Some(ParsedTime {
-                unix_ms: time.get() as f64,
-                is_instant: suffix.is_empty(),
-            });
+            return Some((time.get() as f64, suffix.is_empty()));
         }
     }
     None
