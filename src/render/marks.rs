@@ -47,10 +47,12 @@ pub(super) fn resolve(part: String, kind: Part) -> String {
         return part;
     }
     let mut text = String::with_capacity(part.len());
-    let mut rest = part.as_str();
+    // The markers cut the part into pieces, so there is one piece before the first marker, and one after each.
+    let mut pieces = part.split(MARKS).peekable();
+    text.extend(pieces.next());
     let mut replacement_for_close = "";
-    while let Some((before, mark, after)) = split_at_mark(rest) {
-        text.push_str(before);
+    for mark in part.matches(MARKS).flat_map(str::chars) {
+        let piece = pieces.next();
         match mark {
             SOFT_BREAK if !text.is_empty() && !text.ends_with('\n') => text.push('\n'),
             // Some mail clients do not support Unicode's isolates, and `dir` is supported more widely than `<bdi>`.
@@ -59,7 +61,7 @@ pub(super) fn resolve(part: String, kind: Part) -> String {
                 replacement_for_close = "</span>";
             }
             OPEN => {
-                let text_after_close = after.split(MARKS).nth(1).unwrap_or_default();
+                let text_after_close = pieces.peek().copied().unwrap_or_default();
                 if starts_left_to_right_line(&text, text_after_close) {
                     text.push_str(LEFT_TO_RIGHT_MARK);
                 }
@@ -69,15 +71,9 @@ pub(super) fn resolve(part: String, kind: Part) -> String {
             CLOSE => text.push_str(core::mem::take(&mut replacement_for_close)),
             _ => {}
         }
-        rest = after;
+        text.extend(piece);
     }
-    text + rest
-}
-
-fn split_at_mark(text: &str) -> Option<(&str, char, &str)> {
-    let (before, after) = text.split_once(MARKS)?;
-    let mark = text.get(before.len()..)?.chars().next()?;
-    Some((before, mark, after))
+    text
 }
 
 /// Whether an element can be appended to this HTML, which is not so inside a tag or `<title>`. A layout may print the

@@ -159,7 +159,6 @@ pub fn compose<'a>(sender: &'a Sender, draft: &Draft<'a>) -> Result<Message<'a>,
         date: draft.date,
     };
     check_headers(&message)?;
-    check_attachments(draft.attachments)?;
     Ok(message)
 }
 
@@ -251,15 +250,15 @@ pub(crate) fn message_id(outbox_id: &str, environment: &str, from: &str) -> Stri
 
 /// A last guard against header injection. The same errors are normally rejected when the app submits the mail.
 fn check_headers(message: &Message<'_>) -> Result<(), RenderError> {
-    // The subject and the files' names have checks of their own, and the rest is in no header.
+    // The subject has a check of its own, and the rest is in no header.
     let Message {
         from,
         recipients,
         reply_to,
         headers,
         message_id,
+        attachments,
         subject: _,
-        attachments: _,
         html: _,
         text: _,
         tags: _,
@@ -281,12 +280,7 @@ fn check_headers(message: &Message<'_>) -> Result<(), RenderError> {
     if has_line_break || from.is_empty() || recipients.first().email.is_empty() || !headers.keys().all(is_name) {
         return Err(RenderError::HeaderInvalid);
     }
-    Ok(())
-}
-
-/// Checks the attachments' names and types a last time, as [`check_headers`] does for headers.
-fn check_attachments(attachments: &[Attachment]) -> Result<(), RenderError> {
-    for file in attachments {
+    for file in *attachments {
         let lines = [
             Some(file.file_name.as_str()),
             file.content_type.as_deref(),
