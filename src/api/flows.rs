@@ -52,12 +52,19 @@ pub(super) async fn respond<W: World>(
         Flow::Pledge => return Ok(public_form(world, config, request, pledge).await?),
         Flow::Apply => return Ok(public_form(world, config, request, apply).await?),
         Flow::ListApplications => list_applications(world, request).await,
-        Flow::ShowApplication => show_application(world, id).await,
+        Flow::ShowApplication => {
+            let found = applications::application(world.database(), id).await?;
+            Ok(found.map_or_else(no_such_application, |row| Response::json(200, application(&row))))
+        }
         Flow::ListInvitations => list_invitations(world, config, request).await,
         Flow::ShowInvitation => show_invitation(world, config, id).await,
         Flow::Decide => decide(world, config, id, &json_body()?).await,
         Flow::Invite => invite(world, config, &json_body()?).await,
-        Flow::RenewalNotices => renewal_notices(world, config, &json_body()?).await,
+        Flow::RenewalNotices => {
+            let accepted = record_notices(world, config, &json_body()?).await?;
+            let notices = &accepted.mails;
+            Ok(Response::json(202, NoticesRecorded { notices }).then_publish(accepted.to_publish))
+        }
     };
     Ok(response?.uncached())
 }
@@ -77,12 +84,6 @@ async fn invite<W: World>(world: &W, config: &Config, body: &Value) -> Result<Re
         colleagues: &done.items,
     };
     Ok(Response::json(202, response).then_publish(done.to_publish))
-}
-
-async fn renewal_notices<W: World>(world: &W, config: &Config, body: &Value) -> Result<Response, IntakeError> {
-    let accepted = record_notices(world, config, body).await?;
-    let notices = &accepted.mails;
-    Ok(Response::json(202, NoticesRecorded { notices }).then_publish(accepted.to_publish))
 }
 
 /// Records the decision about an application, unless a different decision already exists.
@@ -141,11 +142,6 @@ async fn list_applications<W: World>(world: &W, request: &Request<'_>) -> Result
 
 fn no_such_application() -> Response {
     Response::problem(RefusalCode::NoSuchApplication, "There is no application with this id.")
-}
-
-async fn show_application<W: World>(world: &W, id: &str) -> Result<Response, IntakeError> {
-    let found = applications::application(world.database(), id).await?;
-    Ok(found.map_or_else(no_such_application, |row| Response::json(200, application(&row))))
 }
 
 /// Builds the response for an application. It contains personal data, so it is only for an authenticated app.

@@ -66,8 +66,18 @@ pub(crate) fn for_browser(request: &Request<'_>, response: Response) -> Response
     response.with_page(page)
 }
 
-/// Builds an HTML document. The title and the text are not escaped, so they must be literals.
+/// Builds an HTML document, which lists each refused field with its advice. The title and the text are not escaped, so
+/// they must be literals.
 fn page(title: &'static str, text: &'static str, errors: &[FieldError]) -> String {
+    let reasons = html! {
+        @if !errors.is_empty() {
+            ul {
+                @for error in errors {
+                    li { b dir="auto" { (error.path.trim_start_matches('/')) } ": " (error.detail) }
+                }
+            }
+        }
+    };
     format!(
         r#"<!doctype html>
 <html lang="en">
@@ -89,20 +99,6 @@ fn page(title: &'static str, text: &'static str, errors: &[FieldError]) -> Strin
 </html>
 "#,
         style = include_str!("page.css"),
-        reasons = reasons(errors),
+        reasons = reasons.into_string(),
     )
-}
-
-/// Lists each refused field with its advice.
-fn reasons(errors: &[FieldError]) -> String {
-    let list = html! {
-        @if !errors.is_empty() {
-            ul {
-                @for error in errors {
-                    li { b dir="auto" { (error.path.trim_start_matches('/')) } ": " (error.detail) }
-                }
-            }
-        }
-    };
-    list.into_string()
 }

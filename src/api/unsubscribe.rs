@@ -83,9 +83,7 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
             // These mails were stopped after an attempt that the provider may have accepted, so nobody knows whether
             // they went out.
             for id in &done.unknown {
-                world
-                    .log()
-                    .write(Level::Alarm, LogCode::OutcomeUnknown, &[("outboxId", Field::Id(id))]);
+                world.log().about_mail(Level::Alarm, LogCode::OutcomeUnknown, id);
             }
             page(Step::Done)
         }

@@ -60,7 +60,7 @@ pub(super) async fn list<W: World>(
     app: &str,
 ) -> Result<Response, Failure> {
     let invalid_query = || {
-        Response::problem(
+        Failure::refused(
             RefusalCode::QueryInvalid,
             "Send a limit from 1 to 100, and at most one of after and before.",
         )
@@ -68,13 +68,13 @@ pub(super) async fn list<W: World>(
     let limit = match request.parameter("limit").map(|limit| limit.parse()) {
         None => LIMIT_DEFAULT,
         Some(Ok(limit @ 1..=LIMIT_MAX)) => limit,
-        Some(_) => return Err(invalid_query().into()),
+        Some(_) => return Err(invalid_query()),
     };
     let [after, before] = ["after", "before"].map(|name| request.parameter(name).map(|id| normalise_id(&id)));
     let cursor = match (&after, &before) {
         (after, None) => Cursor::OlderThan(after.as_deref()),
         (None, Some(before)) => Cursor::NewerThan(before),
-        (Some(_), Some(_)) => return Err(invalid_query().into()),
+        (Some(_), Some(_)) => return Err(invalid_query()),
     };
     // One extra row shows whether there is another page.
     let mut rows = emails::list(world.database(), app, cursor, limit.saturating_add(1)).await?;
@@ -241,6 +241,25 @@ fn compatible_event<'a>(agent: &str, last_event: &'a str) -> &'a str {
     }
 }
 
+/// A mail as Resend lists it.
+// It is not declared with `responses!`, because Resend writes these names in snake case.
+#[derive(serde::Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
+pub(crate) struct ListedEmail<'a> {
+    id: &'a str,
+    message_id: Option<String>,
+    from: String,
+    to: Option<Vec<String>>,
+    cc: Option<Vec<String>>,
+    bcc: Option<Vec<String>>,
+    reply_to: Option<Vec<String>>,
+    subject: String,
+    created_at: Time,
+    scheduled_at: Option<Time>,
+    last_event: &'a str,
+    sealpost: EmailState<'a>,
+}
+
 responses! {
     /// One page of mails, the newest first.
     struct EmailList<'a> {
@@ -260,27 +279,6 @@ responses! {
     struct EmailState<'a> {
         status: Status,
         cause: &'a str,
-    }
-
-    /// A mail as Resend lists it.
-    struct ListedEmail<'a> {
-        id: &'a str,
-        #[serde(rename = "message_id")]
-        message_id: Option<String>,
-        from: String,
-        to: Option<Vec<String>>,
-        cc: Option<Vec<String>>,
-        bcc: Option<Vec<String>>,
-        #[serde(rename = "reply_to")]
-        reply_to: Option<Vec<String>>,
-        subject: String,
-        #[serde(rename = "created_at")]
-        created_at: Time,
-        #[serde(rename = "scheduled_at")]
-        scheduled_at: Option<Time>,
-        #[serde(rename = "last_event")]
-        last_event: &'a str,
-        sealpost: EmailState<'a>,
     }
 
     /// A mail as Resend shows it.
