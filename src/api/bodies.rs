@@ -1,5 +1,6 @@
 //! Reads a request's body, up to a size limit that depends on the endpoint and the caller. A caller without a token
-//! gets a small limit, so that it cannot use up the memory that all requests of an isolate share.
+//! gets a small limit, so that it cannot use up the memory that all requests of an *isolate*, one
+//! running instance of the Worker, share.
 //!
 //! An `Extractor` decodes attached files while the body arrives, and removes them from the JSON. The remaining JSON is
 //! called the *text* here, and has its own limit.

@@ -1,4 +1,5 @@
-//! Receives a request's body without exhausting the memory that all requests of an isolate share.
+//! Receives a request's body without exhausting the memory that all requests of an *isolate*, one running instance of
+//! the Worker, share.
 //!
 //! A large body must reserve memory, called a *share*, from up to three budgets. Take a batch with 1 MiB of HTML,
 //! followed by a 10 MiB attachment:

@@ -46,6 +46,7 @@ pub(super) struct FilterContext {
     pub(super) intl: Option<&'static dyn Intl>,
 }
 
+// The engine requires `Debug` of a variable, and it cannot be derived for `dyn Intl`.
 impl core::fmt::Debug for FilterContext {
     fn fmt(&self, out: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
         out.write_str("FilterContext")

@@ -46,6 +46,9 @@ impl Edit {
 }
 
 /// Applies `edits` to the source, together with the edits from `line_breaks`.
+///
+/// They are a set because a file is analysed many times, such as a layout for each template and language, and each
+/// analysis asks for the same edits again.
 pub(crate) fn apply(source: &str, mut edits: BTreeSet<Edit>) -> String {
     edits.extend(line_breaks::edits(source));
     let (mut text, mut done) = (String::new(), 0);

@@ -90,6 +90,7 @@ impl KeyedRequest {
         intents.collect()
     }
 
+    /// The key of the mail that is recorded as this number, such as `1 KEY`.
     fn numbered_key(&self, number: usize) -> Identity {
         Identity::Caller(format!("{number} {}", self.key))
     }

@@ -49,7 +49,7 @@ pub fn fill(template: &str, data: &Json, context: &Context<'_>) -> Result<Render
     templates().fill(template, data, context)
 }
 
-/// As [`fill`], with the data alone and only the error's code.
+/// As [`fill`], with the data alone and only the error's code. Only tests use it.
 pub fn render(template: &str, data: &Json) -> Result<Rendered, RenderError> {
     fill(template, data, &Context::default()).map_err(|invalid_data| invalid_data.error)
 }

@@ -72,7 +72,7 @@ struct Template {
     version: String,
     /// The files of [`PARTS`] in each language.
     languages: BTreeMap<String, [Option<String>; 3]>,
-    /// The keys of `languages` that match the language of the untranslated files.
+    /// The keys of `languages` that name the language in which the untranslated files are written.
     #[serde(default, rename = "own_languages")]
     default_language_keys: Vec<String>,
     /// The names of the secrets (one-time codes and links) that the template prints; `None` if it may print any.
@@ -229,7 +229,7 @@ impl Templates {
         renderings.truncate(WARM_UP_RENDERINGS_MAX);
         for (_, template, language) in &renderings {
             let context = Context {
-                locale: Some(language.as_str()).filter(|language| !language.is_empty()),
+                locale: Some(language.as_str()).filter(|language| *language != DEFAULT_FILES),
                 // The output is discarded, so any company name will do.
                 ..Context::of_family(None, "a")
             };
