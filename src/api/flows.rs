@@ -48,25 +48,25 @@ pub(super) async fn respond<W: World>(
         Flow::ListInvitations | Flow::ShowInvitation if !config.caller_may_use("invitation") => {
             return Ok(Response::not_allowed());
         }
-        Flow::RequestDemo => return Ok(public_form(world, config, request, request_demo).await?),
-        Flow::Pledge => return Ok(public_form(world, config, request, pledge).await?),
-        Flow::Apply => return Ok(public_form(world, config, request, apply).await?),
-        Flow::ListApplications => list_applications(world, request).await,
+        Flow::RequestDemo => return public_form(world, config, request, request_demo).await,
+        Flow::Pledge => return public_form(world, config, request, pledge).await,
+        Flow::Apply => return public_form(world, config, request, apply).await,
+        Flow::ListApplications => list_applications(world, request).await?,
         Flow::ShowApplication => {
             let found = applications::application(world.database(), id).await?;
-            Ok(found.map_or_else(no_such_application, |row| Response::json(200, application(&row))))
+            found.map_or_else(no_such_application, |row| Response::json(200, application(&row)))
         }
-        Flow::ListInvitations => list_invitations(world, config, request).await,
-        Flow::ShowInvitation => show_invitation(world, config, id).await,
-        Flow::Decide => decide(world, config, id, &json_body()?).await,
-        Flow::Invite => invite(world, config, &json_body()?).await,
+        Flow::ListInvitations => list_invitations(world, config, request).await?,
+        Flow::ShowInvitation => show_invitation(world, config, id).await?,
+        Flow::Decide => decide(world, config, id, &json_body()?).await?,
+        Flow::Invite => invite(world, config, &json_body()?).await?,
         Flow::RenewalNotices => {
             let accepted = record_notices(world, config, &json_body()?).await?;
             let notices = &accepted.mails;
-            Ok(Response::json(202, NoticesRecorded { notices }).then_publish(accepted.to_publish))
+            Response::json(202, NoticesRecorded { notices }).then_publish(accepted.to_publish)
         }
     };
-    Ok(response?.uncached())
+    Ok(response.uncached())
 }
 
 fn read_json(request: &Request<'_>) -> Result<Value, Response> {

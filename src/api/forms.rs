@@ -21,6 +21,7 @@ use crate::http::responses::responses;
 use crate::mail::codes::{LogCode, RefusalCode};
 use crate::mail::problem::{FieldError, Problem};
 use crate::operate::failure::database_failed;
+use crate::operate::handler::Failure;
 use crate::pipeline::intake::IntakeError;
 use crate::ports::{Field, Level, Log as _, World};
 
@@ -90,17 +91,17 @@ pub(super) async fn public_form<W: World>(
     config: &Config,
     request: &Request<'_>,
     record: impl AsyncFnOnce(&W, &Config, &Value) -> Result<Done, IntakeError>,
-) -> Result<Response, Response> {
+) -> Result<Response, Failure> {
     let is_app = auth::app(&config.app_tokens, request).is_ok();
     if !is_app {
         if config.forms.origins.is_empty() {
-            return Err(Response::problem(
+            return Err(Failure::refused(
                 RefusalCode::EndpointClosed,
                 "No page may send forms yet. Set FORM_ORIGINS, or send an app's token.",
             ));
         }
         if allowed_origin(&config.forms.origins, request).is_none() {
-            return Err(origin_refused());
+            return Err(origin_refused().into());
         }
     }
     let body = request.body_within(FORM_BYTES_MAX, "Send at most 64 KiB.")?;
@@ -122,7 +123,7 @@ pub(super) async fn public_form<W: World>(
         None => Reply::Page,
         Some(url) if is_within_origins(&config.forms.origins, &url) => Reply::Redirect(url),
         Some(_) => {
-            return Err(Response::problem(
+            return Err(Failure::refused(
                 RefusalCode::RedirectNotAllowed,
                 "Let redirectTo lead to a page of an origin in FORM_ORIGINS.",
             ));
@@ -132,7 +133,9 @@ pub(super) async fn public_form<W: World>(
     // browser's autofill may have filled the field for a real person.
     if controls.leave_empty.is_some() {
         let advice = "Leave the hidden field empty: only programs fill it in.";
-        return Err(reply.refuse(&[], Response::problem(RefusalCode::HiddenFieldFilled, advice)));
+        return Err(reply
+            .refuse(&[], Response::problem(RefusalCode::HiddenFieldFilled, advice))
+            .into());
     }
     if !is_app {
         // The page gives each form an `id`, by which a repeat is recognised.
