@@ -151,8 +151,8 @@ fn set_default(options: &mut Options, name: &str, value: &str) {
     options.entry(name).or_insert(json!(value));
 }
 
-/// Returns the time in Unix ms, and whether it is an instant. A date, or a time without an offset, is none, and is not
-/// converted to the recipient's zone.
+/// Returns the time in Unix ms, and whether it is an instant. A date, or a time without an offset, is no instant, so
+/// it is not converted to the recipient's zone.
 fn parse_time(value: &Value) -> Option<(f64, bool)> {
     if value.is_number() {
         let number = f64::try_from(value.clone()).ok()?;

@@ -70,7 +70,7 @@ impl Location {
         let excerpt = String::from_iter(before.chars().skip(skipped).chain(after));
         Self {
             file_and_line: format!("templates/{file}: line {line}"),
-            // `SEPARATOR` is a marker that the compiler has put into each literal `{#`, and that the author never wrote.
+            // The author never wrote `SEPARATOR`: the compiler puts it into the `{#` of minified CSS.
             excerpt: excerpt.replace(SEPARATOR, "").trim().to_owned(),
         }
     }
