@@ -69,9 +69,7 @@ impl BodyReader {
     /// Creates a reader with the limits for this request's endpoint and caller.
     pub fn new(config: &Config, request: &Request<'_>) -> Self {
         let endpoint = match request.method {
-            "POST" | "PATCH" | "PUT" | "DELETE" => {
-                endpoint(request.method, request.path).map(|(endpoint, ..)| endpoint)
-            }
+            "POST" | "PATCH" | "PUT" | "DELETE" => endpoint(request.method, request.path).map(|found| found.endpoint),
             _ => None,
         };
         let text_bytes_max = endpoint.map_or(0, |endpoint| text_bytes_max(config, request, endpoint));

@@ -229,12 +229,25 @@ impl Route {
     }
 }
 
-/// Finds the endpoint of a method and a path, what the router has to check before it calls the handler, and the value
-/// of the path's placeholder, which is empty if there is none.
-pub(super) fn endpoint<'a>(method: &str, mut path: &'a str) -> Option<(Endpoint<'a>, Access, &'a str)> {
+/// Where a request's method and path lead.
+pub(super) struct Destination<'a> {
+    pub(super) endpoint: Endpoint<'a>,
+    /// What the router has to check before it calls the handler.
+    pub(super) access: Access,
+    /// The value of the path's placeholder, such as a mail's id. It is empty if the path has none.
+    pub(super) value: &'a str,
+}
+
+/// Finds the endpoint of a method and a path.
+pub(super) fn endpoint<'a>(method: &str, mut path: &'a str) -> Option<Destination<'a>> {
+    let to = |endpoint: Endpoint<'a>, access: Access, value: &'a str| Destination {
+        endpoint,
+        access,
+        value,
+    };
     // `Target::of` recognises the paths of Resend's API that Sealpost does not serve itself, such as `/contacts`.
     if let Some(target) = Target::of(path) {
-        return Some((Endpoint::ResendProxy(target), Producer, ""));
+        return Some(to(Endpoint::ResendProxy(target), Producer, ""));
     }
     // Resend's SDKs append their path to a base URL that may end in a slash.
     if let Some(rest) = path.strip_prefix('/')
@@ -247,13 +260,13 @@ pub(super) fn endpoint<'a>(method: &str, mut path: &'a str) -> Option<(Endpoint<
         path = path.trim_end_matches('/');
     }
     if let Some((operation, value)) = Operation::at(method, path) {
-        return Some((Endpoint::Operation(operation), ByHandler, value));
+        return Some(to(Endpoint::Operation(operation), ByHandler, value));
     }
     if method == OPTIONS {
-        return is_public_form(path).then_some((Endpoint::Preflight, Form, ""));
+        return is_public_form(path).then(|| to(Endpoint::Preflight, Form, ""));
     }
     let mut routes = ROUTES.iter().filter(|route| route.method.as_str() == method);
-    routes.find_map(|route| Some((route.endpoint, route.access, route.value_in(path)?)))
+    routes.find_map(|route| Some(to(route.endpoint, route.access, route.value_in(path)?)))
 }
 
 /// Whether pages of other origins may post a form to this path.

@@ -21,6 +21,7 @@ mod routes;
 #[cfg(feature = "schemas")]
 pub mod schemas;
 mod unsubscribe;
+mod unsubscribe_page;
 mod uploads;
 
 pub use backup::{authorise_file_transfer, secret_proof};

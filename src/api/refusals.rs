@@ -7,7 +7,7 @@ use core::time::Duration;
 use futures_util::future::{Either, select};
 use serde_json::Value;
 
-use super::emails::translate::recipients_of;
+use super::emails::translate::refused_mail::recipients_of;
 use crate::config::Config;
 use crate::db::monitoring::refusals::{self, Refusal};
 use crate::http::message::{Request, Response};

@@ -4,7 +4,7 @@
 //! An *app* submits mails, and an *operator* is a person who administers them. An app identifies itself with a token,
 //! or by calling through a service binding, Cloudflare's private link between two Workers.
 
-use super::endpoints::{Access, Endpoint, endpoint, methods};
+use super::endpoints::{Access, Destination, Endpoint, endpoint, methods};
 use super::{
     backup, emails, events, flows, forms, intents, letterbox, mcp, provider_events, replays, resubscribe, unsubscribe,
 };
@@ -50,8 +50,12 @@ pub(super) fn for_caller(request: &Request<'_>, mut response: Response) -> Respo
 }
 
 async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Result<Response, Failure> {
-    // `value` is that of the path's placeholder, such as a mail's id.
-    let Some((endpoint, access, value)) = endpoint(request.method, request.path) else {
+    let Some(Destination {
+        endpoint,
+        access,
+        value,
+    }) = endpoint(request.method, request.path)
+    else {
         let allowed = methods(request.path).join(", ").replace("GET", "GET, HEAD");
         if allowed.is_empty() {
             return Ok(Response::no_such_endpoint());

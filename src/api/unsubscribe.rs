@@ -7,28 +7,18 @@
 //! - Any other POST unsubscribes, whatever its body. A mail program sends `List-Unsubscribe=One-Click` in either form
 //!   encoding (RFC 8058, section 3.2), and our page sends an empty form.
 
-use maud::{DOCTYPE, PreEscaped, html};
-
+use super::unsubscribe_page::{Step, page};
 use crate::config::Config;
 use crate::db::operate::suppressions::SuppressionKey;
 use crate::db::resubscribe::{Subscriber, resubscribe};
 use crate::db::unsubscribe::{family_of, unsubscribe};
 use crate::http::message::{Request, Response};
 use crate::mail::codes::LogCode;
-use crate::mail::family::{self, Family};
+use crate::mail::family;
 use crate::mail::id::is_uuid;
 use crate::mail::message::unsubscribe::{SUBJECT_PARAMETER, verify, verify_subject};
-use crate::mail::message::{address, locale};
 use crate::operate::failure::database_failed;
 use crate::ports::{Field, Level, Log as _, World};
-use crate::render::{Sender, template};
-
-/// `Retry-After` after a database failure, most of which pass within a minute.
-const RETRY_AFTER_SECONDS: &str = "60";
-/// The body that the resubscribe button posts.
-const RESUBSCRIBE_BODY: &str = "again=yes";
-/// The most preferred languages that are considered.
-const LANGUAGES_MAX: usize = 10;
 
 /// Handles a request of a recipient or their mail program. Every response is a page without personal data.
 pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>, token: &str) -> Response {
@@ -93,91 +83,8 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
     }
 }
 
-/// The page to show.
-#[derive(Clone, Copy)]
-enum Step {
-    /// Asks whether to unsubscribe.
-    Ask,
-    /// The recipient is unsubscribed.
-    Done,
-    /// The recipient is subscribed again.
-    Resubscribed,
-    /// The recipient wanted to resubscribe, but another suppression still blocks their mail.
-    Blocked,
-    /// The link is not valid.
-    Invalid,
-    /// A database error prevented unsubscribing.
-    Failed,
-    /// A database error prevented resubscribing.
-    ResubscribingFailed,
-}
+/// `Retry-After` after a database failure, most of which pass within a minute.
+const RETRY_AFTER_SECONDS: &str = "60";
 
-enum Button {
-    None,
-    Unsubscribe,
-    Resubscribe,
-}
-
-/// Renders a step's page in the reader's language. It names the sender and the kind of mail, but never the recipient.
-///
-/// The translated texts are looked up by the step's name: `ask`, `ask_heading` and `ask_button`, for example.
-fn page(step: Step, family: Option<&Family>, sender: &Sender, request: &Request<'_>) -> Response {
-    let (status, name, button) = match step {
-        Step::Ask => (200, "ask", Button::Unsubscribe),
-        Step::Done => (200, "done", Button::Resubscribe),
-        Step::Resubscribed => (200, "back", Button::None),
-        Step::Blocked => (200, "blocked", Button::None),
-        Step::Invalid => (404, "invalid", Button::None),
-        Step::Failed => (503, "failed", Button::Unsubscribe),
-        Step::ResubscribingFailed => (503, "failed", Button::Resubscribe),
-    };
-    let (texts, lang) =
-        template::templates().unsubscribe_page(&languages(request), family.and_then(|family| family.locale));
-    let find = |name: &str| texts?.get(name).cloned();
-    // The family is the kind of mail. Prefer its translated title, then its configured title, and then its name.
-    let title = family.map_or_else(String::new, |family| {
-        let explicit_title = find(&format!("titles.{}", family.name)).or(family.title.map(str::to_owned));
-        explicit_title.unwrap_or_else(|| family.name.replace('_', " "))
-    });
-    let from = family.and_then(|family| address::parse(family.from?).ok()?.name);
-    let text = |suffix: &str| {
-        let text = find(&format!("{name}{suffix}")).unwrap_or_default();
-        let text = text.replace("{sender}", from.as_ref().unwrap_or(&sender.company));
-        text.replace("{title}", &title)
-    };
-    let page = html! {
-        (DOCTYPE)
-        html lang=(lang) dir=(locale::direction(&lang)) {
-            head {
-                meta charset="utf-8";
-                meta name="viewport" content="width=device-width, initial-scale=1";
-                meta name="color-scheme" content="light dark";
-                meta name="robots" content="noindex";
-                title { (text("_heading")) }
-                style { (PreEscaped(include_str!("page.css"))) }
-            }
-            body {
-                main {
-                    h1 { (text("_heading")) }
-                    p { (text("")) }
-                    @match button {
-                        Button::None => {}
-                        Button::Unsubscribe => form method="post" { button type="submit" { (text("_button")) } },
-                        Button::Resubscribe => form method="post" {
-                            button type="submit" name="again" value="yes" { (text("_button")) }
-                        },
-                    }
-                }
-            }
-        }
-    };
-    Response::page(status, page.into_string())
-}
-
-/// Returns the preferred languages: first the mail's language, which is in the link, and then the browser's.
-fn languages(request: &Request<'_>) -> Vec<String> {
-    let of_mail = request.parameter("lang").and_then(|tag| locale::parse(&tag));
-    let accepted = request.header("accept-language").unwrap_or_default().split(',');
-    let of_browser = accepted.filter_map(|entry| locale::parse(entry.split(';').next()?.trim()));
-    of_mail.into_iter().chain(of_browser).take(LANGUAGES_MAX).collect()
-}
+/// The body that the resubscribe button posts.
+const RESUBSCRIBE_BODY: &str = "again=yes";

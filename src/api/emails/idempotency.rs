@@ -16,7 +16,6 @@
 //!
 //! A repetition does not record the missing mails, even if changed settings would accept them.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde_json::Value;
@@ -52,8 +51,11 @@ pub(super) struct KeyedRequest {
     pub(super) mail_count: usize,
 }
 
-/// Holds a value for some of a request's mails, by their positions in the request.
-pub(super) type ByPosition<T> = BTreeMap<usize, T>;
+/// A value that belongs to the mail at this position of the request.
+pub(super) struct AtPosition<T> {
+    pub(super) position: usize,
+    pub(super) value: T,
+}
 
 impl KeyedRequest {
     pub(super) fn new(
@@ -79,13 +81,12 @@ impl KeyedRequest {
     }
 
     /// Gives the mails that are to be recorded their keys, and the texts from which their fingerprints are computed.
-    /// Each of `mails` comes with its position.
-    pub(super) fn identify(&self, mails: Vec<(usize, Intent)>) -> Vec<Intent> {
+    pub(super) fn identify(&self, mails: Vec<AtPosition<Intent>>) -> Vec<Intent> {
         let recorded_count = mails.len();
-        let intents = mails.into_iter().enumerate().map(|(number, (position, mail))| Intent {
+        let intents = mails.into_iter().enumerate().map(|(number, mail)| Intent {
             identity: self.numbered_key(number),
-            emails_request_hash: Some(self.hash.clone() + &self.position_suffix(position, recorded_count)),
-            ..mail
+            emails_request_hash: Some(self.hash.clone() + &self.position_suffix(mail.position, recorded_count)),
+            ..mail.value
         });
         intents.collect()
     }
@@ -118,16 +119,15 @@ impl KeyedRequest {
     /// Returns the mails that an identical earlier request recorded, or nothing if there was none.
     ///
     /// This is asked before a request is refused: the settings may have changed since it first succeeded, and its
-    /// repetition must still get the same ids. `recipient_hashes` has the position and recipient of each well-formed
-    /// mail.
+    /// repetition must still get the same ids. `recipient_hashes` has the recipient of each well-formed mail.
     pub(super) async fn recorded_earlier<W: World>(
         &self,
         world: &W,
         config: &Config,
-        recipient_hashes: &[(usize, String)],
-    ) -> Result<ByPosition<EmailId>, DatabaseError> {
+        recipient_hashes: &[AtPosition<String>],
+    ) -> Result<Vec<AtPosition<EmailId>>, DatabaseError> {
         if !self.has_callers_key {
-            return Ok(ByPosition::new());
+            return Ok(Vec::new());
         }
         // Keys are stored as hashes, in a namespace for each app. Only those hashes are needed from `of_key`, so it
         // gets an empty fingerprint. The revision is part of a key, and is always 0 for `/emails`.
@@ -157,10 +157,10 @@ impl KeyedRequest {
         &self,
         config: &Config,
         rows: Vec<KeyedEmail>,
-        recipient_hashes: &[(usize, String)],
-    ) -> Option<ByPosition<EmailId>> {
+        recipient_hashes: &[AtPosition<String>],
+    ) -> Option<Vec<AtPosition<EmailId>>> {
         let recorded_count = rows.len();
-        let mut found = ByPosition::new();
+        let mut found = Vec::new();
         // The rows are in the order of the request, so each mail comes after the previous one. Its position is its
         // number plus the mails left out before it. If 2 were left out in all, number 0 is at position 0, 1 or 2.
         let mut earliest = 0;
@@ -171,8 +171,8 @@ impl KeyedRequest {
                 // Cases 1 and 2.
                 recipient_hashes
                     .iter()
-                    .find(|(position, hash)| candidates.contains(position) && *hash == row.recipient_hash)
-                    .map_or(earliest, |(position, _)| *position)
+                    .find(|hash| candidates.contains(&hash.position) && hash.value == row.recipient_hash)
+                    .map_or(earliest, |hash| hash.position)
             } else {
                 // Case 3, or case 4 if no candidate matches.
                 candidates.find(|&candidate| {
@@ -180,8 +180,11 @@ impl KeyedRequest {
                     self.has_fingerprint(config, &row, &suffix)
                 })?
             };
-            let KeyedEmail { id, cause, .. } = row;
-            found.insert(position, EmailId { id, cause });
+            let value = EmailId {
+                id: row.id,
+                cause: row.cause,
+            };
+            found.push(AtPosition { position, value });
             earliest = position.saturating_add(1);
         }
         Some(found)

@@ -10,8 +10,9 @@ use serde_json::Value;
 
 use super::Emails;
 use super::errors::sentences;
-use super::idempotency::{ByPosition, KeyedRequest};
-use super::translate::{family_of, intent_of, with_resend_field_names};
+use super::idempotency::{AtPosition, KeyedRequest};
+use super::translate::refused_mail::family_of;
+use super::translate::{intent_of, with_resend_field_names};
 use crate::api::refusals::{BodyLayout, code_of, count_refused_mails};
 use crate::config::Config;
 use crate::db::publish::MailToPublish;
@@ -23,7 +24,6 @@ use crate::mail::intent::{Checks, INTENTS_MAX, Intent, invalid, joined, read_doc
 use crate::mail::problem::{Fault, Pointer, Problem};
 use crate::mail::proof::identity::CALLER_KEY_BYTES_MAX;
 use crate::mail::proof::keys::recipient_hash;
-use crate::mail::sorting::Gather as _;
 use crate::operate::handler::Failure;
 use crate::pipeline::intake::{Families, IntakeError, record_parsed};
 use crate::ports::World;
@@ -93,9 +93,10 @@ async fn handle_request<W: World>(
         record_or_find_earlier(world, config, &keyed_request, well_formed, &problems, mode).await?;
 
     let mut errors = Vec::new();
-    for index in (0..keyed_request.mail_count).filter(|index| !ids.contains_key(index)) {
-        let message = match problems.get(&index) {
-            Some(problem) => {
+    let is_left_out = |index: &usize| ids.iter().all(|id| id.position != *index);
+    for index in (0..keyed_request.mail_count).filter(is_left_out) {
+        let message = match problems.iter().find(|problem| problem.position == index) {
+            Some(AtPosition { value: problem, .. }) => {
                 left_out_codes.push((index, code_of(problem.code, &problem.errors)));
                 sentences(&problem.errors)
             }
@@ -103,7 +104,7 @@ async fn handle_request<W: World>(
         };
         errors.push(RefusedEmail { index, message });
     }
-    let data: Vec<_> = ids.into_values().collect();
+    let data: Vec<_> = ids.into_iter().map(|id| id.value).collect();
     let response = if mode == Mode::Single {
         Response::json(200, data.first())
     } else {
@@ -134,12 +135,20 @@ fn read_request<W: World>(world: &W, request: &Request<'_>, mode: Mode) -> Resul
     }
 }
 
-/// Returns the well-formed mails with their positions, and the problems. Each mail is one of these:
+/// The mails of a request that could be translated.
+#[derive(Default)]
+struct WellFormed {
+    valid: Vec<AtPosition<Intent>>,
+    /// The current settings refuse these, but an earlier request with this key may have recorded them.
+    refused_by_settings: Vec<AtPosition<Intent>>,
+}
+
+/// Returns the well-formed mails, and the problems. Each mail is one of these:
 ///
-/// - Valid: it is well-formed, and has no problem.
-/// - Malformed: it only gets a problem.
-/// - Refused by the settings: it gets a problem, in case the request is new. It is also returned as well-formed, with
-///   its `refusal` set, in case the request is a repetition and the mail has an id already.
+/// - Valid: it goes into `valid`.
+/// - Malformed: it gets a problem.
+/// - Refused by the settings: it gets a problem, in case the request is new. It also goes into `refused_by_settings`,
+///   in case the request is a repetition and the mail has an id already.
 fn translate<W: World>(
     world: &W,
     config: &Config,
@@ -147,15 +156,15 @@ fn translate<W: World>(
     keyed_request: &KeyedRequest,
     mails: Vec<Value>,
     mode: Mode,
-) -> (Vec<(usize, Intent)>, ByPosition<Problem>) {
+) -> (WellFormed, Vec<AtPosition<Problem>>) {
     let now = world.now();
     let checks = Checks {
         families: &Families::of(world, config),
         uploads: request.uploads,
         emails_request_hash: Some(&keyed_request.hash),
     };
-    let mut well_formed = Vec::new();
-    let mut problems = ByPosition::new();
+    let mut well_formed = WellFormed::default();
+    let mut problems = Vec::new();
     for (position, mail) in mails.into_iter().enumerate() {
         let problem = match intent_of(&mail, now, checks) {
             Ok(mut intent) => {
@@ -163,22 +172,29 @@ fn translate<W: World>(
                     // This special prefix gives the mail a UUID as its id, like Resend's.
                     UUID.clone_into(&mut intent.prefix);
                 }
-                let refusal = intent.refusal.clone();
-                well_formed.push((position, intent));
+                let refusal = intent.refusal.take();
+                let mail = AtPosition {
+                    position,
+                    value: intent,
+                };
+                let Some(refusal) = refusal else {
+                    well_formed.valid.push(mail);
+                    continue;
+                };
+                well_formed.refused_by_settings.push(mail);
                 refusal
             }
-            Err(problem) => Some(problem),
+            Err(problem) => problem,
         };
-        if let Some(problem) = problem {
-            problems.insert(position, with_resend_paths(problem, position, mode));
-        }
+        let value = with_resend_paths(problem, position, mode);
+        problems.push(AtPosition { position, value });
     }
     (well_formed, problems)
 }
 
 #[derive(Default)]
 struct Recorded {
-    ids: ByPosition<EmailId>,
+    ids: Vec<AtPosition<EmailId>>,
     /// The new mails, to put into the queue after the response.
     to_publish: Vec<MailToPublish>,
 }
@@ -194,23 +210,23 @@ async fn record_or_find_earlier<W: World>(
     world: &W,
     config: &Config,
     keyed_request: &KeyedRequest,
-    well_formed: Vec<(usize, Intent)>,
-    problems: &ByPosition<Problem>,
+    mails: WellFormed,
+    problems: &[AtPosition<Problem>],
     mode: Mode,
 ) -> Result<Recorded, IntakeError> {
     let is_permissive = mode == Mode::PermissiveBatch;
-    let (valid, refused_by_settings): (Vec<_>, Vec<_>) =
-        well_formed.into_iter().partition(|(_, mail)| mail.refusal.is_none());
     // The response must show which mails of a permissive batch were recorded, but older releases did not store their
     // positions. If such a batch was for Ann and Bob and only Bob's mail is stored, its recipient reveals position 1.
     // Valid mails come first, so they are preferred if several have the same recipient.
-    let recipient_of = |mail: &Intent| recipient_hash(&config.recipient_secret, mail.content.recipients.first());
-    let candidates = valid.iter().chain(&refused_by_settings);
-    let recipient_hashes = Vec::from_iter(candidates.map(|(position, mail)| (*position, recipient_of(mail))));
+    let candidates = mails.valid.iter().chain(&mails.refused_by_settings);
+    let recipient_hashes = Vec::from_iter(candidates.map(|mail| AtPosition {
+        position: mail.position,
+        value: recipient_hash(&config.recipient_secret, mail.value.content.recipients.first()),
+    }));
 
-    let result = match problems.values().next() {
-        Some(problem) if !is_permissive => Err(problem.clone().into()),
-        _ => record_all(world, config, keyed_request, valid).await,
+    let result = match problems.first() {
+        Some(problem) if !is_permissive => Err(problem.value.clone().into()),
+        _ => record_all(world, config, keyed_request, mails.valid).await,
     };
     let is_refused = matches!(result, Err(IntakeError::Request(_)));
     let has_no_valid_mail = result.as_ref().is_ok_and(|recorded| recorded.ids.is_empty());
@@ -232,12 +248,12 @@ async fn record_all<W: World>(
     world: &W,
     config: &Config,
     keyed_request: &KeyedRequest,
-    mails: Vec<(usize, Intent)>,
+    mails: Vec<AtPosition<Intent>>,
 ) -> Result<Recorded, IntakeError> {
     if mails.is_empty() {
         return Ok(Recorded::default());
     }
-    let positions = Vec::from_iter(mails.iter().map(|(position, _)| *position));
+    let positions = Vec::from_iter(mails.iter().map(|mail| mail.position));
     let mut intents = keyed_request.identify(mails);
     // This sets `refusal` on mails with attachments if the files together are too large to store.
     refuse_too_many_files(&mut intents, &Families::of(world, config));
@@ -246,12 +262,18 @@ async fn record_all<W: World>(
     }
     // The empty list means that these mails replace no earlier ones.
     let accepted = record_parsed(world, config, &intents, &[]).await?;
-    let ids = accepted.mails.into_iter().map(|mail| EmailId {
-        id: mail.id,
-        cause: mail.cause,
-    });
+    let ids = positions
+        .into_iter()
+        .zip(accepted.mails)
+        .map(|(position, mail)| AtPosition {
+            position,
+            value: EmailId {
+                id: mail.id,
+                cause: mail.cause,
+            },
+        });
     Ok(Recorded {
-        ids: positions.into_iter().zip(ids).gather(),
+        ids: ids.collect(),
         to_publish: accepted.to_publish,
     })
 }

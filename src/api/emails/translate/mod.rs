@@ -13,6 +13,7 @@
 //! JSON (`Member::new`), or something that this file has already parsed (`Member::ready`).
 
 pub(in crate::api) mod bodies;
+pub(in crate::api) mod refused_mail;
 mod times;
 
 use std::borrow::Cow;
@@ -25,13 +26,12 @@ use super::normalise::{self, is_empty_value};
 use crate::mail::codes::FieldCode;
 use crate::mail::family::EMAILS;
 use crate::mail::intent::{Checks, Intent, IntentRequest, MailKeyRequest, ScheduleRequest, SendRequest, invalid};
-use crate::mail::message::address::Address;
 use crate::mail::message::attachment::ATTACHMENTS_MAX;
 use crate::mail::message::attachment::check::AttachmentRequest;
 use crate::mail::message::fields::{self, Member, Object};
 use crate::mail::message::head::HeadRequest;
 use crate::mail::message::ready_content::{ContentRequest, without_nul};
-use crate::mail::message::recipients::{RECIPIENTS_MAX, RecipientsRequest};
+use crate::mail::message::recipients::RecipientsRequest;
 use crate::mail::problem::{Fault, FieldError, Pointer, Problem, Problems};
 use crate::mail::proof::identity::IdentityRequest;
 use crate::mail::time::Millis;
@@ -189,30 +189,6 @@ fn family_name(template: &EmailTemplate<'_>, tags: Option<&Value>) -> String {
     named.map_or(EMAILS.name.to_owned(), |name| {
         name.as_str().unwrap_or_default().replace('-', "_")
     })
-}
-
-/// Returns the family that a refused mail names, whatever else is wrong with it, so that the refusal can be counted
-/// under that family.
-pub(super) fn family_of(mail: &Value) -> String {
-    let root = Member::root(mail);
-    let mail = EmailRequest::take(&mut non_empty_fields(&root));
-    let tags = mail.tags.get().cloned().and_then(normalise::tags);
-    family_name(
-        &EmailTemplate::take(&mut non_empty_fields(&mail.template)),
-        tags.as_ref(),
-    )
-}
-
-/// Returns the valid recipients of a mail sent to `/emails` or `/v1/intents`, whatever else is wrong with it.
-pub(in crate::api) fn recipients_of(mail: &Value) -> Vec<Address> {
-    let root = Member::root(mail);
-    let EmailRequest { to, cc, bcc, .. } = EmailRequest::take(&mut non_empty_fields(&root));
-    let values = [to, cc, bcc].into_iter().filter_map(|member| member.value);
-    let mailboxes = values.flat_map(|value| normalise::list(normalise::mailboxes(value.into_owned())));
-    mailboxes
-        .filter_map(|mailbox| normalise::parsed(&mailbox))
-        .take(RECIPIENTS_MAX)
-        .collect()
 }
 
 /// Reads the body of `PATCH /emails/{id}`.
