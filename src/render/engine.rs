@@ -8,7 +8,7 @@ use std::io;
 use std::sync::Arc;
 
 use minijinja::syntax::SyntaxConfig;
-use minijinja::value::{Object, ValueKind};
+use minijinja::value::{Object, ObjectRepr, ValueKind};
 use minijinja::{AutoEscape, Environment, Error, Output, State, UndefinedBehavior, Value};
 
 use crate::mail::message::address::breaks_a_header;
@@ -53,7 +53,11 @@ impl core::fmt::Debug for FilterContext {
     }
 }
 
-impl Object for FilterContext {}
+impl Object for FilterContext {
+    fn repr(self: &Arc<Self>) -> ObjectRepr {
+        ObjectRepr::Plain
+    }
+}
 
 impl FilterContext {
     pub(super) fn of(state: &State<'_, '_>) -> Result<Arc<Self>, Error> {

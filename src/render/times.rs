@@ -33,10 +33,21 @@ const EXTRA_PARTS: [&str; 5] = ["era", "dayPeriod", "second", "fractionalSecondD
 /// 2033-04-05T06:07:00Z in Unix ms. Formatting this sample shows which parts a style pads with zeros.
 const SAMPLE_MS: i64 = 1_996_294_020_000;
 
+#[derive(Clone, Copy)]
+enum Filter {
+    Date,
+    Time,
+    DateTime,
+}
+
 pub(super) fn add_to(engine: &mut Environment<'static>) {
-    for filter in ["date", "time", "datetime"] {
+    for (name, filter) in [
+        ("date", Filter::Date),
+        ("time", Filter::Time),
+        ("datetime", Filter::DateTime),
+    ] {
         engine.add_filter(
-            filter,
+            name,
             move |state: &State<'_, '_>, value: &Value, style: Option<&str>, kwargs: Kwargs| {
                 format_time(state, value, style, filter, &kwargs)
             },
@@ -48,23 +59,23 @@ fn format_time(
     state: &State<'_, '_>,
     value: &Value,
     style: Option<&str>,
-    filter: &str,
+    filter: Filter,
     kwargs: &Kwargs,
 ) -> Result<String, Error> {
-    let time = parse_time(value).filter(|(unix_ms, _)| unix_ms.abs() <= TIME_MS_MAX);
-    let (unix_ms, is_instant) = time.ok_or_else(|| invalid(value))?;
+    let time = parse_time(value).filter(|time| time.unix_ms.abs() <= TIME_MS_MAX);
+    let ParsedTime { unix_ms, is_instant } = time.ok_or_else(|| invalid(value))?;
     let mut options = options_of(kwargs)?;
     let has_any = |parts: &[&str]| parts.iter().any(|part| options.contains_key(*part));
     let has_parts = has_any(&MAIN_PARTS) || has_any(&EXTRA_PARTS);
     let uses_default_style = !has_any(&MAIN_PARTS) && !has_any(&STYLES);
     if style.is_some() || uses_default_style {
         match filter {
-            "time" => set_default(&mut options, "timeStyle", style.unwrap_or("short")),
-            _ => set_default(&mut options, "dateStyle", style.unwrap_or("long")),
-        }
-        // The style that `datetime` is given applies only to the date.
-        if filter == "datetime" {
-            set_default(&mut options, "timeStyle", "short");
+            Filter::Date => set_default(&mut options, "dateStyle", style.unwrap_or("long")),
+            Filter::Time => set_default(&mut options, "timeStyle", style.unwrap_or("short")),
+            Filter::DateTime => {
+                set_default(&mut options, "dateStyle", style.unwrap_or("long"));
+                set_default(&mut options, "timeStyle", "short");
+            }
         }
     }
     if has_parts {
@@ -151,19 +162,29 @@ fn set_default(options: &mut Options, name: &str, value: &str) {
     options.entry(name).or_insert(json!(value));
 }
 
-/// Returns the time in Unix ms, and whether it is an instant. A date, or a time without an offset, is no instant, so
-/// it is not converted to the recipient's zone.
-fn parse_time(value: &Value) -> Option<(f64, bool)> {
+struct ParsedTime {
+    unix_ms: f64,
+    /// False for a date, or a time without an offset. Those are not converted to the recipient's zone.
+    is_instant: bool,
+}
+
+fn parse_time(value: &Value) -> Option<ParsedTime> {
     if value.is_number() {
         let number = f64::try_from(value.clone()).ok()?;
         let ms_per_unit = if number.abs() < SECONDS_MAX { 1_000.0 } else { 1.0 };
-        return Some((number * ms_per_unit, true));
+        return Some(ParsedTime {
+            unix_ms: number * ms_per_unit,
+            is_instant: true,
+        });
     }
     let text = value.as_str()?;
     // Try the suffixes that complete RFC 3339: none, or the missing offset, seconds or time of day.
     for suffix in ["", "Z", ":00Z", "T00:00:00Z"] {
         if let Ok(time) = Millis::parse_rfc3339(&format!("{text}{suffix}")) {
-            return Some((time.get() as f64, suffix.is_empty()));
+            return Some(ParsedTime {
+                unix_ms: time.get() as f64,
+                is_instant: suffix.is_empty(),
+            });
         }
     }
     None

@@ -23,13 +23,15 @@ const RELATED_LANGUAGES: [(&str, &[&str]); 5] = [
     ("nb", &["nn", "nn-no"]),
 ];
 
+/// Whether the default files are written in the recipient's language. If so, they are preferred to related languages.
+#[derive(Clone, Copy, Debug)]
+pub struct IsDefaultLanguage(pub bool);
+
 /// Returns the keys of the translations to look for, best match first.
 ///
 /// For example, Nynorsk (`nn`) prefers `nn`, then the related `nb` and `no`, then the default files. The list may have
 /// duplicates, and always contains [`DEFAULT_FILES`]. Keys after it matter only if there are no default files.
-///
-/// `is_default_language` says that the default files are written in the recipient's language.
-pub fn keys(tag: &str, is_default_language: bool) -> Vec<String> {
+pub fn keys(tag: &str, IsDefaultLanguage(is_default_language): IsDefaultLanguage) -> Vec<String> {
     let mut keys = keys_of_language(tag);
     let row = RELATED_LANGUAGES
         .iter()
@@ -49,7 +51,9 @@ pub fn keys(tag: &str, is_default_language: bool) -> Vec<String> {
 
 /// Returns the key of the files that serve a template's default language, among the keys for which `has_files` holds.
 pub fn default_key(default_language: &str, has_files: impl Fn(&String) -> bool) -> Option<String> {
-    keys(default_language, true).into_iter().find(has_files)
+    keys(default_language, IsDefaultLanguage(true))
+        .into_iter()
+        .find(has_files)
 }
 
 /// Names the compiled table that maps files to their translations, such as `layout.html` to `layout.de.html`.

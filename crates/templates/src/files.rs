@@ -7,7 +7,7 @@ use std::ops::Range;
 use minijinja::machinery::{ast::Stmt, parse};
 use minijinja::syntax::SyntaxConfig;
 
-use sealpost_languages::{DEFAULT_FILES, keys};
+use sealpost_languages::{DEFAULT_FILES, IsDefaultLanguage, keys};
 
 use crate::{Folder, css, encoding, mistake};
 
@@ -107,7 +107,7 @@ impl Files {
     /// the untranslated files are written in that language.
     pub(crate) fn in_language(&self, name: &str, language: &str, is_default_language: bool) -> Option<&str> {
         // `keys` lists the languages to try, best first: for example `de-at`, `de`, and "" for the untranslated file.
-        keys(language, is_default_language)
+        keys(language, IsDefaultLanguage(is_default_language))
             .iter()
             .find_map(|key| self.exact_translation(name, key))
     }

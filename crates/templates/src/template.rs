@@ -9,7 +9,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use sealpost_languages::{DEFAULT_FILES, default_key, is_same_language, keys};
+use sealpost_languages::{DEFAULT_FILES, IsDefaultLanguage, default_key, is_same_language, keys};
 use serde_json::{Value as Json, json};
 use sha2::{Digest, Sha256};
 
@@ -235,7 +235,7 @@ fn choose_parts<'a>(
     let subject = files.in_language(subject, language, is_default_language)?;
     // Both bodies come from one language. A missing text part is made from the HTML, not taken from another language.
     // `keys` lists the translations to try, best first, such as `de-at`, `de` and "".
-    for key in keys(language, is_default_language) {
+    for key in keys(language, IsDefaultLanguage(is_default_language)) {
         let [html, text] = [html, text].map(|body| files.exact_translation(body, &key));
         if html.is_some() || text.is_some() {
             return Some([Some(subject), html, text]);

@@ -10,7 +10,7 @@
 //! | `en-GB` | `DEFAULT_FILES`  | `en-GB`              |
 //! | `fr`    | `DEFAULT_FILES`  | `en`                 |
 
-use sealpost_languages::{DEFAULT_FILES, default_key, is_same_language, keys};
+use sealpost_languages::{DEFAULT_FILES, IsDefaultLanguage, default_key, is_same_language, keys};
 
 use super::{Template, Templates, Texts};
 use crate::mail::message::locale;
@@ -92,7 +92,7 @@ impl Templates {
 /// wrong if the default files are in Nynorsk themselves. `default_files_suit` says that they exist and are in the
 /// wanted language, which ranks them above related languages.
 fn best_translation(wanted: &str, default_files_suit: bool, has_key: impl Fn(&String) -> bool) -> Option<Translation> {
-    let best_first = keys(wanted, default_files_suit).into_iter();
+    let best_first = keys(wanted, IsDefaultLanguage(default_files_suit)).into_iter();
     let key = best_first.take_while(|key| key != DEFAULT_FILES).find(has_key)?;
     // With `de` for `de-AT`, the language stays `de-AT`. It changes only for a related one, such as `nb` for `nn`.
     let is_less_specific = wanted.to_ascii_lowercase().starts_with(&format!("{key}-"));

@@ -75,8 +75,7 @@ impl<'a> Analyser<'a, '_> {
     /// Analyses the call of a name that the template has not defined.
     fn built_in_function(&mut self, name: &str, span: Span) {
         match (name, self.current_block) {
-            // `super()` prints the next layout's version of the block.
-            ("super", Some((block, index))) => self.visit_block(block, index + 1),
+            ("super", Some(block)) => self.visit_overridden_block(block),
             // Jinja itself provides `caller()`, which prints the body of a `{% call %}` block.
             ("caller", _) => {}
             // The Worker registers functions with a leading `_`, so rewrite the call. Otherwise `{{ range }}` would

@@ -55,26 +55,31 @@ impl<'a> Analyser<'a, '_> {
     /// Returns that path, or `None` if the exports are uncertain: the file is missing or does not parse, or the data
     /// chooses among several.
     fn load_module(&mut self, name: &'a Expr<'a>) -> Option<&'a str> {
-        let candidates = self.files_named(name, false);
+        let candidates = self.required_files_named(name);
         for candidate in &candidates {
             self.scopes.push(Scope::new());
             self.with_output_captured(|walk| walk.include(candidate));
             let exports = self.scopes.pop().unwrap_or_default();
             let file = self.translated(candidate);
             self.modules.insert(file, exports);
-            // The build's warnings count a subject or body as translated if it imports a translated file itself. An
-            // import in a shared file, such as a layout, does not count.
-            let is_in_subject_or_body = self
-                .visit_stack
-                .first()
-                .is_some_and(|(outermost, _)| *outermost == self.file);
-            if is_in_subject_or_body && self.files.is_translation(file) {
-                self.features.imports.push(file.to_owned());
-            }
+            self.note_translated_import(file);
         }
         let [only] = candidates.as_slice() else { return None };
         let file = self.translated(only);
         self.parsed.get(file)?.is_ok().then_some(file)
+    }
+
+    /// Records that a subject or body itself imports a translated file, so that the build's warnings count it as
+    /// translated. An import in a shared file, such as a layout, does not count.
+    fn note_translated_import(&mut self, file: &str) {
+        // The analysis starts at the subject or body, and `self.file` is the file that it has reached.
+        let is_in_subject_or_body = self
+            .visit_stack
+            .first()
+            .is_some_and(|(outermost_file, _)| *outermost_file == self.file);
+        if is_in_subject_or_body && self.files.is_translation(file) {
+            self.features.imports.push(file.to_owned());
+        }
     }
 
     fn export(&self, module: &str, name: &str) -> Option<Referent<'a>> {
@@ -93,14 +98,19 @@ impl<'a> Analyser<'a, '_> {
         })
     }
 
+    /// Returns the files that a name may mean, and reports an error if it names one that is missing.
+    pub(super) fn required_files_named(&mut self, name: &'a Expr<'a>) -> Vec<&'a str> {
+        self.files_named(name, false)
+    }
+
     /// Returns the files that an `extends`, `include` or `import` may mean. The name has one of four forms:
     ///
     /// - A list, `["a", "b"]`: the files of every item.
     /// - A choice, `"a" if x else "b"`: the files of both sides.
     /// - A computed name, `"parts/" ~ name`: every file that it could match.
     /// - A literal, `"a"`: that file. It may be relative to the current file, so this function also rewrites it in the
-    ///   compiled template to the whole path. If there is no such file, that is an error unless `may_be_missing`.
-    pub(super) fn files_named(&mut self, name: &'a Expr<'a>, may_be_missing: bool) -> Vec<&'a str> {
+    ///   compiled template to the whole path.
+    fn files_named(&mut self, name: &'a Expr<'a>, may_be_missing: bool) -> Vec<&'a str> {
         // Of a list of names, Jinja uses the first file that exists, so each may be missing.
         if let Some(names) = items_of(name) {
             return names.iter().flat_map(|name| self.files_named(name, true)).collect();

@@ -22,6 +22,13 @@ pub(super) struct Inheritance<'a> {
     layouts: Vec<&'a str>,
 }
 
+/// One file's version of a block. Index 0 overrides all others, and each higher index is a layout further out.
+#[derive(Clone, Copy)]
+pub(super) struct BlockVersion<'a> {
+    name: &'a str,
+    index: usize,
+}
+
 impl<'a> Analyser<'a, '_> {
     /// Adds every `{% block %}` in these statements, however deeply nested, to the versions of the block of that name.
     pub(super) fn collect_blocks(&mut self, statements: &'a [Stmt<'a>]) {
@@ -35,7 +42,7 @@ impl<'a> Analyser<'a, '_> {
     }
 
     pub(super) fn extends_statement(&mut self, name: &'a Expr<'a>) {
-        let layouts = self.files_named(name, false);
+        let layouts = self.required_files_named(name);
         self.inheritance.layouts.extend(layouts);
     }
 
@@ -63,23 +70,35 @@ impl<'a> Analyser<'a, '_> {
         }
     }
 
+    /// Analyses a `{% block %}` where it stands. After `extends` it prints nothing there, and is left to the layout.
+    pub(super) fn block_statement(&mut self, name: &'a str) {
+        if !self.is_output_discarded() {
+            self.visit_printed_block(BlockVersion { name, index: 0 });
+        }
+    }
+
     /// Analyses `self.name()`, which prints a block again.
     pub(super) fn call_block(&mut self, name: &'a str, span: Span) {
         if !self.inheritance.blocks.contains_key(name) {
             self.report_error(span, &format!("there is no block {name}. Correct its name."));
         }
-        self.visit_block(name, 0);
+        self.visit_printed_block(BlockVersion { name, index: 0 });
     }
 
-    /// Analyses one file's version of a block that is printed. Version 0 overrides all others, and each higher `index`
-    /// is that of a layout further out.
-    pub(super) fn visit_block(&mut self, name: &'a str, index: usize) {
-        self.inheritance.printed_blocks.insert(name);
-        if let Some(versions) = self.inheritance.blocks.get(name)
-            && let Some(&(file, block)) = versions.get(index)
+    /// Analyses `super()`, which prints the next layout's version of a block.
+    pub(super) fn visit_overridden_block(&mut self, BlockVersion { name, index }: BlockVersion<'a>) {
+        self.visit_printed_block(BlockVersion { name, index: index + 1 });
+    }
+
+    fn visit_printed_block(&mut self, version: BlockVersion<'a>) {
+        self.inheritance.printed_blocks.insert(version.name);
+        if let Some(versions) = self.inheritance.blocks.get(version.name)
+            && let Some(&(file, block)) = versions.get(version.index)
         {
-            let outer_block = self.current_block.replace((name, index));
-            self.enter(file, Some(name), |walk| walk.visit_body(Scope::new(), &block.body));
+            let outer_block = self.current_block.replace(version);
+            self.enter(file, Some(version.name), |walk| {
+                walk.visit_body(Scope::new(), &block.body)
+            });
             self.current_block = outer_block;
         }
     }

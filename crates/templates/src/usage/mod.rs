@@ -42,7 +42,7 @@ use crate::rewrite::Edit;
 use crate::shape::{Kind, Path, Shape};
 use checks::Checks;
 use expressions::Use;
-use layouts::Inheritance;
+use layouts::{BlockVersion, Inheritance};
 
 /// How deep files and macros are followed into each other. The Worker has a limit of its own.
 const DEPTH_MAX: usize = 32;
@@ -138,8 +138,7 @@ pub(crate) struct Analyser<'a, 'f> {
     /// The files being analysed, each with the macro or block in it, if any. This stops recursion.
     visit_stack: Vec<(&'a str, Option<&'a str>)>,
     inheritance: Inheritance<'a>,
-    /// The name of the block being analysed, and the index of its version, from which `super()` finds the next one.
-    current_block: Option<(&'a str, usize)>,
+    current_block: Option<BlockVersion<'a>>,
 }
 
 impl<'a, 'f> Analyser<'a, 'f> {

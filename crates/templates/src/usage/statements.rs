@@ -10,7 +10,7 @@
 //!
 //! A `Referent` is what a name or expression stands for, such as a path in the data, a macro or a computed value.
 
-use minijinja::machinery::ast::{BinOpKind, CallBlock, EmitRaw, Expr, ForLoop, IfCond, Spanned, Stmt};
+use minijinja::machinery::ast::{BinOpKind, CallBlock, EmitExpr, EmitRaw, Expr, ForLoop, IfCond, Spanned, Stmt};
 
 use super::expressions::{self, Use};
 use super::{Analyser, Referent, Scope};
@@ -24,12 +24,9 @@ impl<'a> Analyser<'a, '_> {
     fn statement(&mut self, statement: &'a Stmt<'a>) {
         match statement {
             Stmt::Template(_) => {}
-            // After `extends`, a file prints nothing itself, and its blocks are left to the layout.
-            Stmt::EmitExpr(emit) if self.is_output_discarded() => self.warn_of_lost_text(emit.span()),
-            Stmt::Block(_) if self.is_output_discarded() => {}
-            Stmt::EmitExpr(emit) => drop(self.visit_expression(&emit.expr, Use::Required, Kind::Printable)),
+            Stmt::EmitExpr(emit) => self.printed_value(emit),
             Stmt::EmitRaw(text) => self.literal_output(text),
-            Stmt::Block(block) => self.visit_block(block.name, 0),
+            Stmt::Block(block) => self.block_statement(block.name),
             Stmt::IfCond(choice) => self.if_statement(choice),
             Stmt::ForLoop(for_loop) => self.for_loop(for_loop),
             // The rest of the loop's body may not run, and no value becomes required while `may_be_skipped` is set.
@@ -44,12 +41,12 @@ impl<'a> Analyser<'a, '_> {
             Stmt::SetBlock(set) => {
                 self.with_output_captured(|walk| walk.statements(&set.body));
                 if let Some(filter) = &set.filter {
-                    self.visit_condition(filter);
+                    self.visit_expression(filter, Use::Optional, Kind::Tested);
                 }
                 self.bind(&set.target, Referent::Computed);
             }
             Stmt::FilterBlock(filtered) => {
-                self.visit_condition(&filtered.filter);
+                self.visit_expression(&filtered.filter, Use::Optional, Kind::Tested);
                 self.statements(&filtered.body);
             }
             Stmt::AutoEscape(escaped) => self.statements(&escaped.body),
@@ -60,6 +57,15 @@ impl<'a> Analyser<'a, '_> {
             Stmt::Include(include) => self.include_statement(include),
             Stmt::Import(import) => self.import_module(import),
             Stmt::FromImport(import) => self.import_names(import),
+        }
+    }
+
+    /// Analyses `{{ value }}`.
+    fn printed_value(&mut self, emit: &'a Spanned<EmitExpr<'a>>) {
+        if self.is_output_discarded() {
+            self.warn_of_lost_text(emit.span());
+        } else {
+            self.visit_expression(&emit.expr, Use::Required, Kind::Printable);
         }
     }
 
