@@ -32,6 +32,10 @@ fn the_types_say_what_a_template_needs() {
             "data: { all: ReadonlyArray<{ c?: Word | null, [other: string]: any }>; some?: ReadonlyArray<{ b: Word, [other: string]: any }> }",
         ),
         (
+            "{{ items|join(', ', 'name') }}",
+            "data: { items: ReadonlyArray<{ name: Word, [other: string]: any }> }",
+        ),
+        (
             "{{ pot.size }}",
             "data: { pot: { size: Word, [other: string]: any } | Record<string, unknown> }",
         ),

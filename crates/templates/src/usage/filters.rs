@@ -125,9 +125,12 @@ impl<'a> Analyser<'a, '_> {
     /// have a numeric `price`, whose path is `items.[].price`.
     fn record_aggregated_items(&mut self, filter: &Filter<'_>, mut path: Path) {
         let is_sum = filter.name == "sum";
-        let attribute = filter.args.iter().find_map(|argument| match argument {
+        // The signatures are `sum(attribute, start)` and `join(separator, attribute)`.
+        let attribute_position = usize::from(!is_sum);
+        let mut arguments = filter.args.iter().enumerate();
+        let attribute = arguments.find_map(|(position, argument)| match argument {
             CallArg::Kwarg("attribute", name) => name.as_const(),
-            CallArg::Pos(name) if is_sum => name.as_const(),
+            CallArg::Pos(name) if position == attribute_position => name.as_const(),
             _ => None,
         });
         path.push(ITEM.to_owned());
