@@ -3,7 +3,7 @@
 
 use axum::Router;
 use axum::body::{Body, BodyDataStream};
-use axum::http::{HeaderName, HeaderValue, Method, Request};
+use axum::http::{HeaderName, HeaderValue, Request};
 use futures_util::StreamExt as _;
 use tower_service::Service as _;
 use wasm_bindgen::JsValue;
@@ -59,13 +59,15 @@ impl Provider {
         headers: Vec<String>,
         body: Vec<u8>,
     ) -> Result<ModelResponse, JsValue> {
-        let invalid_request = || JsValue::from_str("invalid HTTP method or URL");
         // A handler sets this flag to simulate a connection that closes without a response.
         let cut = Cut::default();
-        let mut request = Request::new(Body::from(body));
-        *request.method_mut() = Method::from_bytes(method.as_bytes()).map_err(|_| invalid_request())?;
-        *request.uri_mut() = url.parse().map_err(|_| invalid_request())?;
-        request.extensions_mut().insert(cut.clone());
+        let request = Request::builder()
+            .method(method.as_str())
+            .uri(url)
+            .extension(cut.clone());
+        let mut request = request
+            .body(Body::from(body))
+            .map_err(|_| "invalid HTTP method or URL")?;
         let (pairs, _) = headers.as_chunks();
         for [name, value] in pairs {
             if let (Ok(name), Ok(value)) = (name.parse::<HeaderName>(), HeaderValue::from_str(value)) {
@@ -105,10 +107,7 @@ impl ModelResponse {
     /// # Errors
     /// If the server should close the connection in the middle of the body.
     pub async fn piece(&mut self) -> Result<Option<Vec<u8>>, JsValue> {
-        match self.body.next().await {
-            None => Ok(None),
-            Some(Ok(piece)) => Ok(Some(piece.to_vec())),
-            Some(Err(_)) => Err(JsValue::from_str("the connection ends here")),
-        }
+        let piece = self.body.next().await.transpose();
+        Ok(piece.map_err(|_| "the connection ends here")?.map(Vec::from))
     }
 }

@@ -23,7 +23,6 @@ pub mod call;
 mod control;
 pub mod courier;
 pub mod cut;
-mod deliver;
 pub mod effect;
 mod event_loop;
 pub mod fault;

@@ -5,9 +5,10 @@
 use std::time::Duration;
 
 /// The timeout for posting an event, in milliseconds. It is the limit of Svix, which delivers Resend's webhooks.
-const WEBHOOK_MS_MAX: u64 = 15_000;
+const WEBHOOK_MS_MAX: u32 = 15_000;
 
 /// A signed provider event that is ready to be posted.
+#[derive(Clone)]
 pub(super) struct SignedEvent {
     pub(super) url: String,
     pub(super) svix_id: String,

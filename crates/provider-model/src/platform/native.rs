@@ -1,14 +1,12 @@
 //! Time, tasks and HTTP posts for the fake provider when it runs natively, on tokio.
 
+pub(crate) use tokio::time::sleep;
+
 use super::{Duration, SignedEvent, WEBHOOK_MS_MAX};
 
 /// The machine's time in Unix milliseconds.
 pub(crate) fn wall_ms() -> i64 {
     jiff::Timestamp::now().as_millisecond()
-}
-
-pub(crate) async fn sleep(duration: Duration) {
-    tokio::time::sleep(duration).await;
 }
 
 /// Runs a task that continues even if the caller is dropped. Returns `None` if the task ends without a result.
@@ -20,7 +18,7 @@ pub(crate) async fn run_detached<T: Send + 'static>(task: impl Future<Output = T
 pub(crate) async fn post(provider_event: SignedEvent) -> Result<u16, String> {
     let posted = tokio::task::spawn_blocking(move || {
         let agent: ureq::Agent = ureq::Agent::config_builder()
-            .timeout_global(Some(Duration::from_millis(WEBHOOK_MS_MAX)))
+            .timeout_global(Some(Duration::from_millis(WEBHOOK_MS_MAX.into())))
             .http_status_as_error(false)
             .max_redirects(0)
             .proxy(None)
