@@ -68,20 +68,10 @@ pub enum FaultKind {
     Refuse,
 }
 
-/// Whether the provider accepts the mail despite a kind of fault.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Accepts {
-    /// The mail is always accepted.
-    Always,
-    /// The mail is never accepted.
-    Never,
-    /// The fault rule's `accepts` field decides. The value here is the default.
-    ByDefault(bool),
-}
-
 impl FaultKind {
-    /// Whether the mail is accepted under this kind.
-    pub const fn accepts(self) -> Accepts {
+    /// Whether the mail is accepted under this kind. Some kinds allow both, and follow the fault rule's `choice` if it
+    /// makes one.
+    pub fn accepts(self, choice: Option<bool>) -> bool {
         match self {
             Self::Slow
             | Self::AcceptThenDrop
@@ -89,16 +79,16 @@ impl FaultKind {
             | Self::StallBodyAccepted
             | Self::TruncatedJson
             | Self::Hold
-            | Self::HoldAccepted => Accepts::Always,
+            | Self::HoldAccepted => true,
             // A 200 with JSON comes from the provider itself, which accepted the mail but omitted its id.
-            Self::OkWithoutId | Self::OkNullId => Accepts::ByDefault(true),
+            Self::OkWithoutId | Self::OkNullId => choice.unwrap_or(true),
             // These responses usually come from a proxy, or from the provider before it accepted the mail.
             Self::OkHtml
             | Self::NoContent
             | Self::InternalError
             | Self::ServiceUnavailable
             | Self::BadGatewayHtml
-            | Self::ConflictHtml => Accepts::ByDefault(false),
+            | Self::ConflictHtml => choice.unwrap_or(false),
             Self::Stall
             | Self::StallAfterHeaders
             | Self::RefuseConnection
@@ -112,7 +102,7 @@ impl FaultKind {
             | Self::InvalidKeyOld
             | Self::TestingAddress
             | Self::SecurityError
-            | Self::Refuse => Accepts::Never,
+            | Self::Refuse => false,
         }
     }
 }

@@ -81,16 +81,8 @@ struct Event {
     /// Built at the first attempt, and reused for every retry.
     body: Option<String>,
     failed_attempts: usize,
-    state: State,
-}
-
-/// The delivery state of a pending event.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum State {
-    /// The next attempt is due at this time.
-    Due(Millis),
-    /// The event is being posted.
-    InFlight,
+    /// When the next attempt is due, or `None` while the event is *in flight*: being posted.
+    due_at: Option<Millis>,
 }
 
 /// An event to post now.
@@ -133,11 +125,11 @@ impl Courier {
         let is_in_flight = |mail: &str| {
             self.waiting
                 .values()
-                .any(|other| other.state == State::InFlight && other.mail == mail)
+                .any(|other| other.due_at.is_none() && other.mail == mail)
         };
         self.waiting
             .iter()
-            .filter(|(_, event)| matches!(event.state, State::Due(at) if at <= now))
+            .filter(|(_, event)| event.due_at.is_some_and(|at| at <= now))
             .find(|(_, event)| !is_in_flight(&event.mail))
             .map(|(number, _)| *number)
     }
@@ -178,7 +170,7 @@ impl Model {
         let Some(events) = self.ledger.find(mail).map(events_of) else {
             return;
         };
-        let due = Millis::new(now.get().saturating_add(FIRST_WAIT_MS));
+        let due_at = Some(Millis::new(now.get().saturating_add(FIRST_WAIT_MS)));
         for (kind, recipient) in events {
             self.courier.last_number += 1;
             let number = self.courier.last_number;
@@ -191,7 +183,7 @@ impl Model {
                         svix_id,
                         body: None,
                         failed_attempts: 0,
-                        state: State::Due(due),
+                        due_at,
                     };
                     self.courier.waiting.insert(number, event);
                 }
@@ -222,7 +214,7 @@ impl Model {
                 continue;
             };
             event.body = Some(body.clone());
-            event.state = State::InFlight;
+            event.due_at = None;
             return Some(DueEvent {
                 number,
                 svix_id: event.svix_id.clone(),
@@ -246,7 +238,7 @@ impl Model {
         match RETRY_WAITS_MS.get(event.failed_attempts) {
             Some(wait_ms) => {
                 event.failed_attempts += 1;
-                event.state = State::Due(Millis::new(now.get().saturating_add(*wait_ms)));
+                event.due_at = Some(Millis::new(now.get().saturating_add(*wait_ms)));
             }
             None => self.courier.give_up(number),
         }
@@ -254,11 +246,7 @@ impl Model {
 
     /// The time at which the next waiting event is due.
     pub fn next_event_at(&self) -> Option<Millis> {
-        let due = self.courier.waiting.values().filter_map(|event| match event.state {
-            State::Due(at) => Some(at),
-            State::InFlight => None,
-        });
-        due.min()
+        self.courier.waiting.values().filter_map(|event| event.due_at).min()
     }
 
     /// The counters of the automatic events.

@@ -4,7 +4,7 @@
 
 use serde::{Deserialize, Serialize};
 
-pub use super::kind::{Accepts, FaultKind};
+pub use super::kind::FaultKind;
 
 /// The maximum number of rules. A test needs only a handful.
 pub const RULES_MAX: usize = 1_000;
@@ -109,11 +109,7 @@ impl Fault {
 
     /// Whether the mail goes out under this rule.
     pub fn lets_through(&self) -> bool {
-        match self.kind.accepts() {
-            Accepts::Always => true,
-            Accepts::Never => false,
-            Accepts::ByDefault(usual) => self.accepts.unwrap_or(usual),
-        }
+        self.kind.accepts(self.accepts)
     }
 
     /// Whether the fault hits any number of requests.

@@ -87,15 +87,12 @@ pub fn check(body: &Value, validation: Validation, example_domains_allowed: bool
     let mut mails = Vec::new();
     let mut errors = Vec::new();
     for (index, entry) in list.iter().enumerate() {
-        let checked = mail::check(entry, example_domains_allowed).and_then(|mail| {
-            if mail.attachments.is_empty() {
-                Ok(mail)
-            } else {
-                Err(Refusal::field(
-                    "The `attachments` field is not supported in batch emails.",
-                ))
-            }
-        });
+        let checked = match mail::check(entry, example_domains_allowed) {
+            Ok(mail) if !mail.attachments.is_empty() => Err(Refusal::field(
+                "The `attachments` field is not supported in batch emails.",
+            )),
+            checked => checked,
+        };
         match (checked, validation) {
             (Ok(mail), _) => mails.push(mail),
             (Err(refusal), Validation::Strict) => return Err(refusal),
