@@ -2,7 +2,7 @@
 
 use core::time::Duration;
 
-use super::net::{headers_with, post, time_limit};
+use super::net::{headers_with, post_json, time_limit};
 use sealpost::ports::AlarmSink;
 
 /// How long the receiver may take. It is short, because the cron run that raises the alarm waits for the post.
@@ -13,11 +13,10 @@ pub(super) struct EdgeAlarmSink;
 
 impl AlarmSink for EdgeAlarmSink {
     async fn post(&self, url: &str, body: &str) -> bool {
-        let Ok(headers) = headers_with(&[("content-type", "application/json".to_owned())]) else {
+        let Ok(headers) = headers_with(&[]) else {
             return false;
         };
-        let signal = time_limit(POST_TIME_MAX);
-        let response = post(url, headers, body, &signal).await;
+        let response = post_json(url, headers, body, &time_limit(POST_TIME_MAX)).await;
         response.is_ok_and(|response| response.ok())
     }
 }

@@ -5,7 +5,7 @@ use core::time::Duration;
 use serde_json::{Value, json};
 use worker::{Env, Headers};
 
-use super::net::{post, read, time_limit};
+use super::net::{post_json, read, time_limit};
 use sealpost::ports::{Gate, Proof};
 
 /// The binding of the rate limiter. Without it, forms have no limit.
@@ -33,8 +33,6 @@ impl Gate for EdgeGate {
 
     /// Verifies the visitor's captcha token. Returns `None` if Turnstile is unreachable or gives no verdict.
     async fn is_person(&self, proof: Proof<'_>) -> Option<bool> {
-        let headers = Headers::new();
-        headers.set("content-type", "application/json").ok()?;
         let body = json!({
             "secret": proof.secret,
             "response": proof.token,
@@ -43,7 +41,9 @@ impl Gate for EdgeGate {
             "idempotency_key": proof.key,
         });
         let signal = time_limit(CHECK_TIME_MAX);
-        let response = post(proof.url, headers, body.to_string(), &signal).await.ok()?;
+        let response = post_json(proof.url, Headers::new(), body.to_string(), &signal)
+            .await
+            .ok()?;
         let result = read(response, CHECK_BYTES_MAX).await?;
         let result: Value = serde_json::from_slice(&result).ok()?;
         let passed = result.get("success")?.as_bool()?;

@@ -5,21 +5,19 @@
     reason = "the memory is what all events of an instance share"
 )]
 
-use core::cell::OnceCell;
-
 use sealpost::ports::key_cache::KeyCache;
 use sealpost::ports::memory::Memory;
 
 thread_local! {
-    static MEMORY: OnceCell<Memory> = const { OnceCell::new() };
-    static KEYS: OnceCell<KeyCache> = const { OnceCell::new() };
+    static MEMORY: Memory = Memory::default();
+    static KEYS: KeyCache = KeyCache::default();
 }
 
 /// Returns a handle to the instance's memory budget.
 pub(super) fn budget() -> Memory {
-    MEMORY.with(|memory| memory.get_or_init(Memory::default).clone())
+    MEMORY.with(Memory::clone)
 }
 
 pub(super) fn key_cache() -> KeyCache {
-    KEYS.with(|keys| keys.get_or_init(KeyCache::default).clone())
+    KEYS.with(KeyCache::clone)
 }

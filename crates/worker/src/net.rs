@@ -58,13 +58,13 @@ impl Transport for DatabaseServer {
         }
         let url = format!("{}{path}", base_url.unwrap_or(&self.url).trim_end_matches('/'));
         let headers = Headers::new();
-        let mut set = headers.set("content-type", "application/json");
         if let Some(token) = &self.token {
-            set = set.and(headers.set("authorization", &format!("Bearer {token}")));
+            headers
+                .set("authorization", &format!("Bearer {token}"))
+                .map_err(|_| TransportError::Disconnected)?;
         }
-        set.map_err(|_| TransportError::Disconnected)?;
         let signal = time_limit(self.timeout);
-        let response = post(&url, headers, body, &signal)
+        let response = post_json(&url, headers, body, &signal)
             .await
             .map_err(|_| transport_error(&signal))?;
         let status = response.status();
@@ -231,13 +231,14 @@ fn transport_error(signal: &AbortSignal) -> TransportError {
     }
 }
 
-/// Posts a body. One that is passed by value is freed before the response is awaited, since it may have megabytes.
-pub(super) async fn post(
+/// Posts JSON. A body that is passed by value is freed before the response is awaited, since it may have megabytes.
+pub(super) async fn post_json(
     url: &str,
     headers: Headers,
     body: impl Into<JsValue>,
     signal: &AbortSignal,
 ) -> worker::Result<Response> {
+    headers.set("content-type", "application/json")?;
     fetch(url, "POST", headers, Some(body.into()), signal).await
 }
 

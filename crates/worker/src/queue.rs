@@ -24,7 +24,7 @@ use sealpost::provider::cloudflare::Cloudflare;
 /// because returning normally would acknowledge them all.
 #[wasm_bindgen]
 #[allow(unreachable_pub, reason = "an export to JavaScript has to be public")]
-pub async fn queue(batch: MessageBatch, env: Env, context: Context) -> Result<JsValue, JsValue> {
+pub async fn queue(batch: MessageBatch, env: Env, context: Context) -> Result<(), JsValue> {
     let messages: Vec<Message> = batch.messages()?.iter().map(JsCast::unchecked_into).collect();
     let received: Vec<ReceivedMessage> = messages.iter().map(read_message).collect();
     let name = batch.queue().map(String::from).unwrap_or_default();
@@ -32,7 +32,7 @@ pub async fn queue(batch: MessageBatch, env: Env, context: Context) -> Result<Js
     for (message, decision) in messages.iter().zip(decisions) {
         ack_or_retry(message, decision);
     }
-    Ok(JsValue::UNDEFINED)
+    Ok(())
 }
 
 async fn route_batch(name: &str, env: &Env, context: &Context, received: &[ReceivedMessage]) -> Vec<AckOrRetry> {

@@ -9,7 +9,7 @@ use worker::worker_sys::{Context, Fetcher};
 use worker::{AbortController, Env, Headers};
 
 use super::clock::within;
-use super::net::{headers_with, options, post};
+use super::net::{headers_with, options, post_json};
 use super::script::{self, member};
 use super::world::EdgeWorld;
 use sealpost::config::Config;
@@ -72,12 +72,12 @@ impl EdgeWebhookSender {
         let mut abort_guard = AbortOnDrop(Some(controller));
         let status = async {
             let headers = headers_with(event.headers)?;
-            headers.set("content-type", "application/json")?;
             let Some(binding) = event.binding else {
                 return Ok(status_discarding_body(
-                    post(event.url, headers, event.body, &signal).await?,
+                    post_json(event.url, headers, event.body, &signal).await?,
                 ));
             };
+            headers.set("content-type", "application/json")?;
             let options = options("POST", headers, Some(event.body.into()), Some(&signal));
             call(&member(&self.0, binding), event.url, &options).await
         };

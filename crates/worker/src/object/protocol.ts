@@ -10,8 +10,8 @@ export interface Database {
    * @param version The schema version that the request needs. Migrations pass 0.
    * @param limitBytes `DATABASE_LIMIT_MB`, in bytes.
    * @param wasRefused Whether Cloudflare refused the caller's last commit because the database is too large.
-   * @param freeBytesMin The free space that the transaction must leave, which follows from its `Kind` in
-   * src/ports/database.rs. Workers up to 0.5.0 do not send it.
+   * @param freeBytesMin The free space that the transaction must leave, which follows from its `TransactionKind`
+   * in src/ports/database.rs. Workers up to 0.5.0 do not send it.
    */
   run(
     body: string | Uint8Array,
