@@ -4,40 +4,6 @@ use crate::mail::message::attachment::{Attachment, Bytes, FileContent};
 
 /// The media type of a file for which neither the caller nor its name gives one.
 pub(super) const TYPE_DEFAULT: &str = "application/octet-stream";
-/// Media types by file extension. Mail clients use the type to decide how to show a file.
-const TYPES: [(&str, &str); 22] = [
-    ("csv", "text/csv"),
-    (
-        "docx",
-        "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
-    ),
-    ("gif", "image/gif"),
-    ("htm", "text/html"),
-    ("html", "text/html"),
-    ("ics", "text/calendar"),
-    ("jpeg", "image/jpeg"),
-    ("jpg", "image/jpeg"),
-    ("json", "application/json"),
-    ("log", "text/plain"),
-    ("md", "text/markdown"),
-    ("pdf", "application/pdf"),
-    ("png", "image/png"),
-    (
-        "pptx",
-        "application/vnd.openxmlformats-officedocument.presentationml.presentation",
-    ),
-    ("svg", "image/svg+xml"),
-    ("tsv", "text/tab-separated-values"),
-    ("txt", "text/plain"),
-    ("vcf", "text/vcard"),
-    ("webp", "image/webp"),
-    (
-        "xlsx",
-        "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
-    ),
-    ("xml", "application/xml"),
-    ("zip", "application/zip"),
-];
 
 /// The type that the caller gave, or else the one that the file's name suggests.
 pub(super) fn type_of(file: &Attachment) -> &str {
@@ -86,10 +52,31 @@ pub(super) fn charset_of(bytes: &Bytes) -> Option<&'static str> {
     unchecked.is_empty().then_some("utf-8")
 }
 
+/// Mail clients use the media type to decide how to show a file.
 fn type_by_extension(file_name: &str) -> &'static str {
     let (_, extension) = file_name.rsplit_once('.').unwrap_or_default();
-    let known = TYPES.iter().find(|(known, _)| known.eq_ignore_ascii_case(extension));
-    known.map_or(TYPE_DEFAULT, |(_, content_type)| content_type)
+    match extension.to_ascii_lowercase().as_str() {
+        "csv" => "text/csv",
+        "docx" => "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
+        "gif" => "image/gif",
+        "htm" | "html" => "text/html",
+        "ics" => "text/calendar",
+        "jpeg" | "jpg" => "image/jpeg",
+        "json" => "application/json",
+        "log" | "txt" => "text/plain",
+        "md" => "text/markdown",
+        "pdf" => "application/pdf",
+        "png" => "image/png",
+        "pptx" => "application/vnd.openxmlformats-officedocument.presentationml.presentation",
+        "svg" => "image/svg+xml",
+        "tsv" => "text/tab-separated-values",
+        "vcf" => "text/vcard",
+        "webp" => "image/webp",
+        "xlsx" => "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+        "xml" => "application/xml",
+        "zip" => "application/zip",
+        _ => TYPE_DEFAULT,
+    }
 }
 
 #[cfg(test)]

@@ -3,8 +3,15 @@
 use super::ProviderSettings;
 use super::webhook_secrets::WebhookSecrets;
 use crate::mail::codes::RefusalCode;
+use crate::mail::delivery::ParsedEvent;
 use crate::mail::message::address::Address;
 use crate::mail::time::Millis;
+
+// The results for unusable events, each with the error code under which the event is stored for an operator.
+pub(super) const UNREADABLE: ParsedEvent = ParsedEvent::NotUnderstood("receipt_unreadable");
+pub(super) const TYPE_UNKNOWN: ParsedEvent = ParsedEvent::NotUnderstood("receipt_type_unknown");
+pub(super) const TIME_INVALID: ParsedEvent = ParsedEvent::NotUnderstood("receipt_time_invalid");
+pub(super) const WITHOUT_MAIL: ParsedEvent = ParsedEvent::NotUnderstood("receipt_without_mail");
 
 /// An HTTP request that claims to be an event of a provider.
 #[derive(Clone, Copy, Debug)]

@@ -11,21 +11,22 @@ use crate::mail::delivery::{BounceKind, DeliveryEvent, EventKind, EventRecipient
 use crate::mail::id::stored_message_id;
 use crate::mail::message::address;
 use crate::mail::time::Millis;
+use crate::provider::webhook::{TIME_INVALID, TYPE_UNKNOWN, UNREADABLE, WITHOUT_MAIL};
 
 /// The prefix of all event types that concern a mail.
 const PREFIX: &str = "cf.email.sending.message.";
 /// Longest body that is read, in bytes. A real one has about a thousand.
 const BODY_BYTES_MAX: usize = 128 * 1024;
 
-/// Parses one event. The `receipt_…` strings are the error codes under which an unusable event is stored.
+/// Parses one event.
 pub(super) fn read(body: &[u8]) -> ParsedEvent {
     if body.len() > BODY_BYTES_MAX {
-        return ParsedEvent::NotUnderstood("receipt_unreadable");
+        return UNREADABLE;
     }
     let event: Json = serde_json::from_slice(body).unwrap_or_default();
     let text = |pointer| event.pointer(pointer)?.as_str();
     let Some(kind) = text("/type") else {
-        return ParsedEvent::NotUnderstood("receipt_unreadable");
+        return UNREADABLE;
     };
     let Some(kind) = kind.strip_prefix(PREFIX) else {
         return ParsedEvent::NotAboutAMail;
@@ -38,14 +39,14 @@ pub(super) fn read(body: &[u8]) -> ParsedEvent {
         "rejected" if text("/payload/rejection/reason") == Some("suppressed") => EventKind::Suppressed,
         "rejected" => EventKind::Failed,
         "complained" => EventKind::Complained,
-        _ => return ParsedEvent::NotUnderstood("receipt_type_unknown"),
+        _ => return TYPE_UNKNOWN,
     };
     let Some(at) = text("/metadata/eventTimestamp").and_then(|time| Millis::parse_rfc3339(time).ok()) else {
-        return ParsedEvent::NotUnderstood("receipt_time_invalid");
+        return TIME_INVALID;
     };
     // Normalise the id as it was when the mail was sent: `<a@b.example>` becomes `a_b.example`.
     let Some(message_id) = text("/payload/messageId").and_then(stored_message_id) else {
-        return ParsedEvent::NotUnderstood("receipt_without_mail");
+        return WITHOUT_MAIL;
     };
     ParsedEvent::Delivery(DeliveryEvent {
         event_type,

@@ -12,6 +12,7 @@ use crate::mail::message::recipients::RECIPIENTS_MAX;
 use crate::mail::message::tags::{self, ENVIRONMENT_TAG, OUTBOX_ID_TAG};
 use crate::mail::time::Millis;
 use crate::provider::json::{array_at, text_at};
+use crate::provider::webhook::{TIME_INVALID, TYPE_UNKNOWN, WITHOUT_MAIL};
 
 /// The event's JSON, if the body is a message of SNS.
 fn message(body: &[u8]) -> Option<String> {
@@ -55,14 +56,14 @@ pub(super) fn read(body: &[u8], environment: &str) -> ParsedEvent {
         "Open" => (EventKind::Opened, "open", ""),
         "Click" => (EventKind::Clicked, "click", ""),
         "Subscription" | "AmazonSnsSubscriptionSucceeded" | "Received" => return ParsedEvent::NotAboutAMail,
-        _ => return ParsedEvent::NotUnderstood("receipt_type_unknown"),
+        _ => return TYPE_UNKNOWN,
     };
     let time = text(&format!("/{member}/timestamp")).or_else(|| text("/mail/timestamp"));
     let Some(at) = time.and_then(|time| Millis::parse_rfc3339(time).ok()) else {
-        return ParsedEvent::NotUnderstood("receipt_time_invalid");
+        return TIME_INVALID;
     };
     let Some(message_id) = text("/mail/messageId").filter(|id| is_provider_message_id(id)) else {
-        return ParsedEvent::NotUnderstood("receipt_without_mail");
+        return WITHOUT_MAIL;
     };
     let entries = array_at(&event, &format!("/{member}/{list}"));
     let is_bounce = event_type == EventKind::Bounced;

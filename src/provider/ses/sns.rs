@@ -99,15 +99,10 @@ impl<'a> Envelope<'a> {
             .subject_public_key_info()
             .subject_public_key;
         let key = PublicKey::from_pkcs1_der(key.as_bytes()?).ok()?;
+        let text = self.string_to_sign();
         let (scheme, hash) = match self.signature_version.as_str() {
-            "1" => (
-                Pkcs1v15Sign::new::<Sha1>(),
-                Sha1::digest(self.string_to_sign()).to_vec(),
-            ),
-            "2" => (
-                Pkcs1v15Sign::new::<Sha256>(),
-                Sha256::digest(self.string_to_sign()).to_vec(),
-            ),
+            "1" => (Pkcs1v15Sign::new::<Sha1>(), Sha1::digest(&text).to_vec()),
+            "2" => (Pkcs1v15Sign::new::<Sha256>(), Sha256::digest(&text).to_vec()),
             _ => return None,
         };
         key.verify(scheme, &hash, &STANDARD.decode(&self.signature).ok()?).ok()

@@ -4,7 +4,6 @@
 use serde_json::{Value, json};
 
 use super::*;
-use crate::mail::delivery::EventRecipients;
 
 mod recipients;
 
