@@ -51,6 +51,9 @@ pub const MAILS_MAX: usize = 100;
 pub const BATCH_BYTES_MAX: usize = 4_000_000;
 
 /// A mail provider.
+///
+/// By default a request holds a raw MIME message, as for SES and SMTP. A provider with a format of its own overrides
+/// the four methods that know the format: `cannot_carry`, `encode`, `summarize` and `health_check`.
 pub trait Provider: Debug + Sync {
     /// The provider's name in settings and in the database. It is stored, so it must never change.
     fn name(&self) -> &'static str;
@@ -99,8 +102,8 @@ pub trait Provider: Debug + Sync {
     }
 
     /// Returns an error for the first field that this provider does not support, with its path in the app's request.
-    fn cannot_carry(&self, _mail: &Outline<'_>) -> Option<FieldError> {
-        None
+    fn cannot_carry(&self, mail: &Outline<'_>) -> Option<FieldError> {
+        mime::cannot_carry(mail)
     }
 
     /// Whether the provider has delivery events at all.
@@ -131,17 +134,21 @@ pub trait Provider: Debug + Sync {
     ///
     /// # Errors
     /// If the message has no JSON form, which cannot happen.
-    fn encode(&self, message: &Message<'_>) -> serde_json::Result<String>;
+    fn encode(&self, message: &Message<'_>) -> serde_json::Result<String> {
+        mime::encode(message)
+    }
 
     /// Reads a frozen body back: one summary for each of its mails, in their order. The body of a single mail may be cut off
     /// after [`summary::SUMMARY_CHARS_MAX`] characters.
-    fn summarize(&self, body: &str) -> Vec<MailSummary>;
+    fn summarize(&self, body: &str) -> Vec<MailSummary> {
+        mime::summarize(body)
+    }
 
     /// Builds a health check: a request without any recipient, which tests the credentials and sends no mail.
     ///
     /// A working provider refuses it, but the emulators of SES and Cloudflare accept it.
     fn health_check(&self, from: &str) -> String {
-        serde_json::json!({ "from": from, "to": [], "subject": "Health check", "text": "Health check" }).to_string()
+        mime::health_check(from)
     }
 
     /// Describes the call that sends a frozen request. Returns `None` if the body is not in this provider's format.
@@ -258,8 +265,8 @@ pub trait Batching {
 /// The error code that the Worker reports if the sending binding does not exist.
 pub const BINDING_MISSING: &str = "BINDING_MISSING";
 
-/// Describes one call to a provider, which the Worker then makes.
-#[allow(missing_debug_implementations, reason = "it has keys and personal data")]
+/// Describes one call to a provider, which the Worker then makes. It has no `Debug`, because it has keys and personal
+/// data.
 pub enum Call<'a> {
     /// An HTTP request. If it sends a mail, its body is the frozen request, unchanged.
     Http {
@@ -306,10 +313,7 @@ pub fn lowest_tolerance(names: impl Iterator<Item = &'static str>) -> Option<Tol
 /// format, or else Resend.
 pub fn author_of(event: &[u8], environment: &str) -> &'static dyn Provider {
     // A provider's parser returns one of these two results for an event in another provider's format.
-    let unrecognised = [
-        ParsedEvent::NotAboutAMail,
-        ParsedEvent::NotUnderstood("receipt_unreadable"),
-    ];
+    let unrecognised = [ParsedEvent::NotAboutAMail, webhook::UNREADABLE];
     let recognises_event = |provider: &&dyn Provider| !unrecognised.contains(&provider.parse_event(event, environment));
     ALL.into_iter().find(recognises_event).unwrap_or(&resend::Resend)
 }

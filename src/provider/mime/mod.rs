@@ -76,8 +76,7 @@ enum Part {
     File(String),
 }
 
-/// A frozen message with its stored files, ready to be sent.
-#[allow(missing_debug_implementations, reason = "it is personal data")]
+/// A frozen message with its stored files, ready to be sent. It has no `Debug`, because it is personal data.
 pub struct Mime<'a> {
     pub(super) frozen: Frozen,
     segments: Vec<Segment<'a>>,

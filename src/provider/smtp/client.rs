@@ -32,7 +32,6 @@ use crate::provider::mime::Mime;
 const SLOW_CONNECT_WAIT: Duration = Duration::from_secs(1);
 
 /// Sends mails to one server, several at once. Its connections stay open for the invocation's next mails.
-#[allow(missing_debug_implementations, reason = "a connection has nothing to show")]
 pub struct Client<S: Sockets> {
     sockets: S,
     pool: Pool<Connection<S::Socket>>,

@@ -10,7 +10,6 @@ const FORM: &str = "must be smtps://user:password@host:465, or smtp://user:passw
 
 /// A mail server and the login there. It has no `Debug`, because of the password.
 #[derive(Clone, PartialEq, Eq)]
-#[allow(missing_debug_implementations, reason = "it has a password")]
 pub struct Server {
     pub(super) host: String,
     pub(super) port: u16,
