@@ -8,7 +8,7 @@ use super::list::Validation;
 use super::response::Reply;
 
 /// The settings of the model.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug)]
 pub struct Settings {
     /// Requests a second; 0 for no limit. The model's default is 10, whereas Resend's own is 5.
     pub per_second: u32,
@@ -85,7 +85,7 @@ impl WireResponse {
 }
 
 /// The result of the first step of a send.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Debug)]
 pub struct Arrival {
     /// The delay that an injected fault adds, in milliseconds.
     pub wait_ms: u64,
@@ -94,7 +94,7 @@ pub struct Arrival {
 }
 
 /// How a send continues after its arrival.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Debug)]
 pub enum Next {
     /// The request was refused or hit by a fault. No mail is accepted.
     Responded(WireResponse),

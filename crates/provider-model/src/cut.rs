@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 /// The flag of one connection. The server puts a clone into the extensions of each request.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Default)]
 pub struct Cut(Arc<AtomicBool>);
 
 impl Cut {

@@ -10,7 +10,6 @@ use super::ledger::Change;
 use super::shared::Shared;
 
 /// Returns each accepted mail once, and later its events. It does no work unless it is polled.
-#[derive(Debug)]
 pub struct Feed(pub(super) Arc<Shared>);
 
 impl Feed {

@@ -21,7 +21,7 @@ pub const KEY_CHARS_MAX: usize = 256;
 pub type BodyHash = String;
 
 /// The state of an idempotency key when a request arrives.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Debug, PartialEq, Eq)]
 pub enum KeyState {
     /// The key is new or has expired.
     Free,
@@ -33,7 +33,6 @@ pub enum KeyState {
     Other,
 }
 
-#[derive(Debug)]
 enum Entry {
     Running,
     Done {
@@ -44,7 +43,7 @@ enum Entry {
 }
 
 /// The stored idempotency keys.
-#[derive(Debug, Default)]
+#[derive(Default)]
 pub struct Keys {
     entries: BTreeMap<String, Entry>,
     /// Keys in the order of their acceptance, so that expiry reads the oldest only.

@@ -9,7 +9,6 @@ const WINDOW_MS: i64 = 1_000;
 const RESET_S: u32 = 1;
 
 /// A fixed window that opens with the first request after the last one closed.
-#[derive(Debug)]
 pub struct Rate {
     per_second: u32,
     opened: Millis,
@@ -17,7 +16,7 @@ pub struct Rate {
 }
 
 /// The rate limit's decision about one request, and the values for its `ratelimit-*` headers.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug)]
 pub struct RateDecision {
     /// Whether the request may go on.
     pub allowed: bool,

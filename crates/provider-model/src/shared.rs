@@ -30,7 +30,7 @@ pub struct Options {
 }
 
 /// The URL to which provider events are posted, and the secret that signs them.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Webhook {
     /// An `http` address; under Node.js also an `https` one.
@@ -52,7 +52,7 @@ pub(super) struct Waiting {
 }
 
 /// The server's settings that the control endpoints can change.
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 pub(super) struct Controls {
     pub(super) webhook: Option<Webhook>,
     pub(super) latency_ms: u64,
@@ -63,7 +63,6 @@ pub(super) struct Controls {
 pub(super) type SharedState = State<Arc<Shared>>;
 
 /// The state of a running server.
-#[derive(Debug)]
 pub(super) struct Shared {
     model: Mutex<Model>,
     controls: Mutex<Controls>,

@@ -71,7 +71,7 @@ pub struct EventCounts {
 }
 
 /// A pending event. `mail` is the provider's message id.
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 struct Event {
     mail: String,
     kind: &'static str,
@@ -99,7 +99,7 @@ pub struct DueEvent {
 }
 
 /// The pending events, by number. Numbers are never reused, so a late response from before a reset matches no event.
-#[derive(Debug, Default)]
+#[derive(Default)]
 pub(super) struct Courier {
     waiting: BTreeMap<u64, Event>,
     last_number: u64,

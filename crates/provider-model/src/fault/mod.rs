@@ -150,7 +150,7 @@ impl Fault {
 }
 
 /// An active rule with its counters.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Debug, Serialize)]
 pub struct Rule {
     /// The rule as it was submitted.
     #[serde(flatten)]
@@ -169,7 +169,7 @@ impl Rule {
 }
 
 /// The rules in force, in the order in which they were given.
-#[derive(Debug, Default)]
+#[derive(Default)]
 pub struct Faults {
     rules: Vec<Rule>,
 }

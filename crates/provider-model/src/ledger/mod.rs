@@ -105,7 +105,6 @@ pub struct Sent {
 }
 
 /// A change that the local inbox has not fetched yet.
-#[derive(Debug)]
 pub(super) enum Change<'a> {
     /// A new mail.
     Accepted(&'a Sent),
@@ -131,7 +130,6 @@ pub struct Counts {
 ///
 /// A mail's *position* is the number of mails accepted before it, and never changes. Its *index* in `sent` does: after
 /// two old mails have been dropped, position 5 is at index 3.
-#[derive(Debug)]
 pub struct Ledger {
     entries_max: usize,
     mail_bytes_max: usize,

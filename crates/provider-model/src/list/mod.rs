@@ -32,7 +32,7 @@ impl Validation {
 }
 
 /// An invalid mail in a batch.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Debug, PartialEq, Eq, Serialize)]
 pub struct InvalidMail {
     /// The mail's index in the batch, from 0.
     pub index: usize,
@@ -41,7 +41,7 @@ pub struct InvalidMail {
 }
 
 /// A batch that passed validation.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Debug, PartialEq, Eq)]
 pub struct MailList {
     /// The mails that go out, in their order.
     pub mails: Vec<Mail>,

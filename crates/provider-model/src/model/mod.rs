@@ -34,7 +34,6 @@ use super::response::{ErrorName, Refusal, Reply};
 use sealpost::mail::time::Millis;
 
 /// A send that has passed validation.
-#[derive(Debug)]
 struct ValidSend {
     /// The request's number in the ledger.
     number: u64,
@@ -48,7 +47,6 @@ struct ValidSend {
 }
 
 /// What [`Model::finish`] has to do for a send.
-#[derive(Debug)]
 enum Work {
     /// Accept these mails: one, unless the request is a batch.
     Accept(MailList),
@@ -57,7 +55,6 @@ enum Work {
 }
 
 /// A send whose work is done.
-#[derive(Debug)]
 struct FinishedSend {
     send: ValidSend,
     /// Either `Accepted` or `Replayed`.
@@ -68,7 +65,6 @@ struct FinishedSend {
 }
 
 /// The whole state of the fake provider.
-#[derive(Debug)]
 pub struct Model {
     settings: Settings,
     pub(super) rate: Rate,
