@@ -67,6 +67,22 @@ struct Offer {
     is_urgent: bool,
 }
 
+enum CallOutcome {
+    /// The object ran the transaction, and this is the body of its response.
+    Ran(Vec<u8>),
+    /// Nothing ran, because the object's schema is older than the required version.
+    SchemaBehind,
+}
+
+impl CallOutcome {
+    fn into_reply(self) -> Reply {
+        match self {
+            Self::Ran(body) => reply(200, body),
+            Self::SchemaBehind => reply(TRY_AGAIN, ""),
+        }
+    }
+}
+
 fn reply(status: u16, body: impl Into<Vec<u8>>) -> Reply {
     Reply {
         status,
@@ -87,7 +103,10 @@ impl Transport for DatabaseTransport {
         match self {
             Self::Server(server) => server.post_transaction(body, kind).await,
             Self::Object(object) => call_migrating(object, &body, kind).await,
-            Self::Unmigrated(object) => object.call(&body, kind, ANY_VERSION, None).await,
+            Self::Unmigrated(object) => object
+                .call(&body, kind, ANY_VERSION, None)
+                .await
+                .map(CallOutcome::into_reply),
         }
     }
 }
@@ -107,19 +126,19 @@ async fn call_migrating(object: &Rc<Object>, body: &str, kind: TransactionKind) 
         SCHEMA_VERSION
     };
     let call = || object.call(body, kind, version, offer.as_ref());
-    let mut reply = call().await?;
-    if reply.status == TRY_AGAIN {
+    let mut outcome = call().await?;
+    if let CallOutcome::SchemaBehind = outcome {
         let migrated = Box::pin(bring_up_to_date(Rc::clone(object))).await;
         if migrated.is_ok() || kind == TransactionKind::Backup {
-            reply = call().await?;
+            outcome = call().await?;
         }
-        if let (TRY_AGAIN, Err(error)) = (reply.status, migrated) {
+        if let (CallOutcome::SchemaBehind, Err(error)) = (&outcome, migrated) {
             return Ok(reply_for_failed_migration(&error));
         }
     }
     // An offer applies to one transaction only.
     object.offer.take();
-    Ok(reply)
+    Ok(outcome.into_reply())
 }
 
 /// Migrates the object. The Worker supplies the scripts, because the object may still run the previous release's code.
@@ -162,15 +181,14 @@ impl Object {
         }
     }
 
-    /// Runs a transaction that needs the schema `version`. The reply has the status `TRY_AGAIN` if nothing ran because
-    /// the object's schema is older, and otherwise 200. After an error, the transaction may have been committed.
+    /// Runs a transaction that needs the schema `version`. After an error, it may have been committed.
     async fn call(
         &self,
         body: &str,
         kind: TransactionKind,
         version: i64,
         offer: Option<&Offer>,
-    ) -> Result<Reply, TransportError> {
+    ) -> Result<CallOutcome, TransportError> {
         let timeout_ms = self.timeout.as_secs_f64() * 1_000.0;
         // The positional arguments of the JavaScript function `callObject`.
         let arguments = [
@@ -198,10 +216,8 @@ impl Object {
             days_left: number("daysLeft").map(az::saturating_cast),
         });
         // The object omits the body if its schema is behind.
-        Ok(match member("body").dyn_ref::<Uint8Array>() {
-            Some(body) => reply(200, body.to_vec()),
-            None => reply(TRY_AGAIN, ""),
-        })
+        let body = member("body").dyn_ref().map(Uint8Array::to_vec);
+        Ok(body.map_or(CallOutcome::SchemaBehind, CallOutcome::Ran))
     }
 }
 
