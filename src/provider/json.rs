@@ -1,5 +1,4 @@
-//! Helpers for the providers that speak JSON. They read it leniently: a member that is missing or has an unexpected
-//! type counts as absent.
+//! Reads a provider's JSON leniently: a member that is missing or has an unexpected type counts as absent.
 
 use serde_json::Value as Json;
 
@@ -31,9 +30,4 @@ pub(super) fn array_at<'a>(json: &'a Json, pointer: &str) -> &'a [Json] {
 /// The elements of an array, or else the value itself as a list of one. A field such as `to` can have either form.
 pub(super) fn as_list(json: &Json) -> &[Json] {
     json.as_array().map_or(core::slice::from_ref(json), Vec::as_slice)
-}
-
-/// The body of a health check, a request without recipients, for Resend and Cloudflare.
-pub(super) fn health_check(from: &str) -> String {
-    serde_json::json!({ "from": from, "to": [], "subject": "Health check", "text": "Health check" }).to_string()
 }

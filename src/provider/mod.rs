@@ -51,9 +51,6 @@ pub const MAILS_MAX: usize = 100;
 pub const BATCH_BYTES_MAX: usize = 4_000_000;
 
 /// A mail provider.
-///
-/// By default a request holds a raw MIME message, as for SES and SMTP. A provider with a format of its own overrides
-/// the four methods that know the format: `cannot_carry`, `encode`, `summarize` and `health_check`.
 pub trait Provider: Debug + Sync {
     /// The provider's name in settings and in the database. It is stored, so it must never change.
     fn name(&self) -> &'static str;
@@ -102,8 +99,8 @@ pub trait Provider: Debug + Sync {
     }
 
     /// Returns an error for the first field that this provider does not support, with its path in the app's request.
-    fn cannot_carry(&self, mail: &Outline<'_>) -> Option<FieldError> {
-        mime::cannot_carry(mail)
+    fn cannot_carry(&self, _mail: &Outline<'_>) -> Option<FieldError> {
+        None
     }
 
     /// Whether the provider has delivery events at all.
@@ -134,21 +131,17 @@ pub trait Provider: Debug + Sync {
     ///
     /// # Errors
     /// If the message has no JSON form, which cannot happen.
-    fn encode(&self, message: &Message<'_>) -> serde_json::Result<String> {
-        mime::encode(message)
-    }
+    fn encode(&self, message: &Message<'_>) -> serde_json::Result<String>;
 
     /// Reads a frozen body back: one summary for each of its mails, in their order. The body of a single mail may be cut off
     /// after [`summary::SUMMARY_CHARS_MAX`] characters.
-    fn summarize(&self, body: &str) -> Vec<MailSummary> {
-        mime::summarize(body)
-    }
+    fn summarize(&self, body: &str) -> Vec<MailSummary>;
 
     /// Builds a health check: a request without any recipient, which tests the credentials and sends no mail.
     ///
     /// A working provider refuses it, but the emulators of SES and Cloudflare accept it.
     fn health_check(&self, from: &str) -> String {
-        mime::health_check(from)
+        serde_json::json!({ "from": from, "to": [], "subject": "Health check", "text": "Health check" }).to_string()
     }
 
     /// Describes the call that sends a frozen request. Returns `None` if the body is not in this provider's format.

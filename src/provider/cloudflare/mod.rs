@@ -223,10 +223,6 @@ impl Provider for Cloudflare {
         }]
     }
 
-    fn health_check(&self, from: &str) -> String {
-        super::json::health_check(from)
-    }
-
     fn send_call<'a>(&self, _access: &ProviderSettings, _request: &MailRequest<'a>, _now: Millis) -> Option<Call<'a>> {
         Some(Call::Binding(BINDING))
     }

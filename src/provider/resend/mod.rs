@@ -6,6 +6,7 @@
 pub mod areas;
 mod batch;
 pub mod classify;
+mod event_recipient;
 mod events;
 mod look_up;
 mod rules;
@@ -18,7 +19,6 @@ use serde::Serialize;
 use serde_json::{Map, Value as Json};
 
 use super::look_up::{LookUpResult, Page, ProviderRecord};
-use super::outline::Outline;
 use super::response::ProviderResponse;
 use super::settings::{BadSetting, Settings};
 use super::summary::{MailSummary, leading_members, one_or_list, summarize_members};
@@ -29,7 +29,6 @@ use crate::mail::message::address::Address;
 use crate::mail::message::attachment::Attachment;
 use crate::mail::message::recipients::Role;
 use crate::mail::message::tags::Tag;
-use crate::mail::problem::FieldError;
 use crate::mail::rates::Tolerance;
 use crate::mail::sorting::Gather;
 use crate::mail::time::Millis;
@@ -160,11 +159,6 @@ impl Provider for Resend {
         })
     }
 
-    /// Resend supports every mail that passes the rules for all providers.
-    fn cannot_carry(&self, _mail: &Outline<'_>) -> Option<FieldError> {
-        None
-    }
-
     fn encode(&self, message: &Message<'_>) -> serde_json::Result<String> {
         let Message {
             from,
@@ -208,10 +202,6 @@ impl Provider for Resend {
             Ok(batch) => batch.into_iter().map(|mail| summarize_members(&mail.into())).collect(),
             Err(_) => vec![summarize_members(&leading_members(body))],
         }
-    }
-
-    fn health_check(&self, from: &str) -> String {
-        super::json::health_check(from)
     }
 
     fn send_call<'a>(&self, access: &ProviderSettings, request: &MailRequest<'a>, _now: Millis) -> Option<Call<'a>> {

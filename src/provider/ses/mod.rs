@@ -1,5 +1,4 @@
-//! The provider for Amazon SES. It sends raw MIME messages with `SendEmail` of the API v2. The module `mime`
-//! encodes them, through the default methods of `Provider`.
+//! The provider for Amazon SES. It sends raw MIME messages with `SendEmail` of the API v2.
 //!
 //! SES has no idempotency keys, so a request that may have been accepted is never repeated. Sent mails cannot be looked
 //! up. Events arrive through SNS, and carry our tags with the mail's id and environment.
@@ -14,17 +13,20 @@ use base64::engine::general_purpose::STANDARD;
 use serde_json::json;
 use sha2::{Digest as _, Sha256};
 
-use super::mime::Mime;
+use super::mime::{self, Mime};
+use super::outline::Outline;
 use super::response::ProviderResponse;
 use super::settings::{BadSetting, Settings};
+use super::summary::MailSummary;
 use super::webhook::{EventChannels, Trust, Verified, Webhook, WebhookRefusal};
 use super::{Call, Provider, ProviderSettings, unverified_sender};
 use crate::mail::delivery::{Details, EventKind, ParsedEvent};
-use crate::mail::id::is_ascii_word;
 use crate::mail::message::tags::{self, ENVIRONMENT_TAG, OUTBOX_ID_TAG};
+use crate::mail::problem::FieldError;
 use crate::mail::rates::Tolerance;
 use crate::mail::time::Millis;
 use crate::ports::{CallResult, MailRequest};
+use crate::render::Message;
 
 const REGION: &str = "SES_REGION";
 const KEY_ID: &str = "AWS_ACCESS_KEY_ID";
@@ -85,6 +87,11 @@ impl Provider for Ses {
         false
     }
 
+    /// Returns an error for the first field of the mail that cannot be sent as MIME.
+    fn cannot_carry(&self, mail: &Outline<'_>) -> Option<FieldError> {
+        mime::cannot_carry(mail)
+    }
+
     fn has_events_configured(&self, access: &ProviderSettings, _channels: EventChannels) -> bool {
         access.other(TOPIC).is_some()
     }
@@ -118,6 +125,18 @@ impl Provider for Ses {
             }
             _ => return None,
         })
+    }
+
+    fn encode(&self, message: &Message<'_>) -> serde_json::Result<String> {
+        mime::encode(message)
+    }
+
+    fn summarize(&self, body: &str) -> Vec<MailSummary> {
+        mime::summarize(body)
+    }
+
+    fn health_check(&self, from: &str) -> String {
+        mime::health_check(from)
     }
 
     /// Builds the signed request. The signature covers the body's hash, and is sent before the body. So the body is
@@ -186,7 +205,9 @@ impl Provider for Ses {
 
 /// Validates the value of a setting, and returns the rule that it breaks.
 fn broken_rule(setting: &str, value: &str, region: &str) -> Option<&'static str> {
-    let is_name = is_ascii_word(value, b"-_");
+    let is_name = value
+        .bytes()
+        .all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte));
     let is_region = is_name
         && value.split('-').count() >= 3
         && value.ends_with(|last: char| last.is_ascii_digit())

@@ -1,5 +1,4 @@
-//! The provider for any mail server, over SMTP (RFC 5321). The module `mime` encodes the messages, through the default
-//! methods of `Provider`.
+//! The provider for any mail server, over SMTP (RFC 5321).
 //!
 //! A mail is accepted only by the server's 250 after the final dot, which ends the message. SMTP has no idempotency
 //! keys, so a mail is never repeated if that reply is lost. There are no delivery events, and sent mails cannot be
@@ -18,13 +17,17 @@ mod server;
 pub use client::Client;
 pub use server::Server;
 
-use super::mime::Mime;
+use super::mime::{self, Mime};
+use super::outline::Outline;
 use super::response::{ProviderResponse, RefusedRecipient};
 use super::settings::{BadSetting, Settings};
+use super::summary::MailSummary;
 use super::webhook::EventChannels;
 use super::{Call, Provider, ProviderSettings, unverified_sender};
+use crate::mail::problem::FieldError;
 use crate::mail::time::Millis;
 use crate::ports::{CallResult, MailRequest};
+use crate::render::Message;
 
 const URL: &str = "SMTP_URL";
 
@@ -54,6 +57,10 @@ impl Provider for Smtp {
     /// A send has several steps, and a crash before the last one cannot have sent the mail.
     fn uses_smtp(&self) -> bool {
         true
+    }
+
+    fn cannot_carry(&self, mail: &Outline<'_>) -> Option<FieldError> {
+        mime::cannot_carry(mail)
     }
 
     fn reports_delivery(&self) -> bool {
@@ -92,6 +99,18 @@ impl Provider for Smtp {
         })
     }
 
+    fn encode(&self, message: &Message<'_>) -> serde_json::Result<String> {
+        mime::encode(message)
+    }
+
+    fn summarize(&self, body: &str) -> Vec<MailSummary> {
+        mime::summarize(body)
+    }
+
+    fn health_check(&self, from: &str) -> String {
+        mime::health_check(from)
+    }
+
     fn send_call<'a>(&self, access: &ProviderSettings, request: &MailRequest<'a>, _now: Millis) -> Option<Call<'a>> {
         Some(Call::Smtp(
             Server::parse(&access.key).ok()?,
@@ -126,5 +145,3 @@ impl Provider for Smtp {
 
 #[cfg(test)]
 mod tests;
-#[cfg(test)]
-use super::outline::Outline;

@@ -50,10 +50,13 @@ pub(super) struct Report {
     pub(super) reply: Reply,
     /// The recipients that were not accepted, each with its reply.
     pub(super) refused: Vec<(String, Reply)>,
+    #[serde(default)]
     pub(super) has_timed_out: bool,
     /// Whether part of the timeout was spent waiting for a connection.
+    #[serde(default)]
     pub(super) has_waited: bool,
     /// Whether the server has accepted somebody in `to`.
+    #[serde(default)]
     pub(super) reaches_to: bool,
 }
 

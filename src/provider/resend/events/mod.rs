@@ -9,11 +9,11 @@
 
 use serde_json::Value as Json;
 
-use crate::mail::delivery::{BounceKind, DeliveryEvent, EventKind, EventRecipients, ParsedEvent};
+use super::event_recipient::recipients;
+use crate::mail::delivery::{BounceKind, DeliveryEvent, EventKind, ParsedEvent};
 use crate::mail::id::{could_be_generated_here, is_outbox_id, is_provider_message_id, parse_message_id_header};
-use crate::mail::message::address::{self, Address};
+use crate::mail::message::address;
 use crate::mail::message::headers::MESSAGE_ID;
-use crate::mail::message::recipients::RECIPIENTS_MAX;
 use crate::mail::message::tags::{self, ENVIRONMENT_TAG, OUTBOX_ID_TAG};
 use crate::mail::time::Millis;
 use crate::provider::json::{array_at, as_list, text_at, value_at};
@@ -165,12 +165,19 @@ pub(super) const fn detail_pointers(event_type: EventKind) -> &'static [(&'stati
 
 /// Maps Resend's event name, without `email.`, to our event type.
 fn event_type_of(word: &str) -> Option<EventKind> {
-    // The names are the same, except for a delay.
-    match word {
-        "delivery_delayed" => Some(EventKind::Delayed),
-        "delayed" => None,
-        _ => EventKind::of(word),
-    }
+    Some(match word {
+        "scheduled" => EventKind::Scheduled,
+        "sent" => EventKind::Sent,
+        "delivery_delayed" => EventKind::Delayed,
+        "delivered" => EventKind::Delivered,
+        "opened" => EventKind::Opened,
+        "clicked" => EventKind::Clicked,
+        "failed" => EventKind::Failed,
+        "suppressed" => EventKind::Suppressed,
+        "bounced" => EventKind::Bounced,
+        "complained" => EventKind::Complained,
+        _ => return None,
+    })
 }
 
 /// A bounce counts as permanent only if Resend states it, because a permanent bounce suppresses the recipient.
@@ -223,75 +230,6 @@ fn find_named_value(list: &[Json], name_matches: impl Fn(&str) -> bool) -> Optio
         .take(ENTRIES_MAX)
         .filter(|entry| text_at(entry, "/name").is_some_and(&name_matches))
         .find_map(|entry| text_at(entry, "/value"))
-}
-
-/// Finds the recipient in an event's `data`. Its `to` may list several, even if only one of them bounced. A bounce or
-/// complaint can put the address on the suppression list, so it is never guessed.
-///
-/// - `to` has one address and nothing else: the result is that `One`.
-/// - `to` has no valid address: `Nobody`.
-/// - `to` has several addresses, or one beside an unparsed entry that could be another person: the event's details
-///   decide. If they mention exactly one of the addresses, as in "550 ann@example.com: no such user", the result is
-///   that `One`. Otherwise it is `Unclear`.
-fn recipients(data: &Json, event_type: EventKind) -> EventRecipients {
-    let entries = as_list(value_at(data, "/to"));
-    let mut has_unparsed_entry = entries.len() > RECIPIENTS_MAX;
-    let mut addresses: Vec<Address> = Vec::new();
-    for entry in entries.iter().take(RECIPIENTS_MAX) {
-        let Some(Ok(address)) = entry.as_str().map(address::parse) else {
-            // `null` is ignored, but any other value may represent a recipient.
-            has_unparsed_entry |= !entry.is_null();
-            continue;
-        };
-        // Skip duplicates, comparing the addresses in lower case and without display names.
-        if addresses.iter().all(|other| other.lowercase() != address.lowercase()) {
-            addresses.push(address);
-        }
-    }
-    if let [recipient] = addresses.as_slice()
-        && !has_unparsed_entry
-    {
-        return EventRecipients::One(recipient.clone());
-    }
-    if addresses.is_empty() {
-        return EventRecipients::Nobody;
-    }
-    let Some(detail) = detail_of(event_type).and_then(|name| data.get(name)) else {
-        return EventRecipients::Unclear;
-    };
-    let mut mentioned = addresses.into_iter().filter(|address| mentions(detail, address));
-    match (mentioned.next(), mentioned.next()) {
-        (Some(recipient), None) => EventRecipients::One(recipient),
-        (Some(_), Some(_)) | (None, _) => EventRecipients::Unclear,
-    }
-}
-
-/// The member with the details, for the event types that concern one of several recipients.
-const fn detail_of(event_type: EventKind) -> Option<&'static str> {
-    match event_type {
-        EventKind::Bounced => Some("bounce"),
-        EventKind::Complained => Some("complaint"),
-        EventKind::Suppressed => Some("suppressed"),
-        EventKind::Scheduled
-        | EventKind::Sent
-        | EventKind::Delayed
-        | EventKind::Delivered
-        | EventKind::Opened
-        | EventKind::Clicked
-        | EventKind::Failed => None,
-    }
-}
-
-/// Whether any string or object key in a JSON value contains the address. The parser has limited the value's depth.
-fn mentions(value: &Json, address: &Address) -> bool {
-    match value {
-        Json::String(text) => address.is_in(text),
-        Json::Array(elements) => elements.iter().any(|element| mentions(element, address)),
-        Json::Object(members) => members
-            .iter()
-            .any(|(name, member)| address.is_in(name) || mentions(member, address)),
-        Json::Null | Json::Bool(_) | Json::Number(_) => false,
-    }
 }
 
 #[cfg(test)]

@@ -53,12 +53,23 @@ fn parse_response<T>(
     if matches!(status, Some(200..=299)) {
         return parse_json(&response_json(response)).map_or(LookUpResult::NotNow, LookUpResult::Found);
     }
-    match (status, classify(response, now)) {
-        (Some(404), _) => LookUpResult::NotFound,
-        (_, ProviderResponse::Throttled { wait, .. }) => LookUpResult::Throttled(wait),
+    if status == Some(404) {
+        return LookUpResult::NotFound;
+    }
+    match classify(response, now) {
+        ProviderResponse::Throttled { wait, .. } => LookUpResult::Throttled(wait),
         // Resend's documentation gives each of these statuses for a bad API key.
-        (Some(400 | 401 | 403), ProviderResponse::Misconfigured { .. }) => LookUpResult::Restricted,
-        _ => LookUpResult::NotNow,
+        ProviderResponse::Misconfigured { .. } if matches!(status, Some(400 | 401 | 403)) => LookUpResult::Restricted,
+        ProviderResponse::Accepted { .. }
+        | ProviderResponse::Refused { .. }
+        | ProviderResponse::Malformed { .. }
+        | ProviderResponse::Declined { .. }
+        | ProviderResponse::Unexplained { .. }
+        | ProviderResponse::Unavailable { .. }
+        | ProviderResponse::Misconfigured { .. }
+        | ProviderResponse::InProgress { .. }
+        | ProviderResponse::Ambiguous { .. }
+        | ProviderResponse::PayloadConflict => LookUpResult::NotNow,
     }
 }
 

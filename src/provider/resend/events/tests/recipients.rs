@@ -1,6 +1,7 @@
 //! Tests which recipient a Resend event is attributed to. A wrong guess would suppress an address that never bounced.
 
 use super::*;
+use crate::mail::message::recipients::RECIPIENTS_MAX;
 
 /// Parses a bounce whose `data` has these members. Returns the address that it is attributed to, `None` if it could be
 /// any of several, or "nobody" if it has no valid address.
