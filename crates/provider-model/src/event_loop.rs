@@ -11,8 +11,8 @@ use futures_util::stream::FuturesUnordered;
 use super::courier::DueEvent;
 use super::http::fresh_id;
 use super::platform::{SignedEvent, post, sleep, wall_ms};
-use super::shared::{Shared, Webhook};
-use super::webhook::{WebhookError, sign};
+use super::shared::Shared;
+use super::webhook::sign;
 
 /// The maximum number of concurrent posts. One slow post should not block the others, but the receiving Worker runs on
 /// the same machine and must not be overloaded.
@@ -22,35 +22,20 @@ const EVENTS_PATH: &str = "/_/events";
 /// The longest sleep of the loop. A new event or a change of the clock wakes it earlier.
 const SLEEP_MAX: Duration = Duration::from_secs(60);
 
-impl Webhook {
-    /// Signs an event, and addresses it: to this URL for Resend, or to `EVENTS_PATH` on the same origin for Cloudflare's
-    /// binding.
-    pub(super) fn signed_event(
-        self,
-        is_binding: bool,
-        svix_id: String,
-        timestamp_s: i64,
-        body: String,
-    ) -> Result<SignedEvent, WebhookError> {
-        let url = if is_binding {
-            // The first three pieces of `http://host/path` are `http:`, an empty string and the host.
-            Vec::from_iter(self.url.split('/').take(3)).join("/") + EVENTS_PATH
-        } else {
-            self.url
-        };
-        Ok(SignedEvent {
-            url,
-            signature: sign(&self.secret, &svix_id, timestamp_s, &body)?,
-            svix_id,
-            timestamp_s,
-            body,
-        })
+/// Returns the URL for an event: the webhook for Resend, or `EVENTS_PATH` on the same origin for Cloudflare's binding.
+pub(super) fn event_url(webhook: String, is_binding: bool) -> String {
+    if !is_binding {
+        return webhook;
     }
+    // The first three pieces of `http://host/path` are `http:`, an empty string and the host.
+    let origin: Vec<&str> = webhook.split('/').take(3).collect();
+    format!("{}{EVENTS_PATH}", origin.join("/"))
 }
 
 /// The id of a new event.
 pub(super) fn fresh_event_id() -> Option<String> {
-    Some(format!("msg_{}", fresh_id()?.replace('-', "")))
+    let id = fresh_id().ok()?;
+    Some(format!("msg_{}", id.replace('-', "")))
 }
 
 /// The real time in Unix seconds. The model's movable clock would fail the receiver's check of the timestamp.
@@ -70,8 +55,7 @@ pub(super) async fn post_events(shared: Arc<Shared>) -> Infallible {
             posts.push(post_once(&shared, due_event));
         }
         let is_full = posts.len() >= POSTS_AT_ONCE_MAX;
-        let next_due_at = shared.model().next_event_at();
-        let idle_time = next_due_at.map_or(SLEEP_MAX, |at| at.since(shared.now()).min(SLEEP_MAX));
+        let idle_time = idle_time(&shared);
         tokio::select! {
             Some(()) = posts.next() => {}
             () = shared.events_changed() => {}
@@ -80,14 +64,31 @@ pub(super) async fn post_events(shared: Arc<Shared>) -> Infallible {
     }
 }
 
+/// How long until the next event is due.
+fn idle_time(shared: &Shared) -> Duration {
+    let due = shared.model().next_event_at();
+    due.map_or(SLEEP_MAX, |at| at.since(shared.now()).min(SLEEP_MAX))
+}
+
 /// Makes one attempt to post an event. A missing webhook or an invalid secret counts as an attempt without a response.
-async fn post_once(shared: &Shared, due: DueEvent) {
-    let signed = shared
-        .webhook()
-        .map(|webhook| webhook.signed_event(due.is_binding, due.svix_id, signing_time_s(), due.body));
-    let status = match signed {
-        Some(Ok(event)) => post(event).await.ok(),
-        _ => None,
+async fn post_once(shared: &Shared, due_event: DueEvent) {
+    let number = due_event.number;
+    let status = match sign_event(shared, due_event) {
+        Some(provider_event) => post(provider_event).await.ok(),
+        None => None,
     };
-    shared.model().event_responded(shared.now(), due.number, status);
+    shared.model().event_responded(shared.now(), number, status);
+}
+
+fn sign_event(shared: &Shared, due_event: DueEvent) -> Option<SignedEvent> {
+    let target = shared.webhook()?;
+    let timestamp_s = signing_time_s();
+    let signature = sign(&target.secret, &due_event.svix_id, timestamp_s, &due_event.body).ok()?;
+    Some(SignedEvent {
+        url: event_url(target.url, due_event.is_binding),
+        svix_id: due_event.svix_id,
+        timestamp_s,
+        signature,
+        body: due_event.body,
+    })
 }

@@ -7,8 +7,7 @@ use std::sync::Arc;
 
 use axum::Router;
 use axum::body::{Body, Bytes};
-use axum::extract::{Extension, Path, Query, State};
-use axum::http::request::Parts;
+use axum::extract::{Extension, Path, Query, Request, State};
 use axum::http::{HeaderMap, HeaderValue, StatusCode};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
@@ -39,8 +38,8 @@ pub fn server(options: Options) -> (Router, Feed, impl Future<Output = Infallibl
     let shared = Shared::new(options);
     let app = Router::new()
         .route("/emails", post(send).get(list))
-        .route("/emails/batch", post(send))
-        .route("/binding", post(send))
+        .route("/emails/batch", post(send_batch))
+        .route("/binding", post(send_by_binding))
         .route("/emails/{id}", get(read))
         .nest("/_", control::routes())
         .fallback(unknown_endpoint)
@@ -49,62 +48,95 @@ pub fn server(options: Options) -> (Router, Feed, impl Future<Output = Infallibl
     (app, Feed(Arc::clone(&shared)), event_loop::post_events(shared))
 }
 
-/// Reads a header. A value that is not UTF-8 becomes a replacement character.
-pub(super) fn header_text<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
-    Some(str::from_utf8(headers.get(name)?.as_bytes()).unwrap_or("\u{fffd}"))
+/// The headers that the model reads, and which endpoint was called.
+#[derive(Debug)]
+struct RequestHead {
+    authorization: Option<String>,
+    user_agent: Option<String>,
+    idempotency_key: Option<String>,
+    /// For a batch, how invalid mails are handled. `None` for a single mail.
+    batch: Option<Validation>,
+    is_binding: bool,
 }
 
-/// The model's view of a request without a body.
-fn call_of(headers: &HeaderMap) -> Call<'_> {
-    Call {
-        authorization: header_text(headers, "authorization"),
-        user_agent: header_text(headers, "user-agent"),
-        idempotency_key: header_text(headers, "idempotency-key"),
-        ..Call::default()
+impl RequestHead {
+    fn new(headers: &HeaderMap) -> Self {
+        Self {
+            authorization: header_text(headers, "authorization"),
+            user_agent: header_text(headers, "user-agent"),
+            idempotency_key: header_text(headers, "idempotency-key"),
+            batch: None,
+            is_binding: false,
+        }
+    }
+
+    fn call<'a>(&'a self, body: &'a [u8]) -> Call<'a> {
+        Call {
+            authorization: self.authorization.as_deref(),
+            user_agent: self.user_agent.as_deref(),
+            idempotency_key: self.idempotency_key.as_deref(),
+            body,
+            batch: self.batch,
+            is_binding: self.is_binding,
+        }
     }
 }
 
-/// The model's view of a request to one of the three endpoints that send.
-fn send_call_of<'a>(head: &'a Parts, body: &'a [u8]) -> Call<'a> {
-    let call = Call {
-        body,
-        ..call_of(&head.headers)
+/// Reads a header. Invalid UTF-8 becomes replacement characters.
+pub(super) fn header_text(headers: &HeaderMap, name: &str) -> Option<String> {
+    Some(String::from_utf8_lossy(headers.get(name)?.as_bytes()).into_owned())
+}
+
+async fn send(State(shared): SharedState, Extension(cut): Extension<Cut>, request: Request) -> Response {
+    let head = RequestHead::new(request.headers());
+    read_body_and_send(shared, cut, head, request).await
+}
+
+async fn send_batch(State(shared): SharedState, Extension(cut): Extension<Cut>, request: Request) -> Response {
+    let head = RequestHead {
+        batch: Some(Validation::of(
+            header_text(request.headers(), VALIDATION_HEADER).as_deref(),
+        )),
+        ..RequestHead::new(request.headers())
     };
-    match head.uri.path() {
-        "/emails/batch" => Call {
-            batch: Some(Validation::of(header_text(&head.headers, VALIDATION_HEADER))),
-            ..call
-        },
-        // This endpoint stands in for Cloudflare's email binding when the Worker runs locally. The binding has no API
-        // key or user agent, but the model requires both, so supply dummies.
-        "/binding" => Call {
-            authorization: Some("Bearer re_binding"),
-            user_agent: Some("binding"),
-            is_binding: true,
-            ..call
-        },
-        _ => call,
+    read_body_and_send(shared, cut, head, request).await
+}
+
+/// `POST /binding`: stands in for Cloudflare's email binding when the Worker runs locally.
+async fn send_by_binding(State(shared): SharedState, Extension(cut): Extension<Cut>, request: Request) -> Response {
+    // The binding has no API key or user agent, but the model requires both, so supply dummies.
+    let head = RequestHead {
+        authorization: Some("Bearer re_binding".to_owned()),
+        user_agent: Some("binding".to_owned()),
+        is_binding: true,
+        ..RequestHead::new(request.headers())
+    };
+    let message = whole_body(request).await.ok_or("E_CONTENT_TOO_LARGE");
+    match message.and_then(|message| request_of(&message)) {
+        Ok(body) => send_and_respond(shared, cut, head, body.into()).await,
+        Err(code) => Reply::json(400, json!({ "code": code })).into_response(),
     }
+}
+
+async fn read_body_and_send(shared: Arc<Shared>, cut: Cut, head: RequestHead, request: Request) -> Response {
+    let Some(body) = whole_body(request).await else {
+        let refusal = Refusal::new(
+            413,
+            ErrorName::PayloadTooLarge,
+            "The request body is too large or was cut off.",
+        );
+        let call = head.call(b"");
+        return shared
+            .model()
+            .respond(shared.now(), &call, "POST", call.send_path(), Err(refusal))
+            .into_response();
+    };
+    send_and_respond(shared, cut, head, body).await
 }
 
 /// Runs a send, and then responds, stalls or closes the connection, as its outcome specifies.
-async fn send(State(shared): SharedState, Extension(cut): Extension<Cut>, head: Parts, body: Body) -> Response {
-    let call = send_call_of(&head, b"");
-    let is_binding = call.is_binding;
-    let binding_error = |code| Reply::json(400, json!({ "code": code })).into_response();
-    let body = match whole_body(&head.headers, body).await {
-        Some(message) if is_binding => match request_of(&message) {
-            Ok(body) => body.into(),
-            Err(code) => return binding_error(code),
-        },
-        Some(body) => body,
-        None if is_binding => return binding_error("E_CONTENT_TOO_LARGE"),
-        None => {
-            let text = "The request body is too large or was cut off.";
-            let refusal = Refusal::new(413, ErrorName::PayloadTooLarge, text);
-            return refuse_request(&shared, &head, refusal).into_response();
-        }
-    };
+async fn send_and_respond(shared: Arc<Shared>, cut: Cut, head: RequestHead, body: Bytes) -> Response {
+    let is_binding = head.is_binding;
     // A separate task, because a real provider finishes the send even if the client disconnects.
     let Some(WireResponse { reply, wire }) =
         platform::run_detached(run_in_model(Arc::clone(&shared), head, body)).await
@@ -124,22 +156,24 @@ async fn send(State(shared): SharedState, Extension(cut): Extension<Cut>, head: 
 }
 
 /// Reads the body. Returns `None` if it breaks off or is too large, which `Content-Length` may show without reading.
-async fn whole_body(headers: &HeaderMap, body: Body) -> Option<Bytes> {
-    let declared_bytes = header_text(headers, "content-length").and_then(|value| value.parse().ok());
-    if declared_bytes > Some(BODY_BYTES_MAX) {
+async fn whole_body(request: Request) -> Option<Bytes> {
+    let declared = header_text(request.headers(), "content-length");
+    if declared
+        .and_then(|value| value.parse::<usize>().ok())
+        .is_some_and(|bytes| bytes > BODY_BYTES_MAX)
+    {
         return None;
     }
-    axum::body::to_bytes(body, BODY_BYTES_MAX).await.ok()
+    axum::body::to_bytes(request.into_body(), BODY_BYTES_MAX).await.ok()
 }
 
 /// Runs one send through the model, and waits wherever the latency or a fault requires it.
-async fn run_in_model(shared: Arc<Shared>, head: Parts, body: Bytes) -> WireResponse {
-    let Some(id) = fresh_id() else {
+async fn run_in_model(shared: Arc<Shared>, head: RequestHead, body: Bytes) -> WireResponse {
+    let Ok(id) = fresh_id() else {
         let text = "The machine has no randomness to give.";
         return WireResponse::whole(Refusal::new(500, ErrorName::InternalServerError, text).reply());
     };
-    let call = send_call_of(&head, &body);
-    let arrival = shared.model().arrive(shared.now(), &call);
+    let arrival = shared.model().arrive(shared.now(), &head.call(&body));
     shared.simulate_latency(arrival.wait_ms).await;
     let (ticket, held) = match arrival.next {
         Next::Responded(outcome) => return outcome,
@@ -152,7 +186,7 @@ async fn run_in_model(shared: Arc<Shared>, head: Parts, body: Bytes) -> WireResp
     let mut outcome = shared.model().finish(shared.now(), ticket, &id);
     // Schedule events for every id that this send may have assigned. Unused ids, as after a repeated request, are
     // ignored.
-    let mails = if call.batch.is_some() { MAILS_MAX } else { 1 };
+    let mails = if head.batch.is_some() { MAILS_MAX } else { 1 };
     for index in 0..mails {
         shared.schedule_events(&id_at(&id, index));
     }
@@ -169,31 +203,38 @@ async fn run_in_model(shared: Arc<Shared>, head: Parts, body: Bytes) -> WireResp
 /// `GET /emails/{id}`. Faults apply only to sends, so reads have an extra delay of 0.
 async fn read(State(shared): SharedState, Path(id): Path<String>, headers: HeaderMap) -> Reply {
     shared.simulate_latency(0).await;
-    shared.model().get(shared.now(), &call_of(&headers), &id)
+    shared
+        .model()
+        .get(shared.now(), &RequestHead::new(&headers).call(b""), &id)
 }
 
 /// `GET /emails`: a page of the accepted mails.
 async fn list(State(shared): SharedState, Query(query): Query<PageQuery>, headers: HeaderMap) -> Reply {
     shared.simulate_latency(0).await;
-    shared.model().list(shared.now(), &call_of(&headers), &query)
+    shared
+        .model()
+        .list(shared.now(), &RequestHead::new(&headers).call(b""), &query)
 }
 
-async fn unknown_endpoint(State(shared): SharedState, head: Parts) -> Reply {
+async fn unknown_endpoint(State(shared): SharedState, request: Request) -> Reply {
     let refusal = Refusal::new(404, ErrorName::NotFound, "The requested endpoint does not exist");
-    refuse_request(&shared, &head, refusal)
+    refuse_request(&shared, &request, refusal)
 }
 
-async fn wrong_method(State(shared): SharedState, head: Parts) -> Reply {
+async fn wrong_method(State(shared): SharedState, request: Request) -> Reply {
     let text = "This endpoint does not support the specified HTTP method.";
-    refuse_request(&shared, &head, Refusal::new(405, ErrorName::MethodNotAllowed, text))
+    refuse_request(&shared, &request, Refusal::new(405, ErrorName::MethodNotAllowed, text))
 }
 
 /// Records and refuses a request. Authentication and the rate limit come first.
-fn refuse_request(shared: &Shared, head: &Parts, refusal: Refusal) -> Reply {
-    let call = call_of(&head.headers);
-    shared
-        .model()
-        .respond(shared.now(), &call, head.method.as_str(), head.uri.path(), Err(refusal))
+fn refuse_request(shared: &Shared, request: &Request, refusal: Refusal) -> Reply {
+    shared.model().respond(
+        shared.now(),
+        &RequestHead::new(request.headers()).call(b""),
+        request.method().as_str(),
+        request.uri().path(),
+        Err(refusal),
+    )
 }
 
 /// Closes the connection. The returned response only satisfies the handler's type, and is never sent.
@@ -236,10 +277,10 @@ fn stalled_response(shared: &Shared, reply: Reply) -> Response {
     response
 }
 
-/// A random UUID (RFC 9562, version 4), as Resend's message ids look. `None` if the machine has no randomness.
-pub(super) fn fresh_id() -> Option<String> {
+/// A random UUID (RFC 9562, version 4), as Resend's message ids look.
+pub(super) fn fresh_id() -> Result<String, getrandom::Error> {
     let mut bytes = [0_u8; 16];
-    getrandom::fill(&mut bytes).ok()?;
+    getrandom::fill(&mut bytes)?;
     // Overwrite the four version bits with 4, and the two variant bits with binary 10.
     bytes[6] = (bytes[6] & 0x0f) | 0x40;
     bytes[8] = (bytes[8] & 0x3f) | 0x80;
@@ -247,5 +288,5 @@ pub(super) fn fresh_id() -> Option<String> {
     for hyphen_index in [8, 13, 18, 23] {
         id.insert(hyphen_index, '-');
     }
-    Some(id)
+    Ok(id)
 }

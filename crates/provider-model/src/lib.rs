@@ -23,6 +23,7 @@ pub mod call;
 mod control;
 pub mod courier;
 pub mod cut;
+mod deliver;
 pub mod effect;
 mod event_loop;
 pub mod fault;

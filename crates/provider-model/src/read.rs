@@ -67,8 +67,12 @@ impl Model {
     }
 
     fn build_page(&self, query: &PageQuery) -> Result<Value, Refusal> {
-        let Ok(limit @ 1..=PAGE_MAX) = query.limit.as_deref().map_or(Ok(PAGE_DEFAULT), str::parse) else {
-            return Err(Refusal::field("The `limit` must be a number from 1 to 100."));
+        let limit = match &query.limit {
+            None => PAGE_DEFAULT,
+            Some(text) => match text.parse::<usize>() {
+                Ok(limit) if (1..=PAGE_MAX).contains(&limit) => limit,
+                _ => return Err(Refusal::field("The `limit` must be a number from 1 to 100.")),
+            },
         };
         let index_of = |id| self.ledger.index_of(id).ok_or_else(not_found);
         let sent = self.ledger.sent();

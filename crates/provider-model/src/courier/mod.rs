@@ -71,7 +71,7 @@ pub struct EventCounts {
 }
 
 /// A pending event. `mail` is the provider's message id.
-#[derive(Clone)]
+#[derive(Clone, Debug)]
 struct Event {
     mail: String,
     kind: &'static str,
@@ -81,8 +81,16 @@ struct Event {
     /// Built at the first attempt, and reused for every retry.
     body: Option<String>,
     failed_attempts: usize,
-    /// When the next attempt is due, or `None` while the event is *in flight*: being posted.
-    due_at: Option<Millis>,
+    state: State,
+}
+
+/// The delivery state of a pending event.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum State {
+    /// The next attempt is due at this time.
+    Due(Millis),
+    /// The event is being posted.
+    InFlight,
 }
 
 /// An event to post now.
@@ -99,7 +107,7 @@ pub struct DueEvent {
 }
 
 /// The pending events, by number. Numbers are never reused, so a late response from before a reset matches no event.
-#[derive(Default)]
+#[derive(Debug, Default)]
 pub(super) struct Courier {
     waiting: BTreeMap<u64, Event>,
     last_number: u64,
@@ -125,11 +133,11 @@ impl Courier {
         let is_in_flight = |mail: &str| {
             self.waiting
                 .values()
-                .any(|other| other.due_at.is_none() && other.mail == mail)
+                .any(|other| other.state == State::InFlight && other.mail == mail)
         };
         self.waiting
             .iter()
-            .filter(|(_, event)| event.due_at.is_some_and(|at| at <= now))
+            .filter(|(_, event)| matches!(event.state, State::Due(at) if at <= now))
             .find(|(_, event)| !is_in_flight(&event.mail))
             .map(|(number, _)| *number)
     }
@@ -170,7 +178,7 @@ impl Model {
         let Some(events) = self.ledger.find(mail).map(events_of) else {
             return;
         };
-        let due_at = Some(Millis::new(now.get().saturating_add(FIRST_WAIT_MS)));
+        let due = Millis::new(now.get().saturating_add(FIRST_WAIT_MS));
         for (kind, recipient) in events {
             self.courier.last_number += 1;
             let number = self.courier.last_number;
@@ -183,7 +191,7 @@ impl Model {
                         svix_id,
                         body: None,
                         failed_attempts: 0,
-                        due_at,
+                        state: State::Due(due),
                     };
                     self.courier.waiting.insert(number, event);
                 }
@@ -214,7 +222,7 @@ impl Model {
                 continue;
             };
             event.body = Some(body.clone());
-            event.due_at = None;
+            event.state = State::InFlight;
             return Some(DueEvent {
                 number,
                 svix_id: event.svix_id.clone(),
@@ -238,7 +246,7 @@ impl Model {
         match RETRY_WAITS_MS.get(event.failed_attempts) {
             Some(wait_ms) => {
                 event.failed_attempts += 1;
-                event.due_at = Some(Millis::new(now.get().saturating_add(*wait_ms)));
+                event.state = State::Due(Millis::new(now.get().saturating_add(*wait_ms)));
             }
             None => self.courier.give_up(number),
         }
@@ -246,7 +254,11 @@ impl Model {
 
     /// The time at which the next waiting event is due.
     pub fn next_event_at(&self) -> Option<Millis> {
-        self.courier.waiting.values().filter_map(|event| event.due_at).min()
+        let due = self.courier.waiting.values().filter_map(|event| match event.state {
+            State::Due(at) => Some(at),
+            State::InFlight => None,
+        });
+        due.min()
     }
 
     /// The counters of the automatic events.

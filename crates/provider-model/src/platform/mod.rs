@@ -8,7 +8,6 @@ use std::time::Duration;
 const WEBHOOK_MS_MAX: u32 = 15_000;
 
 /// A signed provider event that is ready to be posted.
-#[derive(Clone)]
 pub(super) struct SignedEvent {
     pub(super) url: String,
     pub(super) svix_id: String,

@@ -136,25 +136,33 @@ impl Model {
     }
 }
 
-/// The data of every event about a mail. The tags, sent as an array, come back as an object. Absent fields are null
-/// here, and the caller removes them.
+/// The data of every event about a mail. The tags, sent as an array, come back as an object.
 fn data(sent: &Sent) -> Value {
     let mail = &sent.mail;
-    let tags = Map::from_iter(mail.tags.iter().map(|tag| (tag.name.clone(), json!(tag.value))));
-    let headers = Vec::from_iter(
-        mail.headers
-            .iter()
-            .map(|(name, value)| json!({ "name": name, "value": value })),
-    );
-    json!({
+    let mut data = json!({
         "email_id": sent.id,
         "created_at": sent.accepted_at.to_string(),
         "from": mail.from,
         "to": mail.to,
         "subject": mail.subject,
-        "tags": (!tags.is_empty()).then_some(tags),
-        "headers": (!headers.is_empty()).then_some(headers),
-    })
+    });
+    if !mail.tags.is_empty() {
+        let tags: Map<String, Value> = mail
+            .tags
+            .iter()
+            .map(|tag| (tag.name.clone(), json!(tag.value)))
+            .collect();
+        merge(&mut data, json!({ "tags": tags }));
+    }
+    if !mail.headers.is_empty() {
+        let headers: Vec<Value> = mail
+            .headers
+            .iter()
+            .map(|(name, value)| json!({ "name": name, "value": value }))
+            .collect();
+        merge(&mut data, json!({ "headers": headers }));
+    }
+    data
 }
 
 /// The extra field that this event type has, with a typical value.
