@@ -30,8 +30,8 @@ async function uploadedPlacement(context, text, environment) {
     account.stop();
     rmSync(home, { recursive: true, force: true });
   });
-  // Copy the deployment code out of the checkout. Only then does it treat the current folder as the project.
-  for (const part of ['deploy', 'lib']) cpSync(join(root, 'npm', part), join(home, 'npm', part), { recursive: true });
+  // Copy the command's code out of the checkout. Only then does it treat the current folder as the project.
+  cpSync(join(root, 'npm'), join(home, 'npm'), { recursive: true, filter: (path) => path !== programDir });
   symlinkSync(join(root, 'node_modules'), join(home, 'node_modules'));
   cpSync(programDir, join(home, 'dist', 'wasm'), { recursive: true });
   mkdirSync(join(home, '.sealpost'));
