@@ -11,9 +11,14 @@ const RULES_AGAINST_DISABLING = [
 ];
 
 /**
- * ESLint warns about an `eslint-disable` that suppresses nothing. This header avoids that warning: it names the rules
- * above, ESLint reports those that are not installed, and the `eslint-disable` suppresses that report. oxlint obeys
- * `eslint-disable` too.
+ * The line `eslint …: off` has two jobs:
+ *
+ * 1. It turns off the rules above, which would otherwise report the blanket `eslint-disable`.
+ * 2. It causes an error on purpose. ESLint warns about an `eslint-disable` that suppresses nothing, as in a file that
+ *    breaks no rule. But it also reports each rule in that line whose plugin the app does not load. The
+ *    `eslint-disable` suppresses that error, and so counts as used.
+ *
+ * oxlint obeys `eslint-disable` too.
  */
 const HEADER = `// Written by \`sealpost build\`. Do not edit it by hand.
 /* oxlint-disable unicorn/no-abusive-eslint-disable */

@@ -105,6 +105,8 @@ impl RecipientResults {
     fn unattributed_delivery(&self) -> Option<EventKind> {
         let overall = self.delivery?;
         let mut individual = self.hashes.iter().filter_map(|hash| self.delivery_to(hash));
+        // If an SMTP server refused Ada's address and took Bob's, the row says `bounced` and Ada is in `left_out`.
+        // `left_out_has_all_bounces` says that the bounce can concern nobody else, even if no event names Ada.
         let is_attributed =
             self.left_out_has_all_bounces == Some(true) || individual.any(|kind| kind.rank() == overall.rank());
         if is_attributed { None } else { Some(overall) }
@@ -162,7 +164,9 @@ impl RecipientResults {
                 .iter()
                 .any(|other| other.hash == event.hash && other.event_type == kind.as_str())
         };
-        // The row's result ignores disproved bounces too. If it is no failure, this bounce must be one of them.
+        // The row's result is the worst failure among all recipients, not counting disproved bounces. So if the row
+        // says `delivered`, for example, `provider_events/delivery.sql` has not counted this bounce, and neither may
+        // the recipient's result. The proof can be an event that names nobody, which the checks below do not see.
         let failed_for_nobody = self.delivery.is_some_and(|worst| !worst.is_failure());
         failed_for_nobody
             || recipient_has(EventKind::Opened)

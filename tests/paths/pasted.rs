@@ -157,18 +157,18 @@ async fn a_subject_that_has_an_address_finds_its_mail() {
 #[tokio::test]
 async fn a_right_and_a_wrong_guess_at_hidden_text_get_the_same_response() {
     let mut world = TestWorld::new().await;
-    // An operator must not be able to confirm a guess at the one-time code 481516, which four mails contain. The first
-    // two are recorded before notices become `sensitive` (hidden from operators), so their stored search texts have the
-    // code from the subject. The first also has it in its idempotency key.
+    // An operator must not be able to confirm a guess at the one-time code 481516, which four mails contain.
+    // `code_in_key` and `code_in_old_text` are recorded before notices become `sensitive` (hidden from operators), so
+    // their stored search texts have the code from the subject. `code_in_key` also has it in its idempotency key.
     let code_in_key = record(&world, "otp-481516", "ada@example.com", "Code 481516").await;
     let code_in_old_text = record(&world, "old", "ada@example.com", "Code 481516").await;
     let original_policy = std::mem::replace(
         &mut world.config.policy,
         policy_with(|family| family.sensitive = family.name == "notice"),
     );
-    // The third is sensitive from the start, so its subject must never get into its search text.
+    // This notice is sensitive from the start, so its subject must stay out of its search text.
     record(&world, "new", "ada@example.com", "Code 481516").await;
-    // The fourth is not sensitive. It has the code in a secret link, which its idempotency key repeats.
+    // `code_in_link` is not sensitive. It has the code in a secret link, which its idempotency key repeats.
     let mut with_secret = crate::message::mail_with_secret_link();
     with_secret["secret"]["cancelUrl"] = json!("https://example.com/481516");
     with_secret["idempotencyKey"] = json!("a https://example.com/481516");
@@ -185,10 +185,10 @@ async fn a_right_and_a_wrong_guess_at_hidden_text_get_the_same_response() {
             // These would match an outdated search text: a part of the code, and all of it with the recipient.
             "48",
             "ada 481516",
-            // These would match the first mail's key: as typed, and once the `#` is stripped.
+            // These would match the key of `code_in_key`: as typed, and once the `#` is stripped.
             "otp-481516",
             "#otp-481516",
-            // This is the fourth mail's key with a zero-width space in it. No key may find a mail that has a secret.
+            // This is the key of `code_in_link` with a zero-width space. No key may find a mail that has a secret.
             "a https://example.com/48\u{200b}1516",
         ] {
             let mut responses = Vec::new();
@@ -202,14 +202,17 @@ async fn a_right_and_a_wrong_guess_at_hidden_text_get_the_same_response() {
             assert_eq!(responses[0], responses[1], "{path} {guess}");
         }
     }
+    // The recipient still finds all four mails, so the responses were not equal merely because nothing can be found.
     assert_eq!(found_ids(&world, "ada").await.len(), 4);
+    // Searching has also replaced the outdated search texts, so none of the stored ones has the code any more.
     assert!(
         world
             .sql("SELECT 1 FROM outbox WHERE instr(search_text, '48')", vec![])
             .await
             .is_empty()
     );
-    // Once notices are not sensitive any more, all three are found by the code.
+    // The code was hidden, not lost: once notices are not sensitive any more, it finds the three that have it in their
+    // subject. It still does not find `code_in_link`, whose link stays secret.
     world.config.policy = original_policy;
     assert_eq!(found_ids(&world, "code 481516").await.len(), 3);
 }

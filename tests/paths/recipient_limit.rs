@@ -285,11 +285,14 @@ async fn a_rescheduled_mail_counts_at_its_new_time_unless_the_limit_refuses_the_
 #[tokio::test]
 async fn a_correction_replaces_the_waiting_mail_only_if_it_is_within_the_limit() {
     let world = TestWorld::with(config_with_hourly_limit(1)).await;
-    // The arguments are a renewal notice's revision and its day. Revision 2 would fall on the other subscription's day.
+    // `notice(revision, day)` is a renewal notice to Ada for a charge on that day of January, which decides when it is
+    // sent. A correction is a higher revision of it. Ada has two subscriptions, charged on the 6th and on the 10th.
     let mut other = notice(0, 10);
     other["subscriptionId"] = "another".into();
     submit_notices(&world, &[notice(0, 6), other]).await;
+    // Revision 1 keeps the 6th. It is within the limit of one mail an hour, because it replaces revision 0.
     assert_eq!(submit_notices(&world, &[notice(1, 6)]).await["status"], "pending");
+    // Revision 2 moves to the 10th, so it would go out in the same hour as the other subscription's notice.
     assert_eq!(
         submit_notices(&world, &[notice(2, 10)]).await["cause"],
         "recipient_limit"
@@ -301,6 +304,9 @@ async fn a_correction_replaces_the_waiting_mail_only_if_it_is_within_the_limit()
 
 #[tokio::test]
 async fn a_replay_is_limited_as_its_dry_run_says() {
+    // In a replay, an app submits a backlog of mails, for example after its own queue has failed, and Sealpost records
+    // those that it does not have yet. The dry run must predict that three of these five exceed the limit, and must
+    // store nothing.
     let world = TestWorld::with(config_with_hourly_limit(2)).await;
     let mut body = json!({ "batch": "b", "intents": to_ada(0..5), "dryRun": true });
     let before = world.dump_database().await;

@@ -159,6 +159,8 @@ fn link_existing_mails(id: &str, intents: &[NewIntent], other_route_keys: &[Vec<
             "other_route_keys": other_keys,
         })
     });
+    // `owners(intents)` lists the names and token ids of the calling app and of all other apps, and is empty for a form
+    // from a web page. If the submission has been erased, the SQL needs it to avoid linking to another app's mail.
     query!(
         "flows/link_form_keys",
         id,

@@ -110,9 +110,10 @@ fn reason_to_stop(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> Opti
     // since. In the second case that happens only once the mail is due.
     let needs_a_request = mail.request_sha256.is_none() || (is_due && !settings.keeps_request_of(mail));
 
-    // Stopping one mail of a batch that may have been accepted leaves all its mails `unknown`, because the batch can
-    // only be retried unchanged. A cancellation or suppression is not worth that, and comes too late, except for bulk
-    // mail. The other reasons below still apply: a mail must not go out after its deadline, for example.
+    // A cancellation or suppression does not stop a mail whose batch the provider may have accepted. The batch can only
+    // be retried unchanged, so stopping one mail would leave all the others `unknown`, and perhaps unsent. Bulk mail is
+    // stopped even at that price, because honouring an unsubscribe matters more there than delivering the rest.
+    // The other reasons below apply to every mail: none may go out after its deadline, for example.
     let can_cancel_or_suppress = !mail.must_be_repeated_for_others();
     // An operator's resend is a separate mail, and `copied_recipients` counts the recipients of this mail who got one.
     // The list `recipients` is empty for a mail to one person, so any resend of such a mail is a resend to all.
@@ -156,7 +157,8 @@ fn reason_to_stop(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> Opti
 /// idempotency key has expired, or its provider is paused while another one is not.
 fn needs_second_copy(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> bool {
     let settings = &conditions.settings;
-    // A partial pause blocks only bulk mail and refused mails, so it does not count as an outage.
+    // A partial pause does not count as an outage, because a few bad addresses may have caused it. It holds back only
+    // bulk mail and the retries of non-urgent mails that this provider has refused before. All other mails still go.
     let is_paused = |provider: &str| {
         conditions
             .pause(&pause_scope(provider))

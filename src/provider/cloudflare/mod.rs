@@ -191,8 +191,9 @@ impl Provider for Cloudflare {
             .filter(|(name, _)| !name.eq_ignore_ascii_case(MESSAGE_ID));
         let has_app_message_id = sent_headers.clone().count() < headers.len();
         let mut headers: BTreeMap<&str, String> = sent_headers.map(|(name, value)| (*name, value.to_string())).gather();
-        // Our own header takes the place of the `Message-ID` that the mail would have had: the app's, or Sealpost's
-        // (`message_id`), which every other mail has unless the setting `MESSAGE_ID_HEADER` is off.
+        // A person who inspects the mail cannot identify it by the service's `Message-ID`, so `ID_HEADER` gives its id.
+        // The header is added whenever a `Message-ID` is dropped, be it the app's or Sealpost's (`message_id`). A mail
+        // thus lacks it only if the app gave no `Message-ID` and the setting `MESSAGE_ID_HEADER` is off.
         if message_id.is_some() || has_app_message_id {
             headers.insert(ID_HEADER, format!("{outbox_id}.{environment}"));
         }

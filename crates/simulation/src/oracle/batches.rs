@@ -1,12 +1,16 @@
-//! The part of the simulation's oracle (its checker of invariants) that tracks batches: provider calls that carry
-//! several mails under one idempotency key.
+//! Checks that a mail changes its idempotency key only when that is safe. This is part of the simulation's oracle, its
+//! checker of invariants. Here a *row* is a mail in `outbox`, and a *fact* is the business event that caused it.
 //!
-//! A row is a mail in `outbox`, and a fact is the business event that caused it.
+//! A provider recognises a retry by its key. A mail that is sent alone has its own key, and a *batch*, which is one
+//! call with several mails, has one key for all. So a mail's key changes when it joins or leaves a batch. It also
+//! changes when the mail's stored request is *discarded* to build a new one.
 //!
-//! A mail's key changes when it joins or leaves a batch, or when its stored request is *discarded* to build a new one.
-//! Invariant `SameBytesOnRetry` allows that only if the provider certainly accepted nothing under the old key, because
-//! the mail could otherwise go out twice. The exception is an *abandoned* key: the option `at_least_once` accepts that
-//! risk, and gives up a call with an unknown outcome in order to try another provider.
+//! Suppose that a batch is accepted but the response is lost, and one of its mails is then sent alone. The provider
+//! sees a new key, and the mail goes out twice. The invariant `SameBytesOnRetry` therefore allows a new key only if the
+//! provider certainly accepted nothing under the old one.
+//!
+//! The exception is a mail with the option `at_least_once`, which prefers a duplicate to a loss. It may give up a call
+//! whose outcome is unknown, for example to try another provider. That call's key is then *abandoned*.
 
 use super::{Oracle, State};
 use crate::invariant::Invariant;

@@ -9,8 +9,12 @@ SELECT
   min(m.window_anchor_at) AS first_call_at,
   -- Whether an acceptance is possible. The status 'unknown' means that the mail may or may not have gone out.
   max(m.status IN ('sent', 'unknown')) AS may_be_accepted,
-  -- Whether there is also evidence of an acceptance, in the state of `m` or in a response. Without evidence, a retry
-  -- that is refused as malformed proves that the earlier calls, which had the same bytes, were refused too.
+  -- Whether there is evidence of an acceptance. It counts as evidence if a mail is 'sent' or 'unknown', or if the
+  -- provider responded to an attempt with an acceptance, with "this idempotency key is already in use", or with a 2xx
+  -- status and an unclear body. A timeout is no evidence.
+  --
+  -- This matters when a retry is refused as malformed. The earlier calls had the same bytes, so without such evidence
+  -- the Worker concludes that they were refused too, and that the request sent no mail.
   max({shows_acceptance}) AS shows_acceptance,
   -- Whether a mail has ended in a state other than 'sent', for example because its recipient unsubscribed. Repeating
   -- the request could send that mail after all. `relay_at` is NULL once a mail has ended.

@@ -1,9 +1,12 @@
--- Indexes each newly stored mail (`inserted`) that has or will inherit a secret, which is a one-time code or link. If
--- the app later sends a correction under the same key, such as `signup-7`, reuse_secrets.sql uses this index to repeat
--- the secret.
+-- Indexes each newly stored mail (`inserted`) that has or will inherit a secret, which is a one-time code or link.
 --
--- Each item of the JSON list :intents is one `requested` mail. Its `secret_lookup_keys` are hashes of its key that
--- are the same for the original and all corrections. `letter_secrets` maps those hashes to mails.
+-- The index serves corrections. A correction is a mail with the same key, such as `signup-7`, and a higher `revision`.
+-- Its recipient may already have the original, and should not get two different codes. So reuse_secrets.sql finds the
+-- original in this index, and copies its secret into the correction.
+--
+-- Each item of the JSON list :intents is one `requested` mail. Its `secret_lookup_keys` are hashes of its key without
+-- the revision, so they are the same for the original and all corrections. Each row of `letter_secrets` maps one such
+-- hash, in the column `fact`, to a mail.
 INSERT INTO letter_secrets (fact, outbox_id)
 SELECT key_hash.value, inserted.id
 FROM json_each(:intents) requested

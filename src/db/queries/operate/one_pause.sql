@@ -1,7 +1,11 @@
 -- Reads the pause of :scope after an operator has set or lifted it, in the columns of list_pauses.sql. A scope is a
 -- family (kind of mail), a provider, or '*' for all mail. `strikes` counts consecutive failures.
 SELECT
-  -- `probing` means that a test call is running. `behind` would mark a pause that waits to take over from another.
+  -- `probing` means that a probe has begun and has no result yet. A probe is a call, with a real mail or as a health
+  -- check, that tests whether the provider works again, so that the pause can end.
+  --
+  -- `behind` marks an operator's shorter pause that waits in `pauses_behind` until a longer one of its scope is lifted.
+  -- It is always 0 here, because this statement reads only `pauses`, which holds the longer one.
   scope, reason, until, strikes, set_by, probe_token IS NOT NULL AS probing, created_at, 0 AS behind,
   -- The mail whose failure began an automatic pause.
   iif(set_by = 'system', outbox_id, NULL) AS caused_by
