@@ -25,7 +25,7 @@ pub(crate) async fn check_sender<W: World>(
     token: Option<String>,
 ) -> Result<(), Response> {
     if let Some(visitor) = visitor
-        && !world.gate().has_room(&rate_limit_key(visitor)).await
+        && !world.gate().is_within_rate_limit(&rate_limit_key(visitor)).await
     {
         let refusal = Response::problem(RefusalCode::TooManyForms, "Wait a minute, then send the form again.");
         return Err(refusal.with_header("retry-after", RETRY_AFTER_SECONDS));

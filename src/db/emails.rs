@@ -12,7 +12,7 @@ use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Guard};
 
 /// Names the statement that aborts a rescheduling if the recipient would be over `max_per_recipient` at the new time.
-pub const WITHIN_RECIPIENT_LIMIT: Guard = Guard("has_room");
+pub const WITHIN_RECIPIENT_LIMIT: Guard = Guard("within_recipient_limit");
 
 /// A mail with its content. It has no `Debug`, because it is personal data.
 #[derive_with(row)]

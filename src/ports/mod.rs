@@ -193,7 +193,7 @@ impl AlarmSink for NoAlarmSink {
 /// Protects public forms: a rate limit for each visitor, and a check that the visitor is a person.
 pub trait Gate {
     /// Whether this visitor may send another form now. Without a rate limiter, everybody may.
-    async fn has_room(&self, visitor: &str) -> bool;
+    async fn is_within_rate_limit(&self, visitor: &str) -> bool;
 
     /// Verifies a Turnstile (captcha) token; `None` if the service could not be reached.
     async fn is_person(&self, proof: Proof<'_>) -> Option<bool>;

@@ -72,7 +72,7 @@ pub(super) fn bad_request(reason: impl Display) -> Reply {
 }
 
 pub(super) fn json_response(value: &impl Serialize) -> ControlResult {
-    let body = serde_json::to_string(value).map_err(|_| error_response(500, "the answer could not be written"))?;
+    let body = serde_json::to_string(value).map_err(|_| error_response(500, "the response could not be written"))?;
     Ok(Reply::json(200, body))
 }
 

@@ -21,7 +21,7 @@ const CHECKS: &[Check] = &[
         super::planted::check_pieces,
     ),
     ("finds::a_file_is_read_as_it_was_written", super::finds::check_text),
-    ("finds::a_find_fails_until_it_is_mended", super::finds::check_replay),
+    ("finds::a_find_fails_until_it_is_fixed", super::finds::check_replay),
     ("command::the_words_are_understood", super::command::check_arguments),
 ];
 

@@ -6,7 +6,7 @@ use sealpost::ports::{Gate, Proof};
 pub struct TestGate;
 
 impl Gate for TestGate {
-    async fn has_room(&self, _visitor: &str) -> bool {
+    async fn is_within_rate_limit(&self, _visitor: &str) -> bool {
         true
     }
 

@@ -21,7 +21,7 @@ pub(super) struct EdgeGate(pub(super) Env);
 impl Gate for EdgeGate {
     /// Whether this IP address is within its rate limit. If the limiter fails, the form is let through, since the limit
     /// only guards against floods.
-    async fn has_room(&self, visitor: &str) -> bool {
+    async fn is_within_rate_limit(&self, visitor: &str) -> bool {
         let Ok(limiter) = self.0.rate_limiter(LIMITER) else {
             return true;
         };

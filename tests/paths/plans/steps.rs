@@ -1,7 +1,7 @@
 //! The *tour* exercises the Worker until it has sent every SQL statement but the backup's, so that tests can check the
 //! query plans and the JSON members that are read. For a new statement, add a step that makes it run.
 //!
-//! Most steps assert nothing. They act on `world`, the Worker with its fake surroundings, and `collect_statements`
+//! Most steps assert nothing. They act on `world`, the Worker with its fake services, and `collect_statements`
 //! notes what has been sent since its last call.
 //!
 //! To *record* a mail is to submit it, and to *deliver* it is to hand its queue message to the Worker, which then tries

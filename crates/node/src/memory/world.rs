@@ -104,7 +104,7 @@ impl Log for Host {
 
 /// Lets every form submission pass the rate limit and the bot check.
 impl Gate for Host {
-    async fn has_room(&self, _visitor: &str) -> bool {
+    async fn is_within_rate_limit(&self, _visitor: &str) -> bool {
         true
     }
 

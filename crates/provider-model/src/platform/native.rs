@@ -33,5 +33,5 @@ pub(crate) async fn post(provider_event: SignedEvent) -> Result<u16, String> {
             .map(|response| response.status().as_u16())
     });
     let posted = posted.await.map_err(|error| error.to_string())?;
-    posted.map_err(|error| format!("the receiver did not answer: {error}"))
+    posted.map_err(|error| format!("the receiver did not respond: {error}"))
 }

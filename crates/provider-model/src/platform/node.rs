@@ -61,5 +61,5 @@ pub(crate) async fn post(event: SignedEvent) -> Result<u16, String> {
     status
         .await
         .flatten()
-        .ok_or_else(|| "the receiver did not answer".to_owned())
+        .ok_or_else(|| "the receiver did not respond".to_owned())
 }

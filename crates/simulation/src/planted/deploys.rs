@@ -28,8 +28,8 @@ pub static ALL: [Planted; 11] = [
         &[
             // Exempts `/emails` from the guard that a known key must come with the same content.
             (
-                "SELECT 'meaning' FROM json_each(:intents) requested CROSS JOIN outbox existing ON ",
-                "SELECT 'meaning' FROM json_each(:intents) requested CROSS JOIN outbox existing ON \
+                "SELECT 'fingerprint' FROM json_each(:intents) requested CROSS JOIN outbox existing ON ",
+                "SELECT 'fingerprint' FROM json_each(:intents) requested CROSS JOIN outbox existing ON \
                  NOT existing.via_emails AND ",
             ),
             // Removes the guard that a batch is entirely known or entirely new.

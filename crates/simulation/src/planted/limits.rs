@@ -22,7 +22,7 @@ const COUNT_COUNTED_MAILS_AGAIN: Rewrite = ("IS NULL GROUP BY quota.key", "IS NU
 
 const NO_APP_HAS_TOKEN: Rewrite = ("THEN has_token", "THEN false");
 
-const FIND_NO_LIFT: Rewrite = ("lift.subject = watched.value AND lift.action = 'pause_lifted'", "false");
+const FIND_NO_LIFT: Rewrite = ("lift.subject = listed.value AND lift.action = 'pause_lifted'", "false");
 
 pub static MAX_PER_RECIPIENT: [Planted; 6] = [
     // `mails` is the number of mails that `max_per_recipient` allows in one window.

@@ -8,7 +8,7 @@
 -- - Any row inserted into `guards` violates a constraint, which aborts the transaction. The inserted word is only a
 --   label.
 INSERT INTO guards (broken)
-SELECT 'meaning'
+SELECT 'fingerprint'
 FROM json_each(:intents) requested
 CROSS JOIN outbox existing ON existing.id = {mail_by_key}
 WHERE {fingerprint_differs}

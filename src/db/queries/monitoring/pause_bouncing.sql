@@ -12,23 +12,23 @@
 WITH affected_families (family, lifted_at) AS MATERIALIZED (
   -- Step 1: the families to check, each with the time when an operator last lifted such a pause, or 0.
   SELECT
-    watched.value,
+    listed.value,
     coalesce(
       (
         SELECT lift.at
         FROM operator_log lift
         -- {rate_reasons} lists the reasons of pauses for too many bounces or complaints.
-        WHERE lift.subject = watched.value AND lift.action = 'pause_lifted' AND lift.was IN {rate_reasons}
+        WHERE lift.subject = listed.value AND lift.action = 'pause_lifted' AND lift.was IN {rate_reasons}
         ORDER BY lift.seq DESC
         LIMIT 1
       ),
       0
     )
-  FROM json_each(:families) watched
+  FROM json_each(:families) listed
   -- The family is not paused for its rates already. A lifted pause has a `strikes` of 0.
-  WHERE watched.value NOT IN (SELECT scope FROM pauses WHERE reason IN {rate_reasons} AND strikes > 0)
+  WHERE listed.value NOT IN (SELECT scope FROM pauses WHERE reason IN {rate_reasons} AND strikes > 0)
     -- A provider has reported a bounce or complaint for it since the last run. `receipts` holds those reports.
-    AND watched.value IN (
+    AND listed.value IN (
       SELECT o.family
       FROM receipts report INDEXED BY receipts_old
       CROSS JOIN outbox o ON o.id = report.outbox_id

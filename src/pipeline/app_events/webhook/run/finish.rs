@@ -36,7 +36,7 @@ impl<W: World> Run<'_, W> {
     pub(super) async fn finish(mut self, start_next: impl AsyncFnOnce(RunState)) {
         let (world, token) = (self.world, Rc::clone(&self.lease_token));
         let has_unposted_events = self.endpoint_states.iter().any(EndpointState::has_unposted_events);
-        let mut next = self.make_room_for_successor();
+        let mut next = self.free_connections_for_successor();
         let may_have_more = has_unposted_events || !next.skipped_endpoints.is_empty();
         let needs_successor = may_have_more && !self.has_database_failed && next.runs_before <= RUNS_MAX;
 
@@ -77,7 +77,7 @@ impl<W: World> Run<'_, W> {
     /// - If this run has no open posts, it passes on the restrictions that it got from earlier runs.
     /// - Otherwise it adds its own: the posts that it keeps count as busy connections, and the successor skips every
     ///   endpoint that had an open post or is known to hang.
-    fn make_room_for_successor(&mut self) -> RunState {
+    fn free_connections_for_successor(&mut self) -> RunState {
         let now = self.world.now();
         let mut next = self.earlier_runs.clone();
         next.runs_before = next.runs_before.saturating_add(1);
