@@ -248,34 +248,21 @@ async fn import(world: &TestWorld, id: &str, names: &[&str], undo: bool) {
 }
 
 #[tokio::test]
-async fn a_restore_does_not_bring_back_an_import_that_was_taken_back() {
+async fn a_newer_backup_brings_its_suppressions_although_an_older_import_was_taken_back() {
+    let lost_world = with_urgent_notices().await;
+    import(&lost_world, "wrong-list", &["ada"], false).await;
+    let older_backup = snapshot(&lost_world).await;
+    import(&lost_world, "right-list", &["ada"], false).await;
+    let newer_backup = snapshot(&lost_world).await;
+
     let world = with_urgent_notices().await;
-    let until = world.clock.now().plus(MINUTE).to_string();
-    let briefly = json!({ "address": "briefly@example.com", "reason": "manual", "until": until });
-    ok(operator_post(&world, "/v1/suppressions", &briefly).await);
-    let people = ["alone", "briefly", "on-both"];
-    import(&world, "wrong-list", &people, false).await;
-    import(&world, "right-list", &["on-both"], false).await;
-    let backup = snapshot(&world).await;
-    world.clock.advance(DAY);
-    import(&world, "wrong-list", &people, true).await;
-    // A database that never had the import cannot know that it was taken back.
-    let new_world = with_urgent_notices().await;
-    for (world, statuses) in [
-        (&world, ["sent", "sent", "suppressed"]),
-        (&new_world, ["suppressed"; 3]),
-    ] {
-        // The second restore finds the history that the first one has loaded.
-        restore(world, &backup).await;
-        restore(world, &backup).await;
-        for (name, status) in people.into_iter().zip(statuses) {
-            assert_eq!(
-                send_and_get_status(world, intent_for("notice", name)).await,
-                status,
-                "{name}"
-            );
-        }
-    }
+    restore(&world, &older_backup).await;
+    import(&world, "wrong-list", &["ada"], true).await;
+    restore(&world, &newer_backup).await;
+    assert_eq!(
+        send_and_get_status(&world, intent_for("notice", "ada")).await,
+        "suppressed"
+    );
 }
 
 #[tokio::test]

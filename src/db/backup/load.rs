@@ -40,10 +40,6 @@ const ROWS_MAX: u32 = 2_000;
 const BODIES_MAX: u32 = 200;
 /// `serve_from` sets the lowest Worker version that may write. `OPEN` admits every version, and `CLOSED` none.
 const OPEN: i64 = 1;
-/// Counts the suppressions that were deleted because their import was taken back. A restore skips them, so they are not
-/// missing.
-const TAKEN_BACK_COUNT: &str = "(SELECT count(*) FROM suppression_history h WHERE change = 'lifted' AND NOT EXISTS \
-    (SELECT 1 FROM suppressions s WHERE s.recipient_hash = h.recipient_hash AND s.family = h.family))";
 
 fn table_names() -> Value {
     json(&Vec::from_iter(TABLES.iter().map(|table| table.name)))
@@ -136,45 +132,39 @@ pub async fn insert(
 
 /// Builds the SQL that inserts a row for each item of the JSON list in `items_parameter`.
 fn insert_sql(table: &Table, columns: &[String], body_index: Option<usize>, items_parameter: &str) -> String {
-    let values = columns.iter().enumerate().map(|(index, column)| {
+    let values = (0..columns.len()).map(|index| {
         if body_index == Some(index) {
-            format!("coalesce(value ->> 'text', :long_text) AS {column}")
+            "coalesce(value ->> 'text', :long_text)".to_owned()
         } else {
-            format!("value ->> '$.row[{index}]' AS {column}")
+            format!("value ->> '$.row[{index}]'")
         }
     });
-    let (name, names) = (table.name, columns.join(", "));
-    let ending = if name == "suppressions" {
-        merge_suppressions(columns)
-    } else {
-        // SQLite needs `WHERE true` to parse `ON CONFLICT` after a `SELECT`.
-        "WHERE true ON CONFLICT DO NOTHING".to_owned()
-    };
+    // SQLite needs `WHERE true` to parse `ON CONFLICT` after a `SELECT`.
     format!(
         "WITH item AS MATERIALIZED (SELECT value FROM json_each(:{items_parameter})) \
-         INSERT INTO {name} ({names}) SELECT * FROM (SELECT {} FROM item) AS saved {ending}",
-        Vec::from_iter(values).join(", ")
+         INSERT INTO {} ({}) SELECT {} FROM item WHERE true ON CONFLICT DO {}",
+        table.name,
+        columns.join(", "),
+        Vec::from_iter(values).join(", "),
+        on_conflict(table, columns)
     )
 }
 
-/// The end of the statement that inserts the backup's suppressions. A restore keeps the present ones, so it merges:
+/// The SQL action for a row of the backup (`excluded`) whose key is already stored.
 ///
-/// 1. If this database's history shows that it had the `saved` suppression and changed it since, that one is outdated,
-///    and is skipped. There may be no row to compare it with, because taking an import back deletes its rows.
-/// 2. Otherwise both sides may have one for a person. If neither is lifted, a permanent one (without `until`) beats a
-///    temporary one. In all other cases the later change wins, which may be the backup's (`excluded`).
-fn merge_suppressions(columns: &[String]) -> String {
-    let was_changed_since = "EXISTS (SELECT 1 FROM suppression_history same \
-        JOIN suppression_history later USING (recipient_hash, family) \
-        WHERE same.recipient_hash = saved.recipient_hash AND same.family = saved.family AND later.seq > same.seq \
-          AND same.at = coalesce(saved.lifted_at, saved.created_at) AND same.until IS saved.until)";
+/// A restore keeps the present suppressions, so both sides may have one for a person. If neither is lifted, a permanent
+/// one (without `until`) beats a temporary one. Otherwise the later change wins, which may be the backup's.
+fn on_conflict(table: &Table, columns: &[String]) -> String {
+    if table.name != "suppressions" {
+        return "NOTHING".to_owned();
+    }
     // `news_at` is the time of the latest provider event.
-    let [backup_changed_at, stored_changed_at] = ["excluded", "suppressions"]
+    let [backup_changed_at, stored_changed_at] = ["excluded", table.name]
         .map(|row| format!("max({row}.created_at, coalesce({row}.lifted_at, 0), coalesce({row}.news_at, 0))"));
     let neither_is_lifted = "coalesce(excluded.lifted_at, suppressions.lifted_at) IS NULL";
     let only_one_is_permanent = "(excluded.until IS NULL) <> (suppressions.until IS NULL)";
     format!(
-        "WHERE NOT {was_changed_since} ON CONFLICT DO UPDATE SET ({}) = (excluded.{}) WHERE CASE \
+        "UPDATE SET ({}) = (excluded.{}) WHERE CASE \
            WHEN {neither_is_lifted} AND {only_one_is_permanent} THEN excluded.until IS NULL \
            ELSE {backup_changed_at} > {stored_changed_at} END",
         columns.join(", "),
@@ -203,9 +193,7 @@ pub async fn complete(
         // Any insert into `guards` aborts the transaction. A table that keeps its own rows through a restore may have
         // more than the backup. A missing count becomes one that no table can reach.
         let differs = if table.outlasts_restore() { "<" } else { "<>" };
-        let skipped = if *name == "suppressions" { TAKEN_BACK_COUNT } else { "0" };
-        let rows = format!("(SELECT count(*) FROM {name}) + {skipped}");
-        let sql = format!("INSERT INTO guards (broken) SELECT 'rows' WHERE {rows} {differs} ?");
+        let sql = format!("INSERT INTO guards (broken) SELECT 'rows' WHERE (SELECT count(*) FROM {name}) {differs} ?");
         let count = counts.get(name).and_then(Json::as_i64).unwrap_or(i64::MAX);
         transaction.guard(INCOMPLETE, Statement::new(sql, vec![Value::Integer(count)]));
     }
