@@ -91,8 +91,8 @@ impl Writer {
                 let words = self.text.get(start..).unwrap_or_default().trim();
                 let target = url.trim_start_matches("mailto:").trim_start_matches("tel:");
                 // Plain text has no links, so the target follows the words: `Pay (https://…)`. It is left out if it
-                // would repeat them, or has no address, like `#top` and `mailto:?subject=Hi`.
-                if words != target && !target.is_empty() && !target.starts_with(['#', '?']) {
+                // would repeat them, or only points to a place within the mail.
+                if words != target && !target.is_empty() && !url.starts_with('#') {
                     let address = if words.is_empty() {
                         format!(" {target} ")
                     } else {
@@ -109,8 +109,10 @@ impl Writer {
             b"pre" => self.is_preformatted = false,
             b"ul" | b"ol" => {
                 self.lists.pop();
-                // The bullet of an empty last item must not be written before the next paragraph.
-                self.bullet = None;
+                if self.lists.is_empty() {
+                    // The bullet of an empty last item must not be written before the next paragraph.
+                    self.bullet = None;
+                }
             }
             _ => {}
         }

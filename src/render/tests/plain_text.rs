@@ -45,13 +45,19 @@ fn a_list_has_the_numbers_that_its_html_sets() {
         "1. a\n- b\n2. c"
     );
     assert_eq!(of_html("<ol><li>a<li></ol><p>Bye"), "1. a\n\nBye");
+    assert_eq!(of_html("<ol><li><ul></ul>a<li>b</ol>"), "1. a\n2. b");
 }
 
 #[test]
 fn a_link_without_a_target_is_only_its_words() {
-    for href in ["", "mailto:", "mailto:?subject=Hi", "tel:"] {
+    for href in ["", "mailto:", "tel:"] {
         assert_eq!(of_html(&format!("<a href='{href}'>Ask us</a>.")), "Ask us.");
     }
+    // A query can hold the address, so it is kept.
+    assert_eq!(
+        of_html("<a href='mailto:?to=a@a.example'>Ask us</a>"),
+        "Ask us (?to=a@a.example)"
+    );
 }
 
 #[test]
