@@ -184,7 +184,7 @@ async function sendUndo(job: Job): Promise<Outcome> {
     );
   }
   const lines = [
-    `${formatCount(report.addresses)} in the file: ${formatCount(report.undone)} ${dryRun ? 'would be ' : ''}taken back, ${formatCount(report.stillSuppressed)} still suppressed`,
+    `${formatCount(report.addresses)} in the file: ${formatCount(report.undone)} ${dryRun ? 'would be ' : ''}taken back, ${formatCount(report.stillSuppressed)} still suppressed for another reason`,
     report.undone > 0
       ? `Mails that the import has stopped stay unsent. Find them with ${worker.commands.command('search --state suppressed')}, and use send-again.`
       : `No such import was found. If you have not taken it back before, use the file as it was imported, with the same name, --reason and --family.\nAn import by a release up to 0.5.0 cannot be taken back. ${MANUAL_UNDO_ADVICE}`,

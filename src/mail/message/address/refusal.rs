@@ -59,7 +59,7 @@ impl AddressError {
             Self::InvisibleCharacter => (FieldCode::AddressInvisibleCharacter, "Remove invisible characters."),
             Self::Several => (
                 FieldCode::AddressSeveral,
-                "Send one address here. Make one intent for each recipient, or send a list if they may see each other.",
+                "Send one address here. Where a field takes several, send a list; those in to and cc see each other.",
             ),
             Self::Space => (FieldCode::AddressSpace, "Remove the space inside the address."),
             Self::AtMissing => (FieldCode::AddressAtMissing, "Send an address with an @."),
