@@ -37,13 +37,6 @@ impl ExpectedMail {
     }
 }
 
-/// Whether a mail has this address anywhere but once in its `bcc` field. Each mail of a batch is judged alone, because
-/// two of them can belong to one fact, such as a mail and the copy that an operator has sent.
-fn reveals(mail: &Json, address: &str) -> bool {
-    let occurrences = |value: &Json| value.to_string().matches(address).count();
-    occurrences(mail) > occurrences(&mail["bcc"]).min(1)
-}
-
 impl Oracle {
     /// Checks that a request by a version with `ALLOWED_RECIPIENTS` contains only allowed addresses.
     pub fn check_allowed_recipients(&self, body: &str) {
@@ -101,7 +94,12 @@ impl State {
         }
         for recipient in &expected_mail.recipients {
             let is_in_own_field = mail[recipient.field].to_string().contains(&recipient.address);
-            if recipient.field == "bcc" && mails.iter().any(|mail| reveals(mail, &recipient.address)) {
+            // A `bcc` address may occur once in the `bcc` field of each mail of its fact, and nowhere else in the body.
+            // A batch can hold several such mails, like the original and the copy that an operator has sent.
+            let has_it_in_bcc = |mail: &&Json| mail["bcc"].to_string().contains(&recipient.address);
+            let own_mails = mails.iter().filter(|mail| belongs_to_fact(mail));
+            let occurrences_max = own_mails.filter(has_it_in_bcc).count();
+            if recipient.field == "bcc" && body.matches(&recipient.address).count() > occurrences_max {
                 self.add_violation(
                     Invariant::NoPersonalDataLeak,
                     format!("{fact} shows a bcc recipient to the others"),
