@@ -29,6 +29,8 @@ impl State {
         {
             let must_wake = match pauses.after.get(scope) {
                 None => true,
+                // A failed probe has renewed the pause. Even an operator's request can probe, by sending a mail.
+                Some(after) if before.probe.is_some() && after.strikes > before.strikes => false,
                 // If the reason has changed, the scope is still paused, so no mail has to wake.
                 Some(after) if is_operator => after.until < before.until && after.reason == before.reason,
                 Some(after) => self.was_probe_released(before, after, pauses.worker_now),
