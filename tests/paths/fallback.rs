@@ -105,6 +105,20 @@ async fn a_declined_mail_goes_through_the_fallback_within_seconds() {
 }
 
 #[tokio::test]
+async fn a_throttled_mail_takes_the_fallback_within_seconds_although_it_has_waited_before() {
+    let world = world_with_fallback(&[("PACE_PER_SECOND", "8"), ("PACE_WAIT_MS", "0")]).await;
+    start_outage(&world, "resend", "rate_limit");
+    world.exhaust_rate_limit_for(5 * SECOND).await;
+    let id = world.record_one(ordinary_mail("a")).await;
+    world.deliver_all_due().await;
+    assert_eq!(world.state(&id).await, state("retry", "paced"));
+    world.run_without_ticks(20 * SECOND).await;
+    assert_eq!(status_and_provider(&world, &id).await, sent_by("cloudflare"));
+    // Resend has responded with three rate limits.
+    assert_eq!((world.mailer.call_count(), world.mailer.accepted_count()), (4, 1));
+}
+
+#[tokio::test]
 async fn a_mail_in_doubt_stays_with_its_provider_and_its_retry_ends_the_pause() {
     let world = world_with_fallback(&[]).await;
     start_outage(&world, "resend", "accept_then_drop");

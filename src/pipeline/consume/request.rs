@@ -203,10 +203,13 @@ impl ProviderRequest {
     pub(super) fn history(&self, world: &impl World) -> History {
         let (now, random) = (world.now(), random_number(world.random()));
         let deadlines = self.mails.iter().filter_map(|claimed| claimed.mail.not_after);
-        let most = |count: fn(&Mail) -> u32| self.mails.iter().map(|claimed| count(&claimed.mail)).max().unwrap_or(0);
+        let mails = || self.mails.iter().map(|claimed| &claimed.mail);
+        let most = |count: fn(&Mail) -> u32| mails().map(count).max().unwrap_or(0);
+        let refusals = mails().filter_map(|mail| mail.refusals_by(self.provider));
         History {
             attempt_count: most(|mail| mail.attempt_count),
             uncounted_attempts: most(|mail| mail.uncounted_attempts),
+            rate_limits: refusals.map(|refusals| refusals.rate_limits).max().unwrap_or(0),
             is_in_doubt: self.is_in_doubt(),
             // Whether a response or an event suggests that the provider has accepted the request.
             shows_acceptance: self.earlier.shows_acceptance,

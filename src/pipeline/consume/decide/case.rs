@@ -22,6 +22,8 @@ pub(crate) struct History {
     /// How often a consumer has rescheduled the mail without counting an attempt, other than for a pause. The back-off
     /// grows with it.
     pub(crate) uncounted_attempts: u32,
+    /// How often this provider has responded to the mail with a short rate limit before.
+    pub(crate) rate_limits: u32,
     /// Whether the provider may have accepted an earlier call with this request.
     pub(crate) is_in_doubt: bool,
     /// Whether an earlier response or a provider event suggests that the request was accepted.

@@ -247,8 +247,7 @@ fn after_throttling(kind: ThrottleKind, mut wait: Duration, case: &Case, timing:
     }
     let code = Cause::ProviderRateLimited.as_str();
     // A mail that will switch to its other provider after a few rate limits needs no back-off.
-    let retry_wait = if case.is_other_provider_available() && case.history.uncounted_attempts < RATE_LIMITS_PER_REFUSAL
-    {
+    let retry_wait = if case.is_other_provider_available() && case.history.rate_limits < RATE_LIMITS_PER_REFUSAL {
         wait.max(SHORT_WAIT)
     } else {
         case.history.throttled_wait(wait, timing)

@@ -76,7 +76,8 @@ fn decide_in(words: &str, response: &ProviderResponse) -> (Decision, Signal) {
             // Earlier attempts lengthen the back-off, whether or not they counted towards the retry limit.
             "8_counted" => case.history.attempt_count = 8,
             "8_uncounted" => case.history.uncounted_attempts = 8,
-            "3_uncounted" => case.history.uncounted_attempts = 3,
+            // This provider has responded to the mail with three short rate limits, none of which counted.
+            "3_rate_limits" => (case.history.rate_limits, case.history.uncounted_attempts) = (3, 3),
             // The mail expires in 40 s.
             "expiring" => case.history.not_after = Some(Millis::new(40_000)),
             // The idempotency key, which is relied on for 23 hours, expires in 3 s.
@@ -281,7 +282,9 @@ fn each_response_has_one_decision() {
             // A mail that will soon switch providers needs no back-off.
             ("primary other_free", "throttled: Waits(2s) provider_rate_limited refusal=RateLimit; SlowDown 2s..300s"),
             ("primary other_paused", "throttled: Waits(5s) provider_rate_limited refusal=RateLimit; SlowDown 2s..300s"),
-            ("primary other_free 3_uncounted",
+            ("primary other_free 8_uncounted",
+             "throttled: Waits(2s) provider_rate_limited refusal=RateLimit; SlowDown 2s..300s"),
+            ("primary other_free 3_rate_limits",
              "throttled: Waits(40s) provider_rate_limited refusal=RateLimit; SlowDown 2s..300s"),
         ]),
         (throttled(ThrottleKind::Rate, 10), &[("", "throttled: Waits(10s) paused; Fails 10s..10s mail_probe=130s")]),
