@@ -106,7 +106,8 @@ pub(crate) async fn sweep(world: &impl World, config: &Config, subrequests: &mut
     let Ok(mut page) = list_after("").await else { return };
     let has_several_pages = page.has_more;
     if has_several_pages {
-        let position = sweep_position(world.database()).await.unwrap_or_default();
+        let position = sweep_position(world.database()).await;
+        let position = world.ok_or_warn(LogCode::PruneFailed, position).unwrap_or_default();
         if !position.is_empty() {
             match list_after(&position).await {
                 Ok(later_page) => page = later_page,
