@@ -120,8 +120,7 @@ pub(crate) async fn respond(world: &impl World, config: &Config, request: &Reque
             p.lead { "This page needs the role " (required_role.as_str()) ". Ask an admin." }
             p { (parts::link("/dashboard", "Go to the overview")) }
         };
-        // The menu has no such path, so this page shows no tabs.
-        return visit.page(403, "forbidden", &"Your role does not allow this", &body);
+        return visit.page(403, name, &"Your role does not allow this", &body);
     }
     // These forms ask for a mail's recipients (`reveal`), its content (`message`), or quarantined input (`parked`).
     // That is an explicit request for personal data, so it is shown in this one response.
