@@ -23,6 +23,8 @@ export async function serve(listen: string, handle: (request: IncomingMessage, r
   });
   const { hostname, port } = new URL(`tcp://${listen}`);
   await once(server.listen(Number(port), hostname.replace(/[[\]]/g, '')), 'listening');
+  // An error such as a connection that could not be accepted would otherwise end the process.
+  server.on('error', console.error);
   return {
     url: `http://${hostname}:${(server.address() as AddressInfo).port}`,
     close: async () => {
