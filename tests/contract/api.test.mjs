@@ -233,15 +233,17 @@ describe('the HTTP surface', () => {
   });
 
   test('a day that is over is reckoned, and what nobody heard of again is listed', async () => {
-    // As if the first mail of all, one that is sent and one of which nobody knows were of yesterday.
-    const noon = Math.floor((Date.now() - 2 * 3_600_000) / DAY_MS) * DAY_MS - DAY_MS / 2;
     const [sent] = await record(notices('surface-silent', 1));
     ours.add(sent);
     await settled([sent]);
-    await stack.sql('UPDATE outbox SET created_at = ?1, settled_at = iif(settled_at IS NULL, NULL, ?1) WHERE seq = 1 OR id IN (?2, ?3)', [noon, sent, mail.unknown[3]]);
+    // Only days since the first mail are reconciled. The Worker's clock decides which day that is, so the test asks for it.
+    await stack.sql('UPDATE outbox SET created_at = ?1 WHERE seq = 1', [Date.now() - 2 * DAY_MS]);
     await stack.tick();
-    await done('GET /v1/undelivered?hours=1&limit=100');
     const { items } = await done('GET /v1/reconciliation');
+    // Move a sent mail and one with an unknown outcome into that day.
+    const noon = Date.parse(`${items[0].day}T12:00:00Z`);
+    await stack.sql('UPDATE outbox SET created_at = ?1, settled_at = iif(settled_at IS NULL, NULL, ?1) WHERE id IN (?2, ?3)', [noon, sent, mail.unknown[3]]);
+    await done('GET /v1/undelivered?hours=1&limit=100');
     await done(`GET /v1/reconciliation/${items[0].day}`);
   });
 
