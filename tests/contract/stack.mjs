@@ -21,9 +21,9 @@ const UNDER_WAY = `SELECT id, status, cause FROM outbox
 let lastTestEndedAt = 0;
 
 /** Waits until the mails of the running test have passed through the queue. */
-export function drained() {
+export function drained(ofStack = stack) {
   const check = async () => {
-    const mails = await stack.sql(UNDER_WAY, [lastTestEndedAt]);
+    const mails = await ofStack.sql(UNDER_WAY, [lastTestEndedAt]);
     if (mails.length > 0) throw new Error(JSON.stringify(mails));
     return true;
   };
