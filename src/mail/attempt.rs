@@ -82,7 +82,7 @@ pub enum Refusal {
 pub struct Refusals {
     /// The provider's name.
     pub provider: String,
-    /// The number of short rate-limit responses.
+    /// The number of short rate limits that have held the mail back, in response to it or to another mail.
     pub rate_limits: u32,
     /// The number of refusals other than rate limits.
     pub count: u32,

@@ -11,8 +11,8 @@
 use std::collections::BTreeSet;
 
 use sealpost_testkit::{
-    Config, Lifted, MINUTE, SECOND, TestWorld, config_with, integer, list_items, notice_with_key, operator_get,
-    policy_with, report_intent, state,
+    Config, Lifted, MINUTE, ONE_CALL_AT_A_TIME, SECOND, TestWorld, config_with, integer, list_items, notice_with_key,
+    operator_get, policy_with, report_intent, state,
 };
 use serde_json::{Value as Json, json};
 
@@ -116,6 +116,20 @@ async fn a_throttled_mail_takes_the_fallback_within_seconds_although_it_has_wait
     assert_eq!(status_and_provider(&world, &id).await, sent_by("cloudflare"));
     // Resend has responded with three rate limits.
     assert_eq!((world.mailer.call_count(), world.mailer.accepted_count()), (4, 1));
+}
+
+#[tokio::test]
+async fn a_rate_limit_counts_towards_the_fallback_for_every_mail_that_it_holds_back() {
+    let world = world_with_fallback(ONE_CALL_AT_A_TIME).await;
+    // The first call of each round gets a rate limit of five seconds, so the other mails get no call.
+    let three_rate_limits = json!({ "kind": "rate_limit", "count": 3, "retryAfter": 5 });
+    world.mailer.add_fault_rule(&three_rate_limits);
+    let ids = world.record(&["a", "b", "c", "d"].map(ordinary_mail)).await;
+    world.run_without_ticks(20 * SECOND).await;
+    for id in &ids {
+        assert_eq!(status_and_provider(&world, id).await, sent_by("cloudflare"));
+    }
+    assert_eq!((world.mailer.call_count(), world.mailer.accepted_count()), (3 + 4, 4));
 }
 
 #[tokio::test]

@@ -104,7 +104,9 @@ impl<W: World> CallRound<'_, '_, W> {
         let now = self.world.now();
         let turn = match self.blocked_by(request, now) {
             None => planned_at,
-            Some(NotCalled::CoolingDown(until)) if until.since(now) <= COOLDOWN_WAIT_MAX => planned_at.max(until),
+            Some(NotCalled::CoolingDown { until, .. }) if until.since(now) <= COOLDOWN_WAIT_MAX => {
+                planned_at.max(until)
+            }
             // Waiting is useless: the mail will be released without a call.
             Some(_) => return None,
         };
@@ -116,11 +118,18 @@ impl<W: World> CallRound<'_, '_, W> {
 
     /// Returns the pause or cooldown, caused by an earlier response, that blocks this request.
     fn blocked_by(&self, request: &ProviderRequest, now: Millis) -> Option<NotCalled> {
-        let breaker = self.breaker.borrow();
-        let cooldown = breaker.cooldowns.get(request.provider).filter(|until| now < **until);
-        request
-            .blocked_by_new_pause(&breaker)
-            .or(cooldown.copied().map(NotCalled::CoolingDown))
+        let (breaker, provider) = (self.breaker.borrow(), request.provider);
+        request.blocked_by_new_pause(&breaker).or_else(|| {
+            let until = *breaker.cooldowns.get(provider).filter(|until| now < **until)?;
+            let other_provider_in = breaker
+                .route(&request.mails.first()?.mail, now)
+                .other_provider_in(provider);
+            Some(NotCalled::CoolingDown {
+                provider,
+                until,
+                may_switch: other_provider_in == Some(Duration::ZERO),
+            })
+        })
     }
 
     /// Makes one call, and reports the response to the circuit breaker.

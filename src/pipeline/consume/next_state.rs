@@ -17,7 +17,7 @@ use super::refused_recipients::with_refused;
 use super::request::{ClaimedMail, ProviderRequest};
 use crate::config::{Config, Timing};
 use crate::db::consume::change::{Change, Reply};
-use crate::mail::attempt::{DiscardReason, Outcome};
+use crate::mail::attempt::{DiscardReason, Outcome, Refusal};
 use crate::mail::codes::Cause;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
@@ -49,8 +49,13 @@ pub(super) enum NotCalled {
     BatchStopped,
     /// The rate limit has no free slot before this time.
     RateLimited(Millis),
-    /// In response to another call, the provider requested a cooldown until this time.
-    CoolingDown(Millis),
+    /// The provider has responded to another call with a short rate limit, which lasts `until` this time.
+    CoolingDown {
+        provider: &'static str,
+        until: Millis,
+        /// Whether the mail's other provider is available.
+        may_switch: bool,
+    },
     /// The claim could end before the response comes.
     LeaseTooShort,
     /// The invocation has no subrequests left for it.
@@ -90,7 +95,6 @@ pub(super) fn release(request: &ProviderRequest, reason: NotCalled, history: &Hi
 /// The next state of a mail for which no call is made. This does not count towards the retry limit.
 pub(super) fn not_called(claimed: &ClaimedMail, reason: NotCalled, history: &History, timing: &Timing) -> Change {
     let waits = |cause: Cause, wait| Decision::new(Next::Waits(wait), Outcome::NotSent, cause.as_str());
-    let throttled = |until: Millis| history.throttled_wait(until.since(history.now), timing);
     let decision = match reason {
         NotCalled::Ends(status, cause) => {
             let decision = Decision::new(Next::Ends(status), Outcome::NotSent, cause.as_str());
@@ -112,9 +116,22 @@ pub(super) fn not_called(claimed: &ClaimedMail, reason: NotCalled, history: &His
         }
         NotCalled::BatchStopped => waits(Cause::BatchStopped, SHORT_WAIT).without_error(),
         NotCalled::RateLimited(until) => {
-            waits(Cause::RateLimited, throttled(until).min(RATE_LIMITED_WAIT_MAX)).without_error()
+            let wait = history.throttled_wait(until.since(history.now), history.uncounted_attempts, timing);
+            waits(Cause::RateLimited, wait.min(RATE_LIMITED_WAIT_MAX)).without_error()
         }
-        NotCalled::CoolingDown(until) => waits(Cause::ProviderCooldown, throttled(until)),
+        NotCalled::CoolingDown {
+            provider,
+            until,
+            may_switch,
+        } => {
+            let wait = history.wait_after_rate_limit(until.since(history.now), may_switch, timing);
+            return Change {
+                // The rate limit counts for this mail too. Otherwise a mail that never gets a turn at a throttling
+                // provider would never reach its fallback.
+                refusals: Some(claimed.mail.refusals_with(Refusal::RateLimit, provider, history.now)),
+                ..to_change(claimed, &waits(Cause::ProviderCooldown, wait), history, timing)
+            };
+        }
         // The random spread keeps these mails from all returning at once.
         NotCalled::LeaseTooShort => waits(
             Cause::LeaseTooShort,

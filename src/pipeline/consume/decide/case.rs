@@ -4,8 +4,9 @@
 
 use core::time::Duration;
 
-use super::Next;
+use super::{Next, SHORT_WAIT};
 use crate::config::Timing;
+use crate::mail::attempt::RATE_LIMITS_PER_REFUSAL;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::mail::time::backoff::{BACKOFF_CAP, backoff, spread};
@@ -22,7 +23,7 @@ pub(crate) struct History {
     /// How often a consumer has rescheduled the mail without counting an attempt, other than for a pause. The back-off
     /// grows with it.
     pub(crate) uncounted_attempts: u32,
-    /// How often this provider has responded to the mail with a short rate limit before.
+    /// How often a short rate limit of this provider has held the mail back before.
     pub(crate) rate_limits: u32,
     /// Whether the provider may have accepted an earlier call with this request.
     pub(crate) is_in_doubt: bool,
@@ -125,14 +126,30 @@ impl History {
         )
     }
 
+    /// The wait after a short rate limit of the provider, in response to this mail or to another one.
+    ///
+    /// If its other provider is available (`may_switch`), the mail goes there after a few rate limits, and needs no
+    /// back-off until then. The mail's other waits do not lengthen this one, since they say nothing about the provider.
+    pub(crate) fn wait_after_rate_limit(
+        &self,
+        requested_wait: Duration,
+        may_switch: bool,
+        timing: &Timing,
+    ) -> Duration {
+        if may_switch && self.rate_limits < RATE_LIMITS_PER_REFUSAL {
+            requested_wait.max(SHORT_WAIT)
+        } else {
+            self.throttled_wait(requested_wait, self.rate_limits, timing)
+        }
+    }
+
     /// The wait after hitting the provider's rate limit or our own.
     ///
-    /// It is `requested_wait` plus jitter, or a growing back-off if that is longer, so that the mail does not return
-    /// every second. The back-off is at most half of the time until the mail's deadline, which leaves time to send it.
-    pub(crate) fn throttled_wait(&self, requested_wait: Duration, timing: &Timing) -> Duration {
-        let backoff_wait = self
-            .backoff(timing.backoff_base, self.uncounted_attempts)
-            .min(THROTTLED_WAIT_MAX);
+    /// It is `requested_wait` plus jitter, or a back-off if that is longer. The back-off doubles with each of the
+    /// `earlier` waits, so that the mail does not return every second. It is at most half of the time until the mail's
+    /// deadline, which leaves time to send it.
+    pub(crate) fn throttled_wait(&self, requested_wait: Duration, earlier: u32, timing: &Timing) -> Duration {
+        let backoff_wait = self.backoff(timing.backoff_base, earlier).min(THROTTLED_WAIT_MAX);
         let backoff_wait = backoff_wait.min(self.not_after.map_or(backoff_wait, |end| end.since(self.now) / 2));
         spread(requested_wait, timing.backoff_base, self.random).max(backoff_wait)
     }

@@ -33,7 +33,7 @@ pub(super) use self::case::{Case, History, Recipients, Role, Sender};
 use self::refusals::{Blame, after_permanent_refusal, after_temporary_refusal};
 use super::breaker::{PausePlan, Signal, UnexplainedRefusal};
 use crate::config::Timing;
-use crate::mail::attempt::{DiscardReason, Outcome, RATE_LIMITS_PER_REFUSAL, Refusal};
+use crate::mail::attempt::{DiscardReason, Outcome, Refusal};
 use crate::mail::codes::Cause;
 use crate::mail::codes::provider::ProviderCode as Code;
 use crate::mail::status::Status;
@@ -246,12 +246,8 @@ fn after_throttling(kind: ThrottleKind, mut wait: Duration, case: &Case, timing:
         return after_provider_failure(Outcome::Throttled, plan, case, timing);
     }
     let code = Cause::ProviderRateLimited.as_str();
-    // A mail that will switch to its other provider after a few rate limits needs no back-off.
-    let retry_wait = if case.is_other_provider_available() && case.history.rate_limits < RATE_LIMITS_PER_REFUSAL {
-        wait.max(SHORT_WAIT)
-    } else {
-        case.history.throttled_wait(wait, timing)
-    };
+    let may_switch = case.is_other_provider_available();
+    let retry_wait = case.history.wait_after_rate_limit(wait, may_switch, timing);
     let decision = Decision::new(Next::Waits(retry_wait), Outcome::Throttled, code).with_refusal(Refusal::RateLimit);
     (decision, Signal::SlowDown(outage_plan(code, wait)))
 }
@@ -263,11 +259,12 @@ fn after_throttling(kind: ThrottleKind, mut wait: Duration, case: &Case, timing:
 /// - With a fallback, a mail in doubt must still wait for this provider. Any other mail gets a new request, so that it
 ///   can switch.
 fn after_provider_failure(outcome: Outcome, plan: PausePlan, case: &Case, timing: &Timing) -> (Decision, Signal) {
+    let history = &case.history;
     let waits = |wait| Decision::new(Next::Waits(wait), outcome, plan.reason);
     let decision = match case.role {
         Role::Only => waits(plan.initial_length).with_cause(Cause::Paused),
-        Role::Former => waits(case.history.throttled_wait(plan.initial_length, timing)),
-        Role::Primary | Role::Fallback if case.history.is_in_doubt => {
+        Role::Former => waits(history.throttled_wait(plan.initial_length, history.uncounted_attempts, timing)),
+        Role::Primary | Role::Fallback if history.is_in_doubt => {
             waits(plan.initial_length).with_cause(Cause::ProviderDown)
         }
         Role::Primary | Role::Fallback => {

@@ -76,8 +76,9 @@ fn decide_in(words: &str, response: &ProviderResponse) -> (Decision, Signal) {
             // Earlier attempts lengthen the back-off, whether or not they counted towards the retry limit.
             "8_counted" => case.history.attempt_count = 8,
             "8_uncounted" => case.history.uncounted_attempts = 8,
-            // This provider has responded to the mail with three short rate limits, none of which counted.
-            "3_rate_limits" => (case.history.rate_limits, case.history.uncounted_attempts) = (3, 3),
+            // Short rate limits of this provider have held the mail back before.
+            "3_rate_limits" => case.history.rate_limits = 3,
+            "8_rate_limits" => case.history.rate_limits = 8,
             // The mail expires in 40 s.
             "expiring" => case.history.not_after = Some(Millis::new(40_000)),
             // The idempotency key, which is relied on for 23 hours, expires in 3 s.
@@ -274,8 +275,10 @@ fn each_response_has_one_decision() {
         (throttled(ThrottleKind::Rate, 9), &[
             // A rate limit under 10 s starts no pause.
             ("primary", "throttled: Waits(9s) provider_rate_limited refusal=RateLimit; SlowDown 9s..300s"),
-            ("8_uncounted", "throttled: Waits(120s) provider_rate_limited refusal=RateLimit; SlowDown 9s..300s"),
-            ("8_uncounted expiring",
+            // Only this provider's rate limits lengthen the wait.
+            ("8_uncounted", "throttled: Waits(9s) provider_rate_limited refusal=RateLimit; SlowDown 9s..300s"),
+            ("8_rate_limits", "throttled: Waits(120s) provider_rate_limited refusal=RateLimit; SlowDown 9s..300s"),
+            ("8_rate_limits expiring",
              "throttled: Waits(20s) provider_rate_limited refusal=RateLimit; SlowDown 9s..300s"),
         ]),
         (throttled(ThrottleKind::Rate, 2), &[
