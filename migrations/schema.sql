@@ -1126,9 +1126,10 @@ CREATE VIEW outbox_weights AS
   -- An id has the state of its mail with the highest weight: one that was accepted, or else may have been, or else still may
   -- be, or else the last that ended. The lower 48 bits decide among equals.
   SELECT first_id, seq, status, copy_of, recipient_hash, (CASE
-      WHEN delivery IN ('delivered', 'complained') THEN 7
-      WHEN delivery IN ('failed', 'suppressed', 'bounced') THEN 5
-      WHEN status IN ('sent', 'external') THEN 6
+      WHEN delivery IN ('delivered', 'complained') THEN 8
+      WHEN delivery IN ('failed', 'suppressed', 'bounced') THEN 6
+      WHEN status = 'sent' THEN 7
+      WHEN status = 'external' THEN 5
       WHEN status = 'unknown' THEN 4
       WHEN status = 'dead_letter' THEN 3
       WHEN settled_at IS NULL THEN 2

@@ -97,6 +97,7 @@ pub static MIGRATIONS: &[Migration] = migrations! {
         24: "0024_first_ids",
         25: "0025_events_of_ids",
         26: "0026_one_state",
+        27: "0027_sent_before_external",
     }
 };
 

@@ -9,8 +9,8 @@ use serde_json::{Value as Json, json};
 
 use crate::send_again::{request_copy, run_half_an_hour, send_copy_and_deliver};
 use sealpost_testkit::{
-    APP, TestWorld, forget_address, id_of, message_ids, ok, operator_get, operator_post, post_provider_event, resolve,
-    unknown_mail,
+    APP, TestWorld, forget_address, id_of, message_ids, notice_with_key, ok, operator_get, operator_post,
+    post_provider_event, resolve, unknown_mail,
 };
 
 /// Returns the state of `id`, after asserting that all four endpoints agree on it.
@@ -92,6 +92,26 @@ async fn an_event_about_the_original_cancels_its_resend_but_allows_a_deliberate_
     );
     send_copy_and_deliver(&world, &resend, json!({})).await;
     assert_eq!(world.mailer.accepted_count(), 2);
+}
+
+#[tokio::test]
+async fn an_event_about_the_original_is_reported_although_another_system_has_sent_the_mail_too() {
+    for (event, details) in [
+        ("email.delivered", json!({})),
+        ("email.bounced", json!({ "bounce": { "type": "Permanent" } })),
+    ] {
+        let (world, id, _) = world_with_resend().await;
+        // `n0` is the key of the unknown mail.
+        let backfill = json!({ "batch": "legacy", "mode": "backfill", "intents": [notice_with_key("n0")] });
+        world.post("/v1/replays", APP, &backfill).await;
+        assert_eq!(agreed_status(&world, &id).await, "external");
+        post_provider_event(&world, "evt_1", &message_ids(&world)[0], event, details).await;
+        assert_eq!(agreed_status(&world, &id).await, "sent", "{event}");
+        assert_eq!(
+            event_types(&world, &id).await,
+            ["sealpost.unknown", "email.sent", event]
+        );
+    }
 }
 
 #[tokio::test]

@@ -60,8 +60,9 @@ impl RowGroup {
 
     fn combined_state(&self, latest_change: &EventRow) -> String {
         // The first rank that has a row wins, and within it the newest row. `external` means sent by another system.
-        const PRECEDENCE: [&[&str]; 4] = [
-            &["sent", "external"],
+        const PRECEDENCE: [&[&str]; 5] = [
+            &["sent"],
+            &["external"],
             &["unknown"],
             &["dead_letter"],
             &["pending", "enqueued", "processing", "retry"],
