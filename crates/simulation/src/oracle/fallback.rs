@@ -5,15 +5,16 @@
 //! sends no mail, and sometimes a real mail. The invariants are:
 //!
 //! - A refusal by the fallback does not fail the mail.
-//! - The fallback gets a mail only if the primary is paused or has already been tried. While one provider
-//!   works, a mail probes the other only if health checks cannot be relied on.
+//! - The fallback gets a mail only if the primary is paused, has already been tried, or has throttled three calls of
+//!   Workers that held the mail. While one provider works, a mail probes the other only if health checks cannot be
+//!   relied on.
 //!
 //! A mail is *in doubt* if a provider may have accepted it, as after a timeout. It must then stay with that provider.
 //!
 //! A Worker reads the pauses when it *claims* a mail, that is, locks it with a token. They may change before its call,
 //! so a call is a violation only if it is wrong under every state of the pauses since the claim.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use sealpost::mail::providers::pause_scope;
 
@@ -24,6 +25,8 @@ use crate::store::{OutboxRow, PauseRow};
 
 /// The shortest time for which health checks alone are trusted to probe a paused provider.
 const TRUSTED_MS: i64 = 45 * 60_000;
+/// After this many rate limits, a mail may avoid a provider that it has never been sent to.
+const RATE_LIMITS_BEFORE_SWITCH: u32 = 3;
 
 #[derive(Default)]
 pub(super) struct Tracker {
@@ -33,6 +36,8 @@ pub(super) struct Tracker {
     pub(super) second_copies: BTreeSet<String>,
     /// The rows that went to the fallback, by the token of their claim and their id.
     sent_to_fallback: BTreeSet<(String, String)>,
+    /// By provider and row id: how many rate limits a Worker got while it held the row's claim.
+    rate_limits: BTreeMap<(String, String), u32>,
 }
 
 /// Returns the time from which a real mail may probe this pause.
@@ -49,6 +54,18 @@ impl Oracle {
     /// Records that an invocation runs with `FALLBACK_PROVIDER`.
     pub fn record_fallback(&self, who: Invocation) {
         self.inner.borrow_mut().fallback.workers.insert(who.invocation);
+    }
+
+    /// Records that `provider` has throttled a call of this invocation, which holds back all rows that it has claimed.
+    pub fn record_throttling(&self, who: Invocation, provider: &str) {
+        let state = &mut *self.inner.borrow_mut();
+        for row in state.rows.values() {
+            let claim = row.claim_token.as_ref().and_then(|token| state.claims.get(token));
+            if claim.is_some_and(|claim| claim.invocation == who.invocation) {
+                let key = (provider.to_owned(), row.id.clone());
+                *state.fallback.rate_limits.entry(key).or_default() += 1;
+            }
+        }
     }
 
     /// Checks that a Worker with a fallback is right to call `provider`. `primary` is the mails' own provider, and
@@ -120,11 +137,15 @@ impl State {
             .iter()
             .any(Option::is_some);
         let was_tried = self.calls_with(rows).any(|call| call.provider == provider);
+        let was_throttled = rows.iter().any(|row| {
+            let rate_limits = self.fallback.rate_limits.get(&(provider.to_owned(), row.id.clone()));
+            rate_limits.is_some_and(|count| *count >= RATE_LIMITS_BEFORE_SWITCH)
+        });
         // After a crash, a mail can be in doubt and change its provider although the first one was never called.
         let was_abandoned = rows.iter().any(|row| self.fallback.second_copies.contains(&row.id));
         // Cloudflare cannot send a mail with two Reply-To addresses.
         let is_unsupported = provider == "cloudflare" && has_two_reply_addresses(body);
-        !(was_ever_paused || was_tried || was_abandoned || is_unsupported)
+        !(was_ever_paused || was_tried || was_throttled || was_abandoned || is_unsupported)
     }
 
     /// Checks a call that could have used the other provider. If `provider` was paused throughout, the call is a probe.

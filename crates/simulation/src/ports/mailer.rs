@@ -151,6 +151,9 @@ impl SimMailer {
             CallResult::Disconnected => format!("#{} is cut off", self.who.invocation),
         });
         sim.oracle.record_call_end(call, &response);
+        if kind == Some(FaultKind::RateLimit) || matches!(response, CallResult::Response { status: 429, .. }) {
+            sim.oracle.record_throttling(self.who, request.provider);
+        }
         response
     }
 
