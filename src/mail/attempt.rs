@@ -61,7 +61,7 @@ pub enum DiscardReason {
     FirstCopy,
 }
 
-/// When choosing a mail's provider, this many short rate-limit responses count as one refusal.
+/// When choosing a mail's provider, this many short rate limits count as one refusal.
 pub const RATE_LIMITS_PER_REFUSAL: u32 = 3;
 
 /// How a provider refused a mail that will be retried, there or at another provider.

@@ -17,7 +17,8 @@ SET
   -- The retry delay grows with each claim, and `claims_before` is the number of claims that do not count for it. This
   -- claim does not count if the mail merely has to wait, for one of the causes in :without_backoff.
   claims_before = claims_before + iif(change.skips_backoff, 1, 0),
-  -- `refusals` lists the providers' rejections of this mail. The Worker passes the list only if it has changed.
+  -- `refusals` lists the providers' rejections of this mail, and their rate limits that held it back. The Worker passes
+  -- the list only if it has changed.
   refusals = coalesce(change.refusals, outbox.refusals),
   template_version = coalesce(outbox.template_version, change.template_version),
   -- A mail that is `suspect` of crashing Workers is tested by claiming it alone, which sets `lone_claim` to 1.
