@@ -1,5 +1,5 @@
--- A mail that Sealpost has sent outweighs one that another system has sent (`external`), whatever its delivery. So a
--- delivery never changes the state of an id, for which the app would get no event.
+-- A mail that Sealpost has sent outweighs one that another system has sent (`external`), whatever its delivery.
+-- Otherwise a delivery could change the state of an id, and the app would get no event for that.
 -- The statements of schema 7 go on working.
 
 DROP VIEW outbox_weights;
@@ -19,3 +19,8 @@ CREATE VIEW outbox_weights AS
     + iif(settled_at IS NULL OR status = 'sent', seq,
       coalesce((SELECT max(e.seq) FROM events e WHERE e.outbox_id = outbox.id AND e.news IS NULL), 0)) AS weight
   FROM outbox;
+
+-- The stored state of an id must follow, or the next change of any of its mails would report `sent` again.
+UPDATE outbox SET id_status = 'sent'
+WHERE first_id > '' AND first_id = id AND id_status = 'external'
+  AND EXISTS (SELECT 1 FROM outbox mail WHERE mail.first_id = outbox.id AND mail.status = 'sent');

@@ -215,3 +215,30 @@ async fn the_worker_sends_and_acknowledges_nothing_on_an_incompatible_schema() {
         assert_eq!(world.status(&id).await, "sent", "{label}");
     }
 }
+
+#[tokio::test]
+async fn an_id_with_a_sent_and_an_external_mail_is_stored_as_sent() {
+    let (database, _, clock) = empty_database().await;
+    migrate(&database, &MIGRATIONS[..21], clock.now())
+        .await
+        .expect("schema 21");
+    let mail_and_resend = "
+        WITH mails (id, status, message_id, resend_of) AS (
+          VALUES ('ntc_first', 'sent', 'm1', NULL), ('ntc_resend', 'external', NULL, 'ntc_first')
+        )
+        INSERT INTO outbox (id, idempotency_key, status, provider_message_id, resend_of, resend, family, cause,
+          fingerprint, fingerprint_version, fingerprint_secret_id, recipient_hash, letter_bytes,
+          created_at, updated_at, settled_at)
+        SELECT id, id, status, message_id, resend_of, resend_of IS NOT NULL, 'notice', 'a_test',
+          'f', 1, 'k1', 'r', 1, 1, 1, 1
+        FROM mails";
+    let insert = Transaction::write(vec![Statement::new(mail_and_resend, vec![])]);
+    database.run(insert).await.expect("two mails");
+    for (schema, status) in [(26, "external"), (27, "sent")] {
+        migrate(&database, &MIGRATIONS[..schema], clock.now())
+            .await
+            .expect("the next schema");
+        let stored = column(&database, "SELECT id_status FROM outbox WHERE id = 'ntc_first'").await;
+        assert_eq!(stored, [status]);
+    }
+}
