@@ -16,8 +16,8 @@ import { failure, program } from './client/program.ts';
 import { call } from './calls.mjs';
 import { drained, isObject, stack } from './stack.mjs';
 
-/** The client's declarations at cb611be, b0b31cb, 1770e08, 12fdd94 and f319be2. */
-const RELEASED = ['client', 'client-b0b31cb', 'client-1770e08', 'client-12fdd94', 'client-f319be2'].map((folder) => join(import.meta.dirname, 'released', folder, 'index.d.ts'));
+/** The client's declarations at cb611be, b0b31cb, 1770e08, 12fdd94, f319be2 and 70b7779. */
+const RELEASED = ['client', 'client-b0b31cb', 'client-1770e08', 'client-12fdd94', 'client-f319be2', 'client-70b7779'].map((folder) => join(import.meta.dirname, 'released', folder, 'index.d.ts'));
 
 /** What the programs of the README count on in the app around them. */
 const AROUND = `declare const process: { env: Record<string, string | undefined> };
@@ -69,7 +69,7 @@ describe('the client package', () => {
     const types = join(folder, 'package', 'dist', 'index.d.ts');
     const compilerOptions = {
       noEmit: true, strict: true, skipLibCheck: true, target: 'es2024', lib: ['es2024', 'dom', 'dom.iterable'], types: [], module: 'nodenext',
-      paths: { sealpost: [types], 'sealpost-client': [types], 'released-client': [released], 'sealpost/*': [join(folder, '*', 'index.d.ts')] },
+      paths: { sealpost: [types], 'sealpost-client': [types], 'released-client': [released], 'sealpost/*': [join(folder, '*', 'index.d.ts'), join(folder, '*.d.ts')] },
     };
     writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions, files: paths }));
     await must(pinnedNode, [nodeModule('typescript', 'bin', 'tsc'), '--project', folder]);
@@ -156,11 +156,12 @@ describe('the client package', () => {
     const sealpost = "declare const sealpost: import('sealpost-client').Client;\n";
     await compile(['compare.ts', 'program.ts', 'intents.ts', ...readme.map((text) => AROUND + (text.includes('const sealpost') ? '' : sealpost) + text)]);
     await compile(['compare.ts'], RELEASED[1]);
-    // As the package declares `sealpost/testing` and `sealpost/vite`.
+    // As the package declares `sealpost/testing`, its inbox and `sealpost/vite`.
     const declare = ['--ignoreConfig', '--declaration', '--emitDeclarationOnly', '--noCheck', '--noResolve', '--rootDir', join(root, 'npm'), '--outDir', folder];
-    await must(pinnedNode, [nodeModule('typescript', 'bin', 'tsc'), ...declare, join(root, 'npm', 'testing', 'index.ts'), join(root, 'npm', 'vite', 'index.ts')]);
+    await must(pinnedNode, [nodeModule('typescript', 'bin', 'tsc'), ...declare, ...['testing/index.ts', 'testing/inbox.ts', 'vite/index.ts'].map((name) => join(root, 'npm', name))]);
     await compile(['compare.ts', 'compare-1770e08.ts'], RELEASED[2]);
     await compile(['compare.ts', 'compare-12fdd94.ts'], RELEASED[3]);
     await compile(['compare.ts', 'compare-f319be2.ts'], RELEASED[4]);
+    await compile(['compare.ts', 'compare-70b7779.ts'], RELEASED[5]);
   });
 });

@@ -1,6 +1,6 @@
 // Tests `sealpost token` on a deployment and on the local stack, and that a running stack reloads its settings. The
 // real wrangler uploads to a mock of Cloudflare (`account`), and `edge` runs the uploaded Worker. The option `released`
-// starts from a project that an earlier release generated: 12fdd94 is 0.4.0, and f319be2 is 0.5.0.
+// starts from a project that an earlier release generated: 12fdd94 is 0.4.0, f319be2 is 0.5.0, and 70b7779 is 0.6.0.
 //
 // - `assertCommand(line, code, ...patterns)` runs a shell line, and asserts its exit code and output.
 // - `suggestedCommand(output, text)` extracts the suggested command that contains `text`.
@@ -131,7 +131,7 @@ suite('sealpost token', { concurrency: 2 }, () => {
   });
 
   test('removes a token at once, and changes the rights of nobody else', async (context) => {
-    const project = await newProject(context, { released: 'released-12fdd94' });
+    const project = await newProject(context, { released: 'released-70b7779' });
     const { account, assertCommand } = project;
     const { url } = await project.startEdge('sealpost-staging');
     project.editConfig(`\n[${STAGING_VARS}]`, `\n[${STAGING_VARS}]\nOPERATOR_RULES = "vic: role=viewer"`);

@@ -1,0 +1,17 @@
+// A compile-time compatibility test for the types that release 0.6.0 (commit 70b7779) added. As in compare.ts, the
+// assignment compiles only if the current types can be used in place of the released ones.
+import type * as Today from 'sealpost/testing';
+import type * as TodaysInbox from 'sealpost/testing/inbox';
+import type * as TodaysPlugin from 'sealpost/vite';
+import type * as Released from '../released/client-70b7779/testing.js';
+import type * as ReleasedInbox from '../released/client-70b7779/testing-inbox.js';
+import type * as ReleasedPlugin from '../released/client-70b7779/vite.js';
+import type { Used } from './compare.js';
+
+export type { TestBinding } from 'sealpost/testing';
+export type { TestInbox } from 'sealpost/testing/inbox';
+export type { Outcome, SendResult } from 'sealpost-client';
+
+// `Used<T>` rewrites a type so that added fields and string values are compatible, and removed ones are not.
+declare const today: Used<typeof Today & typeof TodaysInbox & typeof TodaysPlugin>;
+export const released: Used<typeof Released & typeof ReleasedInbox & typeof ReleasedPlugin> = today;
