@@ -33,6 +33,8 @@ export interface Steps {
   /** Posts a provider event about a stage's mail. */
   hear(type: string, stage: string, how: { data: Json }): Promise<unknown>;
   addFaults(faults: Json[]): Promise<void>;
+  /** Advances the clock. */
+  advance(ms: number): Promise<void>;
   /** Advances the clock, and runs the scheduled job. */
   tickAfter(ms: number): Promise<void>;
   restart(vars: Json): Promise<void>;

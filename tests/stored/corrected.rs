@@ -26,6 +26,10 @@ const STATE_FIELDS: &str = "status cause deadLetterClass delivery deliveryAt del
 
 /// Corrects each original's status response (`answer`), its entries in lists, and the ids in the event feed.
 pub fn correct(record: &mut Json) {
+    // From 0.6.0 on, a release reports the replacement's state itself, and names that mail in `stateOf`.
+    if record["mails"]["unknown_then_sent_again"]["answer"]["stateOf"].is_string() {
+        return;
+    }
     for (original, replacement) in REPLACEMENTS {
         let id = record["mails"][original]["id"].clone();
         // This release's recording lacks the stage.
@@ -54,8 +58,6 @@ pub fn correct(record: &mut Json) {
 }
 
 fn correct_status_response(original: &mut Json, replacement: &Json) {
-    // Note the original's own outcome before it is overwritten. The test of final states needs it.
-    original["wasReplaced"] = (original["answer"]["cause"] == "replaced_by_copy").into();
     for name in STATE_FIELDS.split(' ') {
         if let Some(value) = replacement.get(name) {
             original["answer"][name] = value.clone();

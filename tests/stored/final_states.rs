@@ -44,6 +44,11 @@ const FINAL_STATES: &[(&str, &str)] = &[
          waiting_bcc_left_out capped_one capped_other capped_email capped_intent streak_first streak_second streak_third \
          fell_back",
     ),
+    (
+        "sent",
+        "within_pace paced_one paced_other rate_limited provider_down_tried provider_down_untried pending_bulk_one \
+         pending_bulk_other",
+    ),
     ("unknown", "chain chain_to_failed chain_to_waiting resend_unknown"),
     (
         "unknown",
@@ -55,7 +60,7 @@ const FINAL_STATES: &[(&str, &str)] = &[
     ("expired", "expired"),
     (
         "canceled",
-        "canceled dead_recipient_chain dead_recipient_to_waiting copy_dead",
+        "canceled dead_recipient_chain dead_recipient_to_waiting copy_dead purged",
     ),
     ("shadowed", "shadowed"),
     ("external", "external"),
@@ -122,7 +127,8 @@ fn check_pauses(at_provider: &[Mail], record: &Json) -> Vec<String> {
         let prefix = match text(&pause["scope"]) {
             "*" => "",
             "invitation" => "<inv_",
-            "report" => "rpt_",
+            // With the recorded settings, only this family uses Cloudflare.
+            "report" | "provider:cloudflare" => "rpt_",
             "report_test" => "<rpx_",
             "provider:resend" => "<",
             other => panic!("a pause of {other}"),
@@ -208,7 +214,8 @@ async fn every_stored_mail_reaches_its_expected_final_state() {
         for (expected_status, stages) in FINAL_STATES {
             for stage in stages.split(' ').filter(|stage| mails.contains_key(*stage)) {
                 // From 0.4.0 on, the release itself has canceled the dead letter that it copied.
-                let is_replaced = mails[stage]["wasReplaced"] == true;
+                let events = list(&mails[stage]["answer"]["events"]);
+                let is_replaced = events.iter().any(|event| event["cause"] == "replaced_by_copy");
                 let expected_status = if is_replaced { "canceled" } else { expected_status };
                 faults.extend(check_final_state(&program, &at_provider, stage, expected_status, &mails[stage]).await);
                 checked_stages += 1;

@@ -29,12 +29,13 @@ use program::Program;
 use serde_json::{Map, Value as Json, json};
 
 /// The SQL dump and the record of each release.
-const RELEASES: [(&str, &str); 5] = [
+const RELEASES: [(&str, &str); 6] = [
     (include_str!("schema-5.sql"), include_str!("schema-5.json")),
     (include_str!("schema-7.sql"), include_str!("schema-7.json")),
     (include_str!("schema-11.sql"), include_str!("schema-11.json")),
     (include_str!("schema-15.sql"), include_str!("schema-15.json")),
     (include_str!("schema-21.sql"), include_str!("schema-21.json")),
+    (include_str!("schema-27.sql"), include_str!("schema-27.json")),
 ];
 const HOUR: Duration = Duration::from_secs(3_600);
 
@@ -321,6 +322,21 @@ async fn stored_quarantine_entries_and_dead_letters_can_be_retried() {
             program.verify_log().await.is_ok_and(|found| found > lines),
             "the audit log's hash chain continues"
         );
+    }
+}
+
+#[tokio::test]
+async fn a_stored_purge_and_a_stored_import_can_be_taken_back() {
+    // The records have both from 0.6.0 on.
+    for record in records().filter(|record| !record["mails"]["purged"].is_null()) {
+        let program = open_unchanged(&record).await;
+        let purged = json!({ "scope": "purged", "note": "a mistake" });
+        let (_, response) = program.operation("/v1/queues/main/retry-dead", &purged).await;
+        assert_eq!(response["items"][0]["result"], "retried", "{response}");
+        let addresses = ["imported@example.com"];
+        let undo = json!({ "addresses": addresses, "reason": "bounced", "importId": "former-provider", "undo": true });
+        let (_, response) = program.operation("/v1/suppressions/import", &undo).await;
+        assert_eq!(response["undone"], 1, "{response}");
     }
 }
 

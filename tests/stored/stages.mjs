@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { APP_SETTINGS, EARLIER_RULES, appsSend, appsWait, clubAsks, sendLargeFile } from './apps.ts';
 import { providersFail } from './backup.ts';
 import { chainsGrow, chainsWait, limitsAreReached, providerRefuses, sendCopy, useUpTries } from './guards.ts';
+import { providersHold, rateLimitsHold } from './waits.ts';
 
 const HOUR = 3_600_000;
 const DAY = 24 * HOUR;
@@ -159,8 +160,9 @@ export async function makeStages(stack, buildWith, until, appUrl) {
     stack.sql('INSERT INTO letterbox (id, intent, created_at) VALUES (?, ?, ?) ON CONFLICT (id) DO NOTHING', [id, JSON.stringify(intent), now()]);
   const wake = (id) => send('/v1/wake', { ids: [id] }, SECRETS.producerToken);
   const restart = (more) => stack.stopWorker().then(() => start(SETTINGS.KEY_SECRETS, undefined, more));
-  const tickAfter = (ms) => moveTo(now() + ms).then(() => stack.tick());
-  const steps = { mails, address, notice, time, ask, send, order, reach, hear, restart, tickAfter, addFaults: stack.faults.provider };
+  const advance = (ms) => moveTo(now() + ms);
+  const tickAfter = (ms) => advance(ms).then(() => stack.tick());
+  const steps = { mails, address, notice, time, ask, send, order, reach, hear, restart, advance, tickAfter, addFaults: stack.faults.provider };
 
   // ---- Day 1: under the first key secret alone -------------------------------------------------------------------------
   // Tomorrow's morning, so that no campaign meets its quiet hours and nothing is older than the schema.
@@ -344,6 +346,12 @@ export async function makeStages(stack, buildWith, until, appUrl) {
   await owe('unsubscribed', announcement('unsubscribed', 'announced'));
   await reach('unsubscribed', 'suppressed', { ticks: true });
 
+  // What an operator can take back: a purge and an import.
+  await owe('purged', { ...announcement('purged'), notBefore: time(DAY) });
+  await order('/v1/queues/main/purge', { scope: 'pending', family: 'announcement', note: 'a wrong date' });
+  await reach('purged', 'canceled');
+  await order('/v1/suppressions/import', { addresses: [address('imported')], reason: 'bounced', importId: 'former-provider' });
+
   await appsSend(steps);
   await chainsGrow(steps);
   await limitsAreReached(steps);
@@ -402,7 +410,9 @@ export async function makeStages(stack, buildWith, until, appUrl) {
   await owe('published');
   await reach('published', 'enqueued');
   await die();
+  await rateLimitsHold(steps);
   await providerRefuses(steps);
+  await providersHold(steps);
 
   // Everything is paused, for two reasons, and an app has just written a letter.
   await restart();
