@@ -11,7 +11,7 @@ use clap::{Args, CommandFactory, Parser, Subcommand};
 
 use super::executor::RunExecutor;
 use super::planted::Planted;
-use super::{checks, determinism, exhaustive, finds, interleave, planted, runner, seeds};
+use super::{checks, days, determinism, exhaustive, finds, interleave, planted, runner, seeds};
 
 #[derive(Debug, Parser)]
 #[command(
@@ -28,6 +28,8 @@ struct Cli {
 enum Mode {
     /// Runs one simulation for each seed. The word `seeds` may be left out.
     Seeds(SeedArgs),
+    /// Plays ordinary days beside an app that calls its provider itself, and prints a table.
+    Days(days::DayArgs),
     /// Replays every saved run that once found a bug.
     Finds,
     /// Runs some seeds several times and compares their traces.
@@ -154,8 +156,9 @@ fn planted_bug(name: &str) -> Result<&'static Planted, String> {
 }
 
 /// The first arguments that select a mode.
-const MODES: [&str; 9] = [
+const MODES: [&str; 10] = [
     "seeds",
+    "days",
     "finds",
     "same",
     "planted",
@@ -208,6 +211,7 @@ pub fn main() -> ExitCode {
     };
     match mode {
         Mode::Seeds(words) => seeds::run(&words),
+        Mode::Days(words) => exit_code(days::main(&words)),
         Mode::Finds => exit_code(replay()),
         Mode::Same(RangeArgs { from, seeds }) => exit_code(compare(from, seeds)),
         Mode::Planted(words) => exit_code(catch_planted_bugs(&words)),

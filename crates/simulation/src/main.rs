@@ -22,6 +22,7 @@ mod campaign;
 mod checks;
 mod choices;
 mod command;
+mod days;
 mod deduplication;
 mod deploys;
 mod determinism;

@@ -8,6 +8,7 @@ use std::process::ExitCode;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use super::command::SeedArgs;
+use super::days;
 use super::executor::{FailureKind, Ran, TraceText};
 use super::finds::{self, SavedRun};
 use super::progress::Progress;
@@ -100,6 +101,10 @@ fn run_range(args: &SeedArgs) -> Total {
             progress.tick();
         },
     );
+    // The days have neither planted bugs nor the wire protocol.
+    if args.planted.is_none() && !args.with_protocol {
+        report.violations += days::check_seeds(args.from..args.from.saturating_add(report.seeds));
+    }
     let total = Total {
         report,
         found,

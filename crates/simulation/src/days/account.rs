@@ -1,0 +1,194 @@
+//! An account at a provider. It decides each call by the time and the calls before, and remembers them all.
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use sealpost_testkit::scramble;
+
+use super::clock::DayClock;
+use super::day::{Day, Failure, Fault, HOUR_MS, Limit, MINUTE_MS, Provider, SECOND_MS};
+
+/// The wait that Resend names with a 429. The other providers name none.
+pub const RETRY_AFTER_MS: i64 = SECOND_MS;
+/// A program that shares the key leaves fewer calls than this in each second.
+const SHARED_CALLS_BOUND: u64 = 4;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Outcome {
+    Accepted,
+    /// The mails were accepted before, under the same idempotency key.
+    Repeated,
+    /// A working provider's response to a health check.
+    NoRecipient,
+    BadAddress,
+    OverLimit,
+    LoginRefused,
+    Failed(Failure),
+}
+
+/// A request, an SMTP transaction, or an SMTP connection that ended before one.
+#[derive(Clone, Debug)]
+pub struct Call {
+    pub at: i64,
+    pub provider: Provider,
+    /// The mails whose recipients the provider saw.
+    pub mails: Vec<usize>,
+    /// The idempotency key, if the provider has such keys.
+    pub key: Option<String>,
+    pub outcome: Outcome,
+}
+
+impl Call {
+    /// Whether its mails went out.
+    pub const fn delivers(&self) -> bool {
+        matches!(self.outcome, Outcome::Accepted | Outcome::Failed(Failure::LostResponse))
+    }
+}
+
+impl Limit {
+    /// Whether a call at this time is over the limit, given an account's calls in their order.
+    pub fn is_reached<'a>(self, calls: impl DoubleEndedIterator<Item = &'a Call>, at: i64) -> bool {
+        let (allowed, window_ms) = match self {
+            Self::None | Self::Connections(_) => return false,
+            Self::PerSecond(calls) => (calls, SECOND_MS),
+            Self::SharedKey => {
+                let left = scramble((at / SECOND_MS).unsigned_abs()) % SHARED_CALLS_BOUND;
+                (left as usize, SECOND_MS)
+            }
+            Self::PerMinute(calls) => (calls, MINUTE_MS),
+            Self::PerHour(calls) => (calls, HOUR_MS),
+        };
+        // A rate counts requests, and a quota counts mails.
+        let counts = |call: &&Call| {
+            if self.is_quota() {
+                call.delivers()
+            } else {
+                call.outcome != Outcome::OverLimit
+            }
+        };
+        let earlier = calls.rev().skip_while(|call| call.at > at);
+        earlier
+            .take_while(|call| call.at > at - window_ms)
+            .filter(counts)
+            .count()
+            >= allowed
+    }
+
+    pub const fn is_quota(self) -> bool {
+        matches!(self, Self::PerMinute(_) | Self::PerHour(_))
+    }
+}
+
+pub struct Account {
+    pub provider: Provider,
+    pub limit: Limit,
+    pub clock: DayClock,
+    pub day: Rc<Day>,
+    pub calls: RefCell<Vec<Call>>,
+    /// The open SMTP connections that have submitted a mail.
+    pub connections: Cell<usize>,
+    fault: Fault,
+    is_single_fault_over: Cell<bool>,
+}
+
+impl Account {
+    pub fn new(day: &Rc<Day>, provider: Provider, clock: &DayClock) -> Rc<Self> {
+        let (limit, fault) = if provider == day.provider {
+            (day.limit, day.fault.clone())
+        } else {
+            (provider.usual_limit(), Fault::None)
+        };
+        Rc::new(Self {
+            provider,
+            limit,
+            clock: clock.clone(),
+            day: Rc::clone(day),
+            calls: RefCell::default(),
+            connections: Cell::new(0),
+            fault,
+            is_single_fault_over: Cell::new(false),
+        })
+    }
+
+    fn now(&self) -> i64 {
+        self.clock.kernel.now()
+    }
+
+    /// The failure that meets every call now, even one without a recipient.
+    pub fn total_failure(&self) -> Option<Failure> {
+        self.outage().filter(|failure| *failure != Failure::MailsOnly)
+    }
+
+    fn outage(&self) -> Option<Failure> {
+        let Fault::Outage(time, failure) = &self.fault else {
+            return None;
+        };
+        time.contains(&self.now()).then_some(*failure)
+    }
+
+    pub fn refuses_login(&self) -> bool {
+        matches!(&self.fault, Fault::RefusesLogin(time) if time.contains(&self.now()))
+    }
+
+    pub fn is_at_limit(&self) -> bool {
+        self.limit.is_reached(self.calls.borrow().iter(), self.now())
+    }
+
+    /// How long a silent connection stays open from now on. The end of an outage resets it.
+    pub fn silence_ms(&self) -> i64 {
+        self.day.downtime().map_or(HOUR_MS, |time| time.end - self.now())
+    }
+
+    /// Decides and records a call.
+    pub fn call(&self, mails: &[usize], key: Option<&str>) -> Outcome {
+        self.record(mails, key, self.decide(mails, key))
+    }
+
+    fn decide(&self, mails: &[usize], key: Option<&str>) -> Outcome {
+        let failure = if mails.is_empty() {
+            self.total_failure()
+        } else {
+            self.outage()
+        };
+        let has_key = |call: &Call| call.delivers() && call.key.as_deref() == key;
+        if let Some(failure) = failure {
+            Outcome::Failed(failure)
+        } else if self.refuses_login() {
+            Outcome::LoginRefused
+        } else if self.is_at_limit() && !(mails.is_empty() && self.limit.is_quota()) {
+            Outcome::OverLimit
+        } else if mails.is_empty() {
+            Outcome::NoRecipient
+        } else if mails.iter().any(|mail| self.day.mails[*mail].has_typo) {
+            Outcome::BadAddress
+        } else if key.is_some() && self.calls.borrow().iter().any(has_key) {
+            Outcome::Repeated
+        } else {
+            self.take_single_fault().unwrap_or(Outcome::Accepted)
+        }
+    }
+
+    fn take_single_fault(&self) -> Option<Outcome> {
+        let (from, outcome) = match self.fault {
+            Fault::ThrottlesOnce(from) => (from, Outcome::OverLimit),
+            Fault::FailsOnce(from, failure) => (from, Outcome::Failed(failure)),
+            Fault::None | Fault::Outage(..) | Fault::RefusesLogin(_) => return None,
+        };
+        (self.now() >= from && !self.is_single_fault_over.replace(true)).then_some(outcome)
+    }
+
+    pub fn record(&self, mails: &[usize], key: Option<&str>, outcome: Outcome) -> Outcome {
+        self.clock.note(|| {
+            let names: Vec<_> = mails.iter().map(|mail| self.day.label(*mail)).collect();
+            format!("call {} [{}]: {outcome:?}", self.provider.name(), names.join(" "))
+        });
+        self.calls.borrow_mut().push(Call {
+            at: self.now(),
+            provider: self.provider,
+            mails: mails.to_vec(),
+            key: key.map(str::to_owned),
+            outcome,
+        });
+        outcome
+    }
+}

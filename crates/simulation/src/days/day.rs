@@ -1,0 +1,229 @@
+//! The script of a day: which mails the app asks for, and how its provider behaves. Times are ms since the day began.
+
+use std::ops::Range;
+
+pub const SECOND_MS: i64 = 1_000;
+pub const MINUTE_MS: i64 = 60 * SECOND_MS;
+pub const HOUR_MS: i64 = 60 * MINUTE_MS;
+
+/// Every third recipient is at one large domain, and the others are spread over this many.
+const SMALL_DOMAINS: usize = 40;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Provider {
+    Resend,
+    Ses,
+    Cloudflare,
+    Smtp,
+}
+
+impl Provider {
+    pub const ALL: [Self; 4] = [Self::Resend, Self::Ses, Self::Cloudflare, Self::Smtp];
+
+    /// Its name in the settings.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Resend => "resend",
+            Self::Ses => "ses",
+            Self::Cloudflare => "cloudflare",
+            Self::Smtp => "smtp",
+        }
+    }
+
+    /// The published limit of an ordinary account.
+    pub const fn usual_limit(self) -> Limit {
+        match self {
+            Self::Resend => Limit::PerSecond(10),
+            Self::Ses => Limit::PerSecond(14),
+            Self::Cloudflare | Self::Smtp => Limit::None,
+        }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Family {
+    Code,
+    Reset,
+    Receipt,
+    Newsletter,
+    BatchedNewsletter,
+}
+
+impl Family {
+    /// Its name in `families.toml`.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Code => "sign_in_code",
+            Self::Reset => "password_reset",
+            Self::Receipt => "receipt",
+            Self::Newsletter => "newsletter",
+            Self::BatchedNewsletter => "batched_newsletter",
+        }
+    }
+
+    pub const fn is_urgent(self) -> bool {
+        matches!(self, Self::Code | Self::Reset)
+    }
+
+    pub const fn is_bulk(self) -> bool {
+        matches!(self, Self::Newsletter | Self::BatchedNewsletter)
+    }
+}
+
+/// How much a working provider takes. Windows slide, and refused calls do not count.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Limit {
+    None,
+    PerSecond(usize),
+    /// Another program takes most calls of each second, and in some seconds all.
+    SharedKey,
+    PerMinute(usize),
+    PerHour(usize),
+    /// SMTP connections that may submit mail at once.
+    Connections(usize),
+}
+
+/// How a provider fails.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Failure {
+    /// It responds with this status, or with what a binding or a mail server says instead.
+    Status(u16),
+    /// Mails get a 503, but calls without a recipient are answered as usual.
+    MailsOnly,
+    /// It does not respond.
+    Silence,
+    /// It accepts the mail, and the connection breaks before the response.
+    LostResponse,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Fault {
+    None,
+    /// The first call with a mail from this time on is over the rate limit.
+    ThrottlesOnce(i64),
+    /// The first call with a mail from this time on fails.
+    FailsOnce(i64, Failure),
+    Outage(Range<i64>, Failure),
+    RefusesLogin(Range<i64>),
+}
+
+#[derive(Clone, Copy, Debug)]
+pub struct Mail {
+    pub asked_at: i64,
+    pub family: Family,
+    /// Whether the provider refuses its address.
+    pub has_typo: bool,
+}
+
+#[derive(Clone, Debug)]
+pub struct Day {
+    pub name: String,
+    pub provider: Provider,
+    pub limit: Limit,
+    pub fault: Fault,
+    /// It always works, within its usual limit. The rival has none.
+    pub fallback: Option<Provider>,
+    /// A mail's index is its number.
+    pub mails: Vec<Mail>,
+    /// The numbers of the mails that the app asks for together.
+    pub jobs: Vec<Range<usize>>,
+}
+
+impl Day {
+    pub fn new(name: impl Into<String>, provider: Provider) -> Self {
+        Self {
+            name: name.into(),
+            provider,
+            limit: provider.usual_limit(),
+            fault: Fault::None,
+            fallback: None,
+            mails: Vec::new(),
+            jobs: Vec::new(),
+        }
+    }
+
+    pub fn limit(self, limit: Limit) -> Self {
+        Self { limit, ..self }
+    }
+
+    pub fn fault(self, fault: Fault) -> Self {
+        Self { fault, ..self }
+    }
+
+    pub fn fallback(mut self, fallback: Provider) -> Self {
+        self.fallback = Some(fallback);
+        self
+    }
+
+    /// Adds mails that the app asks for together.
+    pub fn job(mut self, count: usize, family: Family, asked_at: i64) -> Self {
+        let first = self.mails.len();
+        self.mails.resize(
+            first + count,
+            Mail {
+                asked_at,
+                family,
+                has_typo: false,
+            },
+        );
+        self.jobs.push(first..first + count);
+        self
+    }
+
+    /// Adds single mails at a steady interval.
+    pub fn each(self, interval_ms: i64, family: Family, during: Range<i64>) -> Self {
+        let times = during.step_by(usize::try_from(interval_ms).expect("positive"));
+        times.fold(self, |day, at| day.job(1, family, at))
+    }
+
+    /// Like `each`, for mails to mistyped addresses.
+    pub fn typos(self, interval_ms: i64, family: Family, during: Range<i64>) -> Self {
+        let first = self.mails.len();
+        let mut day = self.each(interval_ms, family, during);
+        day.mails[first..].iter_mut().for_each(|mail| mail.has_typo = true);
+        day
+    }
+
+    /// The time in which the provider takes no mail.
+    pub fn downtime(&self) -> Option<Range<i64>> {
+        match &self.fault {
+            Fault::Outage(time, _) | Fault::RefusesLogin(time) => Some(time.clone()),
+            Fault::None | Fault::ThrottlesOnce(_) | Fault::FailsOnce(..) => None,
+        }
+    }
+
+    /// A mail's name in traces and violations.
+    pub fn label(&self, number: usize) -> String {
+        format!("{}/{number}", self.mails[number].family.name())
+    }
+
+    /// The mails with a good address, and their numbers.
+    pub fn wanted(&self) -> impl Iterator<Item = (usize, Mail)> {
+        self.mails
+            .iter()
+            .copied()
+            .enumerate()
+            .filter(|(_, mail)| !mail.has_typo)
+    }
+}
+
+/// Each mail has a recipient of its own, by whom a provider recognises it.
+pub fn address_of(number: usize) -> String {
+    let domain = if number.is_multiple_of(3) {
+        SMALL_DOMAINS
+    } else {
+        number % SMALL_DOMAINS
+    };
+    format!("person{number}@d{domain}.example.com")
+}
+
+/// The number of the mail whose address is in this text.
+pub fn number_in(text: &str) -> Option<usize> {
+    text.split_once("person")?.1.split_once('@')?.0.parse().ok()
+}
+
+/// Formats a time in seconds, with tenths if it is short.
+pub fn seconds(ms: i64) -> String {
+    let decimals = usize::from(ms < 10 * SECOND_MS);
+    format!("{:.decimals$}", ms as f64 / SECOND_MS as f64)
+}

@@ -1,0 +1,126 @@
+//! The ports of one invocation of the Worker on an ordinary day. They take time, but only the provider ever fails.
+
+use std::rc::Rc;
+
+use sealpost::db::hrana::{Exchange, Repeating, WireError};
+use sealpost::mail::codes::LogCode;
+use sealpost::ports::database::{Rows, Transaction};
+use sealpost::ports::handover::Handover;
+use sealpost::ports::{CallResult, Field, Level, Log, LookUp, MailRequest, Mailer, World, line};
+use sealpost::provider::smtp::{Client, Smtp};
+use sealpost::provider::{Call, Provider as _};
+use sealpost_testkit::{BundledZones, Seeded, TestGate};
+use serde_json::Value as Json;
+
+use super::clock::DayClock;
+use super::day::number_in;
+use super::http;
+use super::outbox::Outbox;
+use super::smtp::MailServer;
+use crate::ports::ms;
+
+/// Half of a round trip to the database.
+const DATABASE_ONE_WAY_MS: i64 = 12;
+
+pub struct Invocation {
+    pub outbox: Rc<Outbox>,
+    database: Repeating<Connection, DayClock>,
+    smtp: Client<MailServer>,
+}
+
+impl Invocation {
+    pub fn new(outbox: &Rc<Outbox>) -> Self {
+        Self {
+            outbox: Rc::clone(outbox),
+            database: Repeating::over(Connection(Rc::clone(outbox)), outbox.clock.clone()),
+            smtp: Client::new(MailServer(Rc::clone(outbox.account(Smtp.name())))),
+        }
+    }
+
+    fn smtp_call<'a>(&self, request: &MailRequest<'a>) -> Option<Call<'a>> {
+        let access = &self.outbox.config.credentials.providers[request.provider];
+        (request.provider == Smtp.name()).then(|| Smtp.send_call(access, request, self.now()))?
+    }
+}
+
+impl World for Invocation {
+    type Database = Repeating<Connection, DayClock>;
+    type Mailer = Self;
+    type Clock = DayClock;
+    type Random = Seeded;
+    type Log = Self;
+    type Zones = BundledZones;
+    type Gate = TestGate;
+
+    fn database(&self) -> &Self::Database {
+        &self.database
+    }
+    fn mailer(&self) -> &Self {
+        self
+    }
+    fn clock(&self) -> &DayClock {
+        &self.outbox.clock
+    }
+    fn random(&self) -> &Seeded {
+        &self.outbox.random
+    }
+    fn log(&self) -> &Self {
+        self
+    }
+    fn zones(&self) -> &BundledZones {
+        &BundledZones
+    }
+    fn gate(&self) -> &TestGate {
+        &TestGate
+    }
+}
+
+impl Mailer for Invocation {
+    async fn send(&self, request: MailRequest<'_>) -> CallResult {
+        let timeout = self.outbox.config.timing.provider_timeout;
+        if let Some(Call::Smtp(server, mail)) = self.smtp_call(&request) {
+            return self.smtp.send(&server, &mail, self.clock(), timeout).await;
+        }
+        let body: Json = serde_json::from_str(&request.body.whole()).expect("a frozen request is JSON");
+        let bodies = body.as_array().map_or(std::slice::from_ref(&body), Vec::as_slice);
+        let mails = Vec::from_iter(bodies.iter().filter_map(|mail| number_in(&mail["to"].to_string())));
+        let account = self.outbox.account(request.provider);
+        http::call(account, &mails, request.idempotency_key, request.batch, ms(timeout)).await
+    }
+
+    async fn send_in_dialogue(&self, request: MailRequest<'_>, handover: &impl Handover) -> CallResult {
+        let Some(Call::Smtp(server, mail)) = self.smtp_call(&request) else {
+            panic!("only SMTP has a dialogue");
+        };
+        let timeout = self.outbox.config.timing.provider_timeout;
+        self.smtp
+            .send_in_dialogue(&server, &mail, self.clock(), timeout, handover)
+            .await
+    }
+
+    async fn look_up(&self, _provider: &'static str, _query: LookUp<'_>) -> CallResult {
+        panic!("the project has no key for look-ups");
+    }
+}
+
+impl Log for Invocation {
+    fn write(&self, level: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]) {
+        if level == Level::Alarm || code == LogCode::AlarmRaised {
+            self.outbox.alarms.borrow_mut().push(line(level, code, fields));
+        }
+        self.clock().note(|| format!("log {}", line(level, code, fields)));
+    }
+}
+
+pub struct Connection(Rc<Outbox>);
+
+impl Exchange for Connection {
+    async fn once(&self, transaction: &Transaction) -> Result<Vec<Rows>, WireError> {
+        let kernel = &self.0.clock.kernel;
+        kernel.sleep(DATABASE_ONE_WAY_MS).await;
+        let result = self.0.store.execute(transaction);
+        self.0.trace_changes();
+        kernel.sleep(DATABASE_ONE_WAY_MS).await;
+        result
+    }
+}

@@ -1,0 +1,214 @@
+//! Sealpost's play of a day: the app's requests, the work after each response, and a tick each minute.
+
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::ops::Range;
+use std::rc::Rc;
+
+use sealpost::config::Config;
+use sealpost::http::Request;
+use sealpost::mail::intent::INTENTS_MAX;
+use sealpost::pipeline::after_intake::publish_and_send;
+use sealpost::pipeline::relay::{publish_due, tick};
+use sealpost::ports::Clock as _;
+use sealpost_in_memory::respond_whole;
+use sealpost_testkit::{APP, Seeded};
+use serde_json::json;
+
+use super::account::{Account, Call};
+use super::clock::DayClock;
+use super::day::{Day, HOUR_MS, MINUTE_MS, Provider, SECOND_MS};
+use super::invocation::Invocation;
+use super::project;
+use super::queue::Queue;
+use crate::kernel::TaskId;
+use crate::store::Store;
+
+/// The platform ends an invocation this long after its response.
+const AFTER_RESPONSE_MS: i64 = 30 * SECOND_MS;
+/// A day ends this long after its last request, even if mails still wait.
+const OVERTIME_MS_MAX: i64 = 3 * HOUR_MS;
+const OPEN_STATES: [&str; 4] = ["pending", "enqueued", "processing", "retry"];
+
+/// A deployment and its surroundings.
+pub struct Outbox {
+    pub clock: DayClock,
+    pub config: Config,
+    pub store: Rc<Store>,
+    pub queue: Queue,
+    pub random: Seeded,
+    pub alarms: RefCell<Vec<String>>,
+    day: Rc<Day>,
+    accounts: [Rc<Account>; 4],
+    /// The mails' numbers, by the ids that the app was given.
+    numbers: RefCell<BTreeMap<String, usize>>,
+    /// What the trace last said about each mail and pause.
+    traced: RefCell<BTreeMap<String, String>>,
+}
+
+/// A mail at the end of the day.
+#[derive(Clone, Default)]
+pub struct Ending {
+    pub state: String,
+    pub queue_operations: usize,
+}
+
+impl Ending {
+    pub fn is_open(&self) -> bool {
+        OPEN_STATES.contains(&self.state.as_str())
+    }
+}
+
+/// Plays the day, and returns the calls in their order, each mail's ending, and the alarms.
+pub fn play(day: &Rc<Day>, clock: &DayClock, store: &Rc<Store>) -> (Vec<Call>, Vec<Ending>, Vec<String>) {
+    store.clear();
+    let outbox = Rc::new(Outbox {
+        clock: clock.clone(),
+        config: project::config(day),
+        store: Rc::clone(store),
+        queue: Queue::default(),
+        random: Seeded::new(day.mails.iter().map(|mail| mail.asked_at.unsigned_abs()).sum()),
+        alarms: RefCell::default(),
+        day: Rc::clone(day),
+        accounts: Provider::ALL.map(|provider| Account::new(day, provider, clock)),
+        numbers: RefCell::default(),
+        traced: RefCell::default(),
+    });
+    for job in day.jobs.iter().cloned() {
+        outbox.spawn_at(day.mails[job.start].asked_at, async move |outbox| {
+            for first in job.clone().step_by(INTENTS_MAX) {
+                outbox.submit(first..job.end.min(first + INTENTS_MAX)).await;
+            }
+        });
+    }
+    let last_request_at = day.mails.iter().map(|mail| mail.asked_at).max().unwrap_or_default();
+    let mut now = 0;
+    while now <= last_request_at + MINUTE_MS || (now < last_request_at + OVERTIME_MS_MAX && outbox.has_work()) {
+        outbox.spawn_at(now, async |outbox| {
+            let invocation = Invocation::new(&outbox);
+            tick(&invocation, &invocation, &outbox.config).await;
+        });
+        now += MINUTE_MS;
+        clock.run_until(now);
+    }
+    clock.kernel.end();
+    let mut calls = Vec::from_iter(outbox.accounts.iter().flat_map(|account| account.calls.take()));
+    calls.sort_by_key(|call| call.at);
+    (calls, outbox.endings(), outbox.alarms.take())
+}
+
+impl Outbox {
+    pub fn spawn_at(self: &Rc<Self>, at: i64, work: impl AsyncFnOnce(Rc<Self>) + 'static) -> TaskId {
+        let outbox = Rc::clone(self);
+        self.clock.spawn_at(at, async move { Box::pin(work(outbox)).await })
+    }
+
+    pub fn account(&self, provider: &str) -> &Rc<Account> {
+        let mut accounts = self.accounts.iter();
+        accounts
+            .find(|account| account.provider.name() == provider)
+            .expect("one of the four providers")
+    }
+
+    pub fn label(&self, id: &str) -> String {
+        self.numbers
+            .borrow()
+            .get(id)
+            .map_or_else(|| id.to_owned(), |number| self.day.label(*number))
+    }
+
+    async fn submit(self: &Rc<Self>, mails: Range<usize>) {
+        self.clock
+            .note(|| format!("app asks for {} from {} on", mails.len(), self.day.label(mails.start)));
+        let intents = mails
+            .clone()
+            .map(|mail| project::intent(mail, self.day.mails[mail].family));
+        let body = json!({ "intents": Vec::from_iter(intents) }).to_string();
+        let request = Request {
+            method: "POST",
+            path: "/v1/intents",
+            authorization: Some(APP),
+            content_type: Some("application/json"),
+            body: Some(body.as_bytes()),
+            ..Request::default()
+        };
+        let invocation = Invocation::new(self);
+        let response = respond_whole(&invocation, &self.config, &request).await;
+        for (position, mail) in mails.enumerate() {
+            let Some(id) = response.body["intents"][position]["id"].as_str() else {
+                panic!("the intake refused a mail: {}", response.body);
+            };
+            self.numbers.borrow_mut().insert(id.to_owned(), mail);
+        }
+        let now = self.clock.kernel.now();
+        let task = self.spawn_at(now, async move |outbox| {
+            publish_and_send(&invocation, &invocation, &outbox.config, &response.to_publish).await;
+            if response.publishes_due {
+                publish_due(&invocation, &invocation, &outbox.config).await;
+            }
+        });
+        self.spawn_at(now + AFTER_RESPONSE_MS, async move |outbox| {
+            outbox.clock.kernel.kill(task)
+        });
+    }
+
+    /// Whether a mail with a good address is unfinished, or still has a queue message.
+    fn has_work(&self) -> bool {
+        let (rows, queued) = (self.store.outbox(), self.queue.waiting_ids());
+        self.numbers.borrow().iter().any(|(id, number)| {
+            !self.day.mails[*number].has_typo
+                && (OPEN_STATES.contains(&rows[id].status.as_str()) || queued.contains(id))
+        })
+    }
+
+    fn endings(&self) -> Vec<Ending> {
+        let (rows, operations) = (self.store.outbox(), self.queue.operations.borrow());
+        let mut endings = vec![Ending::default(); self.day.mails.len()];
+        for (id, number) in self.numbers.borrow().iter() {
+            endings[*number] = Ending {
+                state: rows[id].status.clone(),
+                queue_operations: operations.get(id).copied().unwrap_or_default(),
+            };
+        }
+        endings
+    }
+
+    /// Adds to the trace what a transaction has changed about mails and pauses.
+    pub fn trace_changes(&self) {
+        if !self.clock.keeps_trace() {
+            return;
+        }
+        let beginning = self.clock.now().get() - self.clock.kernel.now();
+        let until = |at: i64| format!(" until {}", (at - beginning) / SECOND_MS);
+        let mut present = BTreeMap::new();
+        let rows = self.store.outbox();
+        for (id, number) in self.numbers.borrow().iter() {
+            let row = &rows[id];
+            let wait = row
+                .next_attempt_at
+                .filter(|_| row.status == "retry")
+                .map(until)
+                .unwrap_or_default();
+            present.insert(
+                format!("state {}", self.day.label(*number)),
+                format!("{} {}{wait}", row.status, row.cause),
+            );
+        }
+        for (scope, pause) in self.store.pauses().iter() {
+            present.insert(
+                format!("pause {scope}"),
+                format!("{}{}", pause.reason, until(pause.until)),
+            );
+        }
+        let mut before = self.traced.take();
+        for (name, text) in &present {
+            if before.remove(name).as_ref() != Some(text) {
+                self.clock.note(|| format!("{name}: {text}"));
+            }
+        }
+        before
+            .keys()
+            .for_each(|name| self.clock.note(|| format!("{name}: over")));
+        self.traced.replace(present);
+    }
+}

@@ -1,0 +1,111 @@
+//! What was seen of a day from outside, once Sealpost and the rival have both played it.
+
+use std::rc::Rc;
+
+use super::account::{Call, Outcome};
+use super::clock::DayClock;
+use super::day::{Day, Mail};
+use super::outbox::{self, Ending};
+use super::rival;
+use crate::store::Store;
+
+/// What the providers saw of one player.
+#[derive(Clone)]
+pub struct Seen {
+    pub calls: Vec<Call>,
+    /// For each mail, the indexes of its calls.
+    calls_by_mail: Vec<Vec<usize>>,
+}
+
+impl Seen {
+    pub fn new(day: &Day, calls: Vec<Call>) -> Self {
+        let mut calls_by_mail = vec![Vec::new(); day.mails.len()];
+        for (index, call) in calls.iter().enumerate() {
+            call.mails.iter().for_each(|mail| calls_by_mail[*mail].push(index));
+        }
+        Self { calls, calls_by_mail }
+    }
+
+    pub fn calls_for(&self, mail: usize) -> impl Iterator<Item = &Call> {
+        self.calls_by_mail[mail].iter().map(|index| &self.calls[*index])
+    }
+
+    /// When a provider first accepted the mail.
+    pub fn left_at(&self, mail: usize) -> Option<i64> {
+        self.calls_for(mail).find(|call| call.delivers()).map(|call| call.at)
+    }
+
+    pub fn calls_while_down(&self, day: &Day) -> Option<usize> {
+        let downtime = day.downtime()?;
+        let is_wasted = |call: &&Call| call.provider == day.provider && downtime.contains(&call.at);
+        Some(self.calls.iter().filter(is_wasted).count())
+    }
+}
+
+#[derive(Clone)]
+pub struct Record {
+    pub day: Day,
+    pub sealpost: Seen,
+    pub rival: Seen,
+    pub endings: Vec<Ending>,
+    pub alarms: Vec<String>,
+    pub trace: Vec<String>,
+}
+
+impl Record {
+    pub fn play(day: &Day, store: &Rc<Store>, keeps_trace: bool) -> Self {
+        let shared = Rc::new(day.clone());
+        let (clock, rival_clock) = (DayClock::new(keeps_trace), DayClock::new(keeps_trace));
+        let (calls, endings, alarms) = outbox::play(&shared, &clock, store);
+        let rival = Seen::new(day, rival::play(&shared, &rival_clock));
+        let mut trace = clock.take_trace();
+        trace.extend(rival_clock.take_trace().iter().map(|line| format!("rival {line}")));
+        Self {
+            day: day.clone(),
+            sealpost: Seen::new(day, calls),
+            rival,
+            endings,
+            alarms,
+            trace,
+        }
+    }
+
+    /// The end of the downtime, or the time of the only failure.
+    pub fn recovered_at(&self) -> Option<i64> {
+        let failure = self
+            .sealpost
+            .calls
+            .iter()
+            .find(|call| matches!(call.outcome, Outcome::Failed(_)));
+        self.day.downtime().map(|time| time.end).or(failure.map(|call| call.at))
+    }
+
+    /// How long after the downtime each mail of the backlog left, in order. Urgent mails are not part of it.
+    pub fn backlog_delays_ms(&self) -> Vec<i64> {
+        let Some(downtime) = self.day.downtime() else {
+            return Vec::new();
+        };
+        let earlier = self
+            .day
+            .wanted()
+            .filter(|(_, mail)| !mail.family.is_urgent() && mail.asked_at < downtime.end);
+        let delays = earlier.filter_map(|(number, _)| Some(self.sealpost.left_at(number)? - downtime.end));
+        let mut delays = Vec::from_iter(delays.filter(|delay| *delay >= 0));
+        delays.sort_unstable();
+        delays
+    }
+
+    /// For how long after the recovery new mails still went to the fallback.
+    pub fn stay_at_fallback_ms(&self) -> Option<i64> {
+        let (fallback, recovered_at) = (self.day.fallback?, self.recovered_at()?);
+        // A mail that its own provider has just refused has a reason to be there.
+        let went_there_first = |(number, _): &(usize, Mail)| {
+            self.sealpost
+                .calls_for(*number)
+                .next()
+                .is_some_and(|call| call.provider == fallback)
+        };
+        let moved = self.day.wanted().filter(went_there_first);
+        Some(moved.map(|(_, mail)| mail.asked_at - recovered_at).fold(0, i64::max))
+    }
+}
