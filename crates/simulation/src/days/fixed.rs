@@ -71,6 +71,8 @@ fn mailings() -> Vec<Day> {
     };
     vec![
         day("resend-unbatched", Resend, Newsletter),
+        day("smtp-unbatched", Smtp, Newsletter),
+        day("microsoft-unbatched", Smtp, Newsletter).limit(Limit::Connections(3)),
         day("ses-batch-fallback", Ses, BatchedNewsletter).fallback(Resend),
         day("ses-down-batch-fallback", Ses, BatchedNewsletter)
             .fault(Fault::Outage(0..30 * MINUTE_MS, UNAVAILABLE))
