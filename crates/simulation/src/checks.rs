@@ -22,6 +22,12 @@ const CHECKS: &[Check] = &[
     ),
     ("finds::a_file_is_read_as_it_was_written", super::finds::check_text),
     ("finds::a_find_fails_until_it_is_fixed", super::finds::check_replay),
+    (
+        "days::the_rival_has_few_exceptions",
+        super::days::self_check::check_rival,
+    ),
+    ("days::every_bound_can_be_broken", super::days::self_check::check_bounds),
+    ("days::a_day_always_runs_the_same", super::days::self_check::check_same),
     ("command::the_words_are_understood", super::command::check_arguments),
 ];
 

@@ -17,6 +17,7 @@ mod queue;
 mod random;
 mod record;
 mod rival;
+pub mod self_check;
 mod smtp;
 mod table;
 
@@ -34,7 +35,7 @@ use crate::stop;
 use crate::store::Store;
 
 /// In the mode `seeds`, one seed in so many also makes a random day.
-const SEEDS_PER_DAY: u64 = 25;
+const SEEDS_PER_DAY: u64 = 10;
 
 /// The arguments of the mode `days`.
 #[derive(Debug, Args)]

@@ -128,7 +128,7 @@ fn named_waits_ms(record: &Record, number: usize, mail: Mail) -> i64 {
     let names_wait = |call: &&Call| call.provider == Provider::Resend && call.outcome == Outcome::OverLimit;
     let earlier = primary_calls(record)
         .filter(names_wait)
-        .rfind(|call| call.at <= mail.asked_at);
+        .rfind(|call| call.at < mail.asked_at);
     let rest_ms = earlier.map_or(0, |call| (call.at + RETRY_AFTER_MS - mail.asked_at).max(0));
     record
         .sealpost
@@ -262,7 +262,11 @@ fn stalled_backlog(record: &Record) -> Option<String> {
 
 fn late_return(record: &Record) -> Option<String> {
     let stay_ms = record.stay_at_fallback_ms()?;
-    let applies = !matches!(record.day.fault, Fault::RefusesLogin(_));
+    // To see these faults end, Sealpost must risk a locked account or a mail.
+    let applies = !matches!(
+        record.day.fault,
+        Fault::RefusesLogin(_) | Fault::Outage(_, Failure::MailsOnly)
+    );
     (applies && stay_ms > RECOVERY_MS_MAX)
         .then(|| format!("new mail went there {} s after the recovery", seconds(stay_ms)))
 }

@@ -10,7 +10,6 @@ use super::rival;
 use crate::store::Store;
 
 /// What the providers saw of one player.
-#[derive(Clone)]
 pub struct Seen {
     pub calls: Vec<Call>,
     /// For each mail, the indexes of its calls.
@@ -42,7 +41,6 @@ impl Seen {
     }
 }
 
-#[derive(Clone)]
 pub struct Record {
     pub day: Day,
     pub sealpost: Seen,

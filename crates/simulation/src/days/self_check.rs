@@ -1,0 +1,132 @@
+//! Self-tests of the days: each promise must notice a record that was spoiled for it, and each exception must be narrow.
+
+use super::account::{Call, Outcome};
+use super::day::{Day, Failure, Family, Fault, HOUR_MS, Limit, MINUTE_MS, Provider, SECOND_MS};
+use super::outbox::Ending;
+use super::promises::PROMISES;
+use super::record::{Record, Seen};
+use super::{open_store, random};
+
+const UNAVAILABLE: Failure = Failure::Status(503);
+const ERROR: Outcome = Outcome::Failed(UNAVAILABLE);
+const OK: Outcome = Outcome::Accepted;
+
+/// The calls for a day's first mail, each with its second.
+type Calls<'a> = &'a [(i64, Outcome)];
+
+fn day(provider: Provider, family: Family) -> Day {
+    Day::new("written", provider).job(1, family, 0)
+}
+
+fn record(day: &Day, ours: Calls<'_>, rivals: Calls<'_>, state: &str) -> Record {
+    let call = |&(second, outcome): &(i64, Outcome)| Call {
+        at: second * SECOND_MS,
+        provider: day.provider,
+        mails: vec![0],
+        key: (day.provider == Provider::Resend).then(String::new),
+        outcome,
+    };
+    let [sealpost, rival] = [ours, rivals].map(|calls| Seen::new(day, calls.iter().map(call).collect()));
+    let endings = vec![
+        Ending {
+            state: state.to_owned(),
+            queue_operations: 0
+        };
+        day.mails.len()
+    ];
+    Record {
+        day: day.clone(),
+        sealpost,
+        rival,
+        endings,
+        alarms: Vec::new(),
+        trace: Vec::new(),
+    }
+}
+
+#[track_caller]
+fn tells_apart(id: &str, [good, bad]: [Record; 2]) {
+    let promise = PROMISES.iter().find(|promise| promise.id == id).expect("a promise");
+    assert_eq!(promise.violations(&good), [""; 0], "{id}");
+    assert_ne!(promise.violations(&bad), [""; 0], "{id}");
+}
+
+pub fn check_rival() {
+    let beside_rival = |day: &Day, ours: Calls<'_>| record(day, ours, &[(0, OK)], "sent");
+    let [ses, resend] = [Provider::Ses, Provider::Resend].map(|provider| day(provider, Family::Code));
+    tells_apart("R1", [5, 6].map(|at| beside_rival(&ses, &[(at, OK)])));
+
+    let throttled = |day, at| beside_rival(day, &[(0, Outcome::OverLimit), (at, OK)]);
+    tells_apart("R1", [throttled(&resend, 6), throttled(&resend, 7)]);
+    tells_apart("R1", [throttled(&resend, 6), throttled(&ses, 6)]);
+
+    let reset = day(Provider::Ses, Family::Reset);
+    tells_apart("R1", [&reset, &ses].map(|day| beside_rival(day, &[(0, ERROR)])));
+    for can_repeat in [&resend, &day(Provider::Smtp, Family::Code)] {
+        tells_apart(
+            "R1",
+            [&ses, can_repeat].map(|day| beside_rival(day, &[(0, ERROR), (1, ERROR)])),
+        );
+    }
+
+    tells_apart(
+        "R1",
+        [0, 9].map(|at| beside_rival(&ses, &[(at, Outcome::LoginRefused)])),
+    );
+    tells_apart(
+        "R1",
+        [0, 1].map(|room| beside_rival(&ses.clone().limit(Limit::PerHour(room)), &[])),
+    );
+    let down_from = |second| {
+        ses.clone()
+            .fault(Fault::Outage(second * SECOND_MS..HOUR_MS, UNAVAILABLE))
+    };
+    tells_apart("R1", [5, 6].map(|second| beside_rival(&down_from(second), &[])));
+}
+
+pub fn check_bounds() {
+    let sent = |day: &Day, ours: Calls<'_>| record(day, ours, &[(0, ERROR)], "sent");
+    let [code, receipt] = [Family::Code, Family::Receipt].map(|family| day(Provider::Ses, family));
+    let in_doubt = |state| record(&receipt, &[(0, ERROR)], &[], state);
+    tells_apart("R2", ["unknown", "retry"].map(in_doubt));
+    tells_apart("R3", [&code, &receipt].map(|day| sent(day, &[(0, ERROR), (1, OK)])));
+    tells_apart("R3", [2, 3].map(|calls| sent(&code, &vec![(0, ERROR); calls])));
+    tells_apart("R4", ["unknown", "sent"].map(in_doubt));
+    tells_apart("R4", ["unknown", "failed"].map(in_doubt));
+
+    let outage = receipt.clone().fault(Fault::Outage(0..MINUTE_MS, UNAVAILABLE));
+    tells_apart("R5", [1, 2].map(|calls| sent(&outage, &vec![(0, ERROR); calls])));
+    let mailing = receipt.clone().job(1, Family::Newsletter, 0);
+    tells_apart("R6", [30, 31].map(|at| sent(&mailing, &[(at, OK)])));
+    let costing = |operations| {
+        let mut record = sent(&receipt, &[]);
+        record.endings[0].queue_operations = operations;
+        record
+    };
+    tells_apart("R7", [10, 11].map(costing));
+    tells_apart("R8", [120, 121].map(|at| sent(&outage, &[(at, OK)])));
+    let at_fallback = |second| {
+        let mut record = sent(&outage.clone().fallback(Provider::Smtp), &[(second, OK)]);
+        record.day.mails[0].asked_at = second * SECOND_MS;
+        record.sealpost.calls[0].provider = Provider::Smtp;
+        record
+    };
+    tells_apart("R9", [120, 121].map(at_fallback));
+    let one_error = receipt.fault(Fault::FailsOnce(0, UNAVAILABLE));
+    let with_alarm = |day| Record {
+        alarms: vec!["provider_down".to_owned()],
+        ..sent(day, &[])
+    };
+    tells_apart("R10", [&outage, &one_error].map(with_alarm));
+    let refusing = code
+        .each(MINUTE_MS, Family::Code, MINUTE_MS..HOUR_MS)
+        .fault(Fault::RefusesLogin(0..HOUR_MS));
+    let logins = |count| Vec::from_iter((0..count).map(|minute| (minute * 60, Outcome::LoginRefused)));
+    tells_apart("R11", [6, 60].map(|count| sent(&refusing, &logins(count))));
+}
+
+pub fn check_same() {
+    let store = open_store();
+    let [first, other, again] = [1, 2, 1].map(|seed| Record::play(&random::day(seed), &store, true).trace);
+    assert!(first == again && first != other);
+}
