@@ -4,10 +4,12 @@
 
 use std::collections::BTreeMap;
 
+use serde_json::json;
+
 use super::read::{self, Lookup, SettingError};
 use super::timing::{CALLS_PER_SECOND_MAX, Timing};
 use super::{Config, Policy, WebhookSecrets};
-use crate::mail::providers::{Account, Providers};
+use crate::mail::providers::{Account, Providers, pause_scope};
 use crate::provider::settings::{BadSetting, Settings};
 use crate::provider::webhook::EventChannels;
 use crate::provider::{self, Provider, ProviderSettings};
@@ -127,15 +129,28 @@ impl Config {
         families.all(|family| self.providers.candidates_for(family.name).all(has_events_configured))
     }
 
-    /// JSON array of the families whose mails go out in batch calls.
-    pub fn batch_families(&self) -> String {
-        // An `at_least_once` family prefers a duplicate to a lost mail. One of its mails may have to be sent again
-        // through the fallback provider by itself, so it is never batched.
-        let batched = self
-            .policy
-            .families()
-            .filter(|family| family.batch && !family.at_least_once && self.providers.takes_batches_of(family.name));
-        serde_json::Value::from_iter(batched.map(|family| family.name)).to_string()
+    /// Whether a mail of this family may share a call to this provider. `is_in_app_batch` means that the app has
+    /// submitted it in one `/emails/batch` request with others.
+    ///
+    /// Only a family's own provider gets batches. A mail with `at_least_once` may need a second copy of itself alone,
+    /// so it is never batched.
+    pub fn is_batched(&self, family: &str, provider: &str, is_in_app_batch: bool) -> bool {
+        let (settings, account) = (self.policy.family(family), self.providers.account(provider));
+        provider == self.providers.of_family(family)
+            && account.is_some_and(|account| account.takes_batches)
+            && settings.is_some_and(|family| (family.batch || is_in_app_batch) && !family.at_least_once)
+    }
+
+    /// The results of [`Self::is_batched`] for the claim's statement: a JSON object with the families that can be
+    /// batched.
+    pub fn batching(&self) -> String {
+        let entries = self.policy.families().filter_map(|family| {
+            let provider = self.providers.of_family(family.name);
+            let [alone, in_app_batch] = [false, true].map(|is| self.is_batched(family.name, provider, is));
+            let entry = json!({ "alone": alone, "in_app_batch": in_app_batch, "scope": pause_scope(provider) });
+            in_app_batch.then_some((family.name, entry))
+        });
+        serde_json::Value::from_iter(entries).to_string()
     }
 }
 

@@ -153,6 +153,7 @@ pub async fn reserve_page(
     struct Reserved {
         id: String,
         seq: i64,
+        bulk: bool,
         priority: u8,
         publish_count: i64,
         claim_count: i64,
@@ -208,8 +209,8 @@ pub async fn reserve_page(
 
     let results = transaction.run(database).await?;
     let mut reserved = results.all(&reserved)?;
-    // With `max`, all overdue mails count as due now, so that priority decides among them.
-    reserved.order_by_key(|mail| (mail.due_at.max(now.get()), mail.priority, mail.seq));
+    // With `max`, all overdue mails count as due now, so that the order of `sending_order.sql` decides among them.
+    reserved.order_by_key(|mail| (mail.due_at.max(now.get()), mail.bulk, mail.priority, mail.seq));
     let reserved = reserved.into_iter().map(|mail| MailToPublish {
         id: mail.id,
         publish_count: mail.publish_count,

@@ -124,12 +124,6 @@ impl Providers {
             .unwrap_or_default()
     }
 
-    /// Whether the family's provider takes batch requests.
-    pub fn takes_batches_of(&self, family: &str) -> bool {
-        self.account(self.of_family(family))
-            .is_some_and(|account| account.takes_batches)
-    }
-
     /// Whether a provider was paused for an ambiguous failure, after which a mail may or may not have been accepted.
     /// Testing such a provider with a real mail could leave that mail's outcome unknown too.
     ///

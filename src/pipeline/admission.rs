@@ -184,10 +184,7 @@ impl<'a> Planner<'a> {
 
     /// Whether a mail will share a batch call. One that `goes_alone` may not.
     fn is_batched(&self, family: &str, goes_alone: bool) -> bool {
-        let account = self.config.providers.account(self.provider(family));
-        !goes_alone
-            && self.config.policy.family(family).is_some_and(|family| family.batch)
-            && account.is_some_and(|account| account.takes_batches)
+        !goes_alone && self.config.is_batched(family, self.provider(family), false)
     }
 
     fn route(&self, family: &str) -> Option<&'static str> {
@@ -221,7 +218,7 @@ pub(super) fn bulk_page_size(config: &Config, mails_max: usize) -> usize {
     let has_batches = config
         .policy
         .families()
-        .any(|family| family.bulk && family.batch && config.providers.takes_batches_of(family.name));
+        .any(|family| family.bulk && config.is_batched(family.name, config.providers.of_family(family.name), false));
     let mails = calls.map_or(i64::MAX, |calls| {
         calls.saturating_mul(if has_batches { BATCH_MAILS } else { 1 })
     });

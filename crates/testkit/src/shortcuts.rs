@@ -29,7 +29,7 @@ impl TestWorld {
             calls_beside_poison: ids.len(),
             bytes_max: usize::MAX,
             alone: false,
-            batch_families: &self.config.batch_families(),
+            batching: &self.config.batching(),
         };
         let claimed = claim(self.database(), &request, self.config.send_settings()).await;
         let mails = claimed.expect("the claim has an answer").mails;

@@ -56,8 +56,8 @@ pub struct ClaimRequest<'a> {
     pub bytes_max: usize,
     /// If true, only poison mails are claimed. If false, only the other mails are.
     pub alone: bool,
-    /// JSON array of the families whose mails go out in batch calls.
-    pub batch_families: &'a str,
+    /// Which mails go out in batch calls: `Config::batching`.
+    pub batching: &'a str,
     /// Set when an API request tries to send its new mails at once, without the queue. They are then claimed only if
     /// the rate limit for ordinary mail allows a call by this time, and other consumers hold few mails.
     pub slot_by: Option<Millis>,
@@ -151,7 +151,7 @@ pub async fn claim<'a>(
         calls_beside_poison,
         bytes_max,
         alone,
-        batch_families,
+        batching,
         slot_by,
         daily_limits,
     } = *request;
@@ -169,7 +169,7 @@ pub async fn claim<'a>(
         expires_at,
         relay_at,
         alone,
-        batch_families,
+        batching,
         calls_max,
         calls_beside_poison,
         bytes_max,

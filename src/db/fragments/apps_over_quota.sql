@@ -21,5 +21,5 @@
   FROM held
   CROSS JOIN outbox first_mail
     -- A subquery that is used as a value gives its first row. Bulk mails are last in line.
-    ON first_mail.seq = (SELECT seq FROM outbox_over_limit WHERE owner = name ORDER BY bulk, priority, seq)
+    ON first_mail.seq = (SELECT seq FROM outbox_over_limit WHERE owner = name ORDER BY {sending_order}, seq)
 )

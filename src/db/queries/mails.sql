@@ -62,4 +62,4 @@ SELECT
   ({copied_recipients}) AS copied_recipients
 FROM outbox o
 WHERE o.id IN (SELECT value FROM json_each(:ids)) OR o.claim_token = :token
-ORDER BY o.priority, o.seq
+ORDER BY {sending_order}, o.seq

@@ -54,10 +54,9 @@ struct BatchKey {
 fn batch_key(request: &ProviderRequest, world: &impl World, config: &Config, now: Millis) -> Option<BatchKey> {
     let claimed = request.mails.first()?;
     let (mail, family) = (&claimed.mail, claimed.family?);
-    // `mail.goes_alone` is set once the provider has refused a batch with this mail. A family with `at_least_once`
-    // wants a second copy after an unclear result, which is never sent for a batch.
-    let goes_alone = mail.goes_alone || claimed.has_files || family.at_least_once;
-    if request.is_frozen() || goes_alone || !config.providers.takes_batches_of(family.name) {
+    // `mail.goes_alone` is set once the provider has refused a batch with this mail.
+    let goes_alone = mail.goes_alone || claimed.has_files || request.is_frozen();
+    if goes_alone || !config.is_batched(family.name, request.provider, mail.app_batch_id.is_some()) {
         return None;
     }
     let key_lifetime = config.providers.key_lifetime(request.provider);
@@ -67,9 +66,6 @@ fn batch_key(request: &ProviderRequest, world: &impl World, config: &Config, now
         .hours
         .as_ref()
         .map(|hours| hours.utc_offsets(world.zones(), retry_period));
-    if !family.batch && mail.app_batch_id.is_none() {
-        return None;
-    }
     Some(BatchKey {
         family: family.name,
         provider: request.provider,

@@ -190,7 +190,7 @@ impl<'a, W: World> Run<'a, W> {
                 ClaimKind::AllDue | ClaimKind::Isolated => None,
             },
             daily_limits: &self.config.daily_limits,
-            batch_families: &self.config.batch_families(),
+            batching: &self.config.batching(),
         };
         self.subrequests.take(REQUEST_COST);
         let claimed = claim(self.world.database(), &request, self.config.send_settings()).await;

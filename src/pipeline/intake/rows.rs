@@ -77,7 +77,8 @@ fn build_rows(
         let mut row = mail_row(config, intent, hashes, times, id, attachments, now);
         // Mails of one `/emails/batch` request may share a provider call, unless they have attachments (which batch
         // calls do not support) or are bulk (which the relay schedules).
-        let may_share = !row.bulk && row.attachments.is_empty() && config.providers.takes_batches_of(&row.family);
+        let provider = config.providers.of_family(&row.family);
+        let may_share = !row.bulk && row.attachments.is_empty() && config.is_batched(&row.family, provider, true);
         if row.via_emails && intents.len() > 1 && may_share {
             // The id of the request's first mail names the batch.
             row.batch_of = Some(new.first().unwrap_or(&row).id.clone());

@@ -12,7 +12,7 @@
 WITH mails AS MATERIALIZED (
   -- Step 1: list the mails :ids and the rest of their batches, with what each costs of the budget.
   SELECT
-    o.id, o.priority, o.seq,
+    o.id, o.bulk, o.priority, o.seq,
     coalesce(o.request_id, o.id) AS unit,
     -- Before rendering, the size is that of content and attachments (`letter_bytes`).
     coalesce(o.request_bytes, o.letter_bytes) AS bytes,
@@ -24,8 +24,12 @@ WITH mails AS MATERIALIZED (
     ) AS file_bytes,
     -- The mail's cost in percent of a provider call: 1 if it is batched, since a hundred share a call, and else 100.
     iif(
-      -- A mail is batched if it was submitted in a batch or its kind of mail uses batches, unless it `goes_alone`.
-      o.goes_alone = 0 AND (o.batch_of IS NOT NULL OR o.family IN (SELECT value FROM json_each(:batch_families))),
+      o.goes_alone = 0 AND (
+        -- :batching has `Config::is_batched` for each family that can be batched at its own provider. While that is
+        -- paused, its mails go to the fallback one by one.
+        :batching ->> ('$.' || o.family || iif(o.batch_of IS NULL, '.alone', '.in_app_batch'))
+        AND NOT EXISTS (SELECT 1 FROM pauses WHERE scope = :batching ->> ('$.' || o.family || '.scope'))
+      ),
       1, 100
     ) AS call_percent,
     -- A crashed Worker leaves its mails 'processing', and they become due when its claim expires. `suspect` preserves
@@ -34,7 +38,7 @@ WITH mails AS MATERIALIZED (
     max(
       coalesce(o.claim_expires_at, 0), coalesce(o.next_attempt_at, 0), coalesce(o.not_before, 0)
     ) <= :now AS is_due
-  FROM ({ids_with_batches}) AS candidate
+  FROM (SELECT id FROM ({ids_with_batches}) UNION {mails_behind_a_mailing}) AS candidate
   JOIN outbox o ON o.id = candidate.id
   WHERE o.relay_at IS NOT NULL
 ),
@@ -42,11 +46,12 @@ units AS (
   -- Step 2: add up the costs of each unit.
   SELECT
     unit,
+    min(bulk) AS bulk,
     min(priority) AS priority,
     min(seq) AS seq,
     sum(bytes - file_bytes) AS database_bytes,
     sum(file_bytes) AS file_bytes,
-    sum(call_percent) AS call_percent,
+    min(100, sum(call_percent)) AS call_percent,
     count(*) AS mails
   FROM mails
   GROUP BY unit
@@ -58,7 +63,8 @@ ranked AS (
   -- Step 3: keep urgent or large mails from starving the others.
   SELECT
     *,
-    -- Urgent units (priority 0) go first. But once those before a unit have used half of the calls, it goes last.
+    -- Urgent units (priority 0) go first. But once those before a unit have used half of the calls, it follows
+    -- the ordinary mails.
     -- With 4 calls and 10 urgent single mails, the order is 2 urgent mails, the ordinary mails, and the other 8.
     priority = 0 AND sum(call_percent) OVER by_urgency - call_percent >= 100 * :calls_max / 2 AS is_over_urgent_share,
     -- Attachments in the file store have a separate budget of :bytes_max. A unit fits if it has none, or if the running
@@ -66,7 +72,7 @@ ranked AS (
     -- a mail with files larger than the budget would never be sent.
     file_bytes = 0 OR sum(file_bytes) OVER by_urgency <= max(file_bytes, :bytes_max) AS files_fit
   FROM units
-  WINDOW by_urgency AS (ORDER BY priority, seq)
+  WINDOW by_urgency AS (ORDER BY {sending_order}, seq)
 ),
 running_totals AS (
   -- Step 4: compute running totals in the order of claiming.
@@ -78,7 +84,7 @@ running_totals AS (
     sum(mails) OVER claim_order AS total_mails
   FROM ranked
   WHERE files_fit
-  WINDOW claim_order AS (ORDER BY is_over_urgent_share, priority, seq)
+  WINDOW claim_order AS (ORDER BY bulk, is_over_urgent_share, priority, seq)
 )
 -- Step 5: lock the mails of the units that fit the budget.
 UPDATE outbox

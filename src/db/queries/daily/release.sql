@@ -38,7 +38,7 @@ candidates AS (
     iif(quota_index IS NULL, :rows_max, min(:rows_max, {daily_ceiling} - used) - reserved) AS recipients_to_release,
     sum({daily_weight}) OVER (
       PARTITION BY quota_index
-      ORDER BY o.bulk, o.priority, o.seq ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING
+      ORDER BY {sending_order}, o.seq ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING
     ) AS recipients_ahead
   FROM owners
   LEFT JOIN json_each(:limits) quota ON quota.key = quota_index
@@ -47,7 +47,7 @@ candidates AS (
       SELECT seq
       FROM outbox_over_limit
       WHERE owner = owners.name
-      ORDER BY bulk, priority, seq
+      ORDER BY {sending_order}, seq
       LIMIT :rows_max
     )
   WHERE CASE

@@ -76,4 +76,4 @@ SELECT
   max(coalesce(o.next_attempt_at, 0), coalesce(o.not_before, 0)) AS due_at
 FROM (SELECT seq FROM first_of_family UNION SELECT seq FROM first_of_domain) candidates
 JOIN outbox o ON o.seq = candidates.seq
-ORDER BY o.priority, o.relay_at, o.seq
+ORDER BY {sending_order}, o.relay_at, o.seq

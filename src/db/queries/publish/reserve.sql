@@ -33,5 +33,5 @@ WHERE seq IN (
   )
 )
 RETURNING
-  id, seq, priority, publish_count, claim_count,
+  id, seq, bulk, priority, publish_count, claim_count,
   max(coalesce(next_attempt_at, 0), coalesce(not_before, 0)) AS due_at
