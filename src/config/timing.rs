@@ -38,7 +38,7 @@ const SLOT_PADDING_DIVISOR: i64 = 50;
 /// A mail server's last reply may take this many times `PROVIDER_TIMEOUT_MS`.
 const LAST_REPLY_TIMEOUTS: u32 = 3;
 /// The time that a claim allows for scheduling and rendering, on top of its waits and timeouts.
-const CLAIM_SPARE_TIME: Duration = Duration::from_secs(1);
+pub const CLAIM_SPARE_TIME: Duration = Duration::from_secs(1);
 
 /// The highest configurable rate limit, in calls a second.
 pub(super) const CALLS_PER_SECOND_MAX: u64 = 10_000;

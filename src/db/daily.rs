@@ -15,8 +15,9 @@ use super::query::json;
 use super::row::{derive_with, row};
 use super::transaction::{Handle, TransactionBuilder};
 use crate::config::Config;
-use crate::mail::daily::{DailyLimit, NEVER, QuotaPosition, day_of};
+use crate::mail::daily::{DailyLimit, QuotaPosition, day_of};
 use crate::mail::time::Millis;
+use crate::mail::wait::NEVER;
 use crate::mail::wait::Wait;
 
 /// The most old counters that one run of the cron job deletes.

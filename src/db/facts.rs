@@ -30,6 +30,8 @@ row!(Mail {
     next_attempt_at,
     not_before,
     not_after,
+    first_due_at,
+    was_held,
     called_off_at,
     resolved_at,
     bulk,

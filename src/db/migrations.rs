@@ -98,6 +98,7 @@ pub static MIGRATIONS: &[Migration] = migrations! {
         25: "0025_events_of_ids",
         26: "0026_one_state",
         27: "0027_sent_before_external",
+        28: "0028_held_mails",
     }
 };
 

@@ -14,6 +14,7 @@ use serde::Serialize;
 
 use crate::config::Config;
 use crate::config::timing::BATCH_MAX;
+use crate::db::consume::wake::{self, Woken};
 use crate::db::daily;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
@@ -130,11 +131,14 @@ pub struct Page {
     pub busy_buckets: Vec<Bucket>,
     /// All pauses.
     pub pauses: Vec<Pause>,
+    /// The held mails that this page has woken. They are not among `reserved`.
+    pub woken: Vec<Woken>,
 }
 
 /// Does all the database work that precedes the publication of a page, in one transaction:
 ///
-/// 1. On the first page of a run, releases mails that were held by their app's daily quota.
+/// 1. On the first page of a run, releases mails that were held by their app's daily quota. With `wakes`, also
+///    wakes those whose pause has ended or is to be tested.
 /// 2. Retries the dead letters (mails that were given up) that this version of the Worker may be able to render.
 /// 3. Reserves the due mails.
 /// 4. Finds out whether mail requests wait in the letterbox.
@@ -148,6 +152,7 @@ pub async fn reserve_page(
     now: Millis,
     bulk_rows_max: usize,
     is_first_page: bool,
+    wakes: bool,
 ) -> Result<Page, DatabaseError> {
     #[derive_with(row)]
     struct Reserved {
@@ -173,6 +178,7 @@ pub async fn reserve_page(
     if is_first_page {
         daily::release(&mut transaction, config, now);
     }
+    let woken = wakes.then(|| transaction.fetch(wake::statement(&config.timing, true, now)));
     let retried_dead_letters = transaction.fetch(query!(
         "publish/retry_renderable",
         known_templates,
@@ -227,6 +233,7 @@ pub async fn reserve_page(
         in_flight: results.all(&in_flight)?,
         busy_buckets: results.all(&busy_buckets)?,
         pauses: results.all(&pauses)?,
+        woken: results.all_or_empty(woken)?,
     })
 }
 

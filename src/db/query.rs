@@ -73,7 +73,6 @@ const FRAGMENTS: &[(&str, &str)] = fragments![
     "erase_from_requests",
     "event_type",
     "failing_deliveries",
-    "family_is_paused",
     "fault_continues_pause",
     "fingerprint_conflict",
     "fingerprint_differs",
@@ -107,6 +106,7 @@ const FRAGMENTS: &[(&str, &str)] = fragments![
     "last_counted_event_seq",
     "last_settled_at",
     "limited_people",
+    "lines",
     "listed_content",
     "listed_emails",
     "live_copies",
@@ -138,10 +138,10 @@ const FRAGMENTS: &[(&str, &str)] = fragments![
     "near_limits",
     "needs_quota",
     "new_events",
+    "next_attempt",
     "operator_alarms",
     "other_suppression_sources",
     "passes_filter",
-    "paused_families",
     "quarantine_entry",
     "quota_of_mail",
     "rate_reasons",
@@ -177,6 +177,7 @@ const FRAGMENTS: &[(&str, &str)] = fragments![
     "waiting_alarms",
     "why_not_retryable",
     "without_request",
+    "woken_mails",
 ];
 
 /// The text that is sent for a file under `queries/`. For tests that look at every statement.

@@ -5,12 +5,6 @@ use serde::Serialize;
 
 use super::time::{DAY_MS, Millis};
 
-/// The due time, in the year 9999, of a mail that waits for quota and has no deadline.
-///
-/// Only the relay (the job that runs every minute) makes the mail due again. So neither a stray queue message nor an
-/// older release without quotas can send it.
-pub const NEVER: Millis = Millis::new(253_370_764_800_000);
-
 /// The limit of one app.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct DailyLimit {

@@ -5,9 +5,8 @@
 
 use std::collections::BTreeMap;
 
-use super::codes::Cause;
-use super::codes::provider::{ProviderCode, ends_by_itself};
-use super::facts::Pause;
+use super::codes::provider::ProviderCode;
+use super::facts::{Mail, Pause};
 use super::time::window::ProviderWindow;
 
 /// A *pause* stops sending after failures, and its *scope* says for which mails. This prefix makes the scope one
@@ -17,6 +16,11 @@ pub const PAUSE_PREFIX: &str = "provider:";
 /// The scope of a provider's own pause.
 pub fn pause_scope(provider: &str) -> String {
     format!("{PAUSE_PREFIX}{provider}")
+}
+
+/// The scopes whose pauses apply to a call: all mail, the mail's family, and the provider.
+pub fn scopes_of(mail: &Mail, provider: &str) -> [String; 3] {
+    ["*".to_owned(), mail.family.clone(), pause_scope(provider)]
 }
 
 /// One provider's configuration and capabilities.
@@ -133,18 +137,25 @@ impl Providers {
     /// - an SMTP server that is down;
     /// - a rate limit.
     pub fn is_for_ambiguous_failure(&self, pause: &Pause) -> bool {
-        let Some(account) = pause
+        let reason = pause.reason.as_str();
+        let is_smtp_server_down = self
+            .account(self.of_pause(pause))
+            .is_some_and(|account| account.uses_smtp)
+            && (ProviderCode::Unreachable == reason || ProviderCode::ServiceUnavailable == reason);
+        pause.is_for_an_outage() && !is_smtp_server_down
+    }
+
+    /// Whether a mail that meets this pause's fault cannot be retried, for lack of idempotency keys.
+    pub fn leaves_probe_unknown(&self, pause: &Pause) -> bool {
+        self.is_for_ambiguous_failure(pause) && self.key_lifetime(self.of_pause(pause)).usable().is_zero()
+    }
+
+    /// The provider whose calls a pause holds. For a pause of all mail, that is the default one.
+    pub fn of_pause<'a>(&self, pause: &'a Pause) -> &'a str {
+        pause
             .scope
             .strip_prefix(PAUSE_PREFIX)
-            .and_then(|name| self.account(name))
-        else {
-            return false;
-        };
-        let reason = pause.reason.as_str();
-        let is_transient = ends_by_itself(reason);
-        let is_smtp_server_down =
-            account.uses_smtp && (ProviderCode::Unreachable == reason || ProviderCode::ServiceUnavailable == reason);
-        is_transient && !is_smtp_server_down && Cause::ProviderRateLimited != reason
+            .unwrap_or_else(|| self.of_family(&pause.scope))
     }
 
     /// The provider of this name.

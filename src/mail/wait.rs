@@ -12,6 +12,10 @@ use super::explain::Why;
 use super::facts::Pause;
 use super::time::Millis;
 
+/// The due time, in the year 9999, of a mail that *sleeps* and has no deadline. It has no queue message, and becomes due
+/// only when it is woken. So neither a stray queue message nor an older release sends it.
+pub const NEVER: Millis = Millis::new(253_370_764_800_000);
+
 /// The event that can end a wait before the mail's scheduled next attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ends {
@@ -19,7 +23,7 @@ pub enum Ends {
     Time,
     /// An operator runs `sealpost try-now`.
     TryNow,
-    /// `try-now`, or the end of a pause (`operate/wake_for_provider.sql`).
+    /// `try-now`, or the end of a pause (`operate/wake.sql`).
     Provider,
     /// The pauses that block the mail end (`operate/wake.sql`).
     Pause,
@@ -110,6 +114,21 @@ waits! {
         cause: Cause::RateLimited, why: Why::WaitsForTry, ends: Ends::Time, is_late: true, backs_off: true,
         label: "Waits for the rate limit", history: "It waited for its turn under the rate limit.",
     }
+    /// Since the claim, another consumer has taken the mail's slot or probe, or has begun a pause.
+    TurnTaken {
+        cause: Cause::TurnTaken, why: Why::WaitsForTry, ends: Ends::Time, is_late: true, backs_off: false,
+        label: "Another mail went first", history: "It waited, because another mail took its turn or began a pause.",
+    }
+    /// The mail's place in `per_day` is uncertain: a new day has begun, or other claims have reserved the rest.
+    QuotaRecounted {
+        cause: Cause::QuotaRecounted, why: Why::WaitsForTry, ends: Ends::Time, is_late: true, backs_off: false,
+        label: "Its daily limit is counted again", history: "It waited for a new count of its app's daily limit.",
+    }
+    /// The Worker's clock has gone back since the claim.
+    ClockBehind {
+        cause: Cause::ClockBehind, why: Why::WaitsForTry, ends: Ends::Time, is_late: true, backs_off: false,
+        label: "A clock went back", history: "It waited, because the Worker's clock had gone back.",
+    }
     /// Other mails' large attachments occupy the Worker's memory.
     WorkerBusy {
         cause: Cause::WorkerBusy, why: Why::WaitsForTry, ends: Ends::TryNow, is_late: true, backs_off: false,
@@ -148,6 +167,11 @@ impl Entry {
     pub const fn ignores_try_now(&self) -> bool {
         !matches!(self.ends, Ends::TryNow | Ends::Provider)
     }
+}
+
+/// Whether a mail with this stored cause waits for a pause.
+pub fn is_for_a_pause(cause: &str) -> bool {
+    Wait::entry_of(cause).is_some_and(|entry| entry.why == Why::Paused)
 }
 
 /// Whether `try-now` makes a mail with this stored cause due at once.

@@ -12,7 +12,7 @@
 //! 12:00:05 until 12:00:10 arrive at 12:00:04. So queue batches are well filled, a slow family or domain delays no
 //! other, and an urgent mail waits for one burst at most.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use az::SaturatingAs;
 
@@ -20,7 +20,7 @@ use crate::config::{Config, Timing};
 use crate::db::publish::{InlineSend, MailToPublish, Page, Waiting};
 use crate::mail::facts::{Conditions, Mail};
 use crate::mail::route::route;
-use crate::mail::sorting::StableSort;
+use crate::mail::sorting::{Gather, StableSort};
 use crate::mail::time::rate_limit::Buckets;
 use crate::mail::time::{Millis, whole_ms};
 
@@ -54,7 +54,7 @@ pub(super) struct Admission {
 /// candidates (`waiting`), and counts of the mails in flight (`in_flight`).
 ///
 /// Mails that are already in flight come first in every bucket. A mail stays in the database if its slot is too far
-/// ahead, or if its family is paused or held.
+/// ahead, or if its family is paused or held. Once the pause has run out, one mail is admitted to test it.
 pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize) -> Admission {
     let timing = &config.timing_of(config.providers.usual);
     let planner = Planner::new(page, config, now);
@@ -85,6 +85,8 @@ struct Planner<'a> {
     now: Millis,
     /// The provider that each family of the page would use now, or `None` if its mails have to wait.
     routes: BTreeMap<&'a str, Option<&'static str>>,
+    /// The families whose provider has a pause that a probe has yet to end.
+    awaiting_probe: Vec<&'a str>,
 }
 
 impl<'a> Planner<'a> {
@@ -100,9 +102,18 @@ impl<'a> Planner<'a> {
         for family in waiting_families.chain(page.in_flight.iter().map(|group| &group.family)) {
             routes
                 .entry(family.as_str())
-                .or_insert_with(|| route_of_family(family, &conditions, now));
+                .or_insert_with(|| route(&typical_mail(family), &conditions, now).ok());
         }
-        Self { config, now, routes }
+        let awaiting_probe = routes.iter().filter_map(|(family, provider)| {
+            let mut pauses = conditions.pauses_of(&typical_mail(family), (*provider)?);
+            pauses.any(|pause| !pause.is_lifted()).then_some(*family)
+        });
+        Self {
+            config,
+            now,
+            awaiting_probe: awaiting_probe.collect(),
+            routes,
+        }
     }
 
     /// Returns the waiting mails that have a provider now, each with the ms until its slot.
@@ -111,7 +122,11 @@ impl<'a> Planner<'a> {
     /// domain 1. Two mails to a.com and then one to b.com get slots in 0 ms, 1,000 ms and 100 ms.
     fn schedule(&self, page: &'a Page) -> Vec<(i64, &'a Waiting)> {
         let mut buckets = self.occupied_buckets(page);
-        let mails = Vec::from_iter(page.waiting.iter().filter(|mail| self.route(&mail.family).is_some()));
+        let mut under_way: BTreeSet<&str> = page.in_flight.iter().map(|group| group.family.as_str()).gather();
+        let mails = Vec::from_iter(page.waiting.iter().filter(|mail| {
+            let family = mail.family.as_str();
+            self.route(family).is_some() && (!self.awaiting_probe.contains(&family) || under_way.insert(family))
+        }));
         let costs_by_mail = Vec::from_iter(mails.iter().map(|mail| {
             let costs = self.costs(&mail.family, mail.domain_hash.as_deref(), mail.goes_alone);
             // Bucket times count from now, so a bucket that nothing occupies yet is free from 0.
@@ -197,17 +212,16 @@ impl<'a> Planner<'a> {
     }
 }
 
-/// The provider that a typical bulk mail of this family would use now.
-fn route_of_family(family: &str, conditions: &Conditions<'_>, now: Millis) -> Option<&'static str> {
-    let typical_mail = Mail {
+/// A bulk mail of this family, from which the provider of all of them is predicted.
+fn typical_mail(family: &str) -> Mail {
+    Mail {
         family: family.to_owned(),
         bulk: true,
         // A mail on its first pick-up (claim) may be routed to a paused provider to test it. Only one mail does that,
         // so the typical mail poses as one that has often been picked up.
         claim_count: u32::MAX,
         ..Mail::default()
-    };
-    route(&typical_mail, conditions, now).ok()
+    }
 }
 
 /// How many bulk mails the relay reads at a time: as many as the rate limit allows in two ticks, up to `mails_max`.

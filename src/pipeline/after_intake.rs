@@ -7,7 +7,7 @@
 use futures_util::future::join;
 
 use super::consume::send_inline;
-use super::publish::{Publisher, publish, publish_again};
+use super::publish::{Publisher, publish};
 use crate::config::Config;
 use crate::db::publish::{InlineSend, MailToPublish};
 use crate::ports::{Broker, World};
@@ -23,9 +23,7 @@ pub async fn publish_and_send(world: &impl World, broker: &impl Broker, config: 
         publication.await;
         return;
     }
-    // Mails whose inline send needs a retry get a second queue message.
-    let (retried, _) = join(send_inline(world, config, mails), publication).await;
-    publish_again(world, broker, &retried).await;
+    join(send_inline(world, broker, config, mails), publication).await;
 }
 
 /// Sends a new mail inline from within the Durable Object that recorded it. If the mail was a duplicate, no row has
@@ -44,7 +42,7 @@ pub async fn send_offered(world: &impl World, broker: &impl Broker, config: &Con
             InlineSend::IfSlotFree
         },
     };
-    publish_again(world, broker, &send_inline(world, config, &[mail]).await).await;
+    send_inline(world, broker, config, &[mail]).await;
 }
 
 /// Whether there are mails, and none is a candidate for an inline send. The API then need not start delivering events

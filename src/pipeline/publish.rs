@@ -48,10 +48,9 @@ pub struct Published {
     pub database_error: Option<&'static str>,
 }
 
-/// Queues another message for each `(mail id, delay in seconds)`, after an attempt to send those mails without the
-/// queue has ended in a retry.
+/// Queues a message for each `(mail id, delay in seconds)`: mails that are due soon, and may have none in the queue.
 ///
-/// A failure is only logged, since the mail's first message or the relay retries it a little later.
+/// A failure is only logged, since the relay queues them a little later.
 pub(super) async fn publish_again(world: &impl World, broker: &impl Broker, mails: &[(String, u32)]) {
     let again = mails.iter().take(BATCH_MAX).map(|(id, delay)| message(id, *delay));
     #[allow(clippy::disallowed_methods, reason = "this is the one file that publishes")]

@@ -29,8 +29,10 @@ pub(crate) const RECONCILIATION_COST: usize = 2;
 /// The end of a relay run (a tick): read the queue's backlog, record the tick, post alarms, and reconcile a day or
 /// update the operator log.
 pub(crate) const TICK_END_COST: usize = REQUEST_COST + REQUEST_WITH_RETRY_COST + ALARMS_COST + RECONCILIATION_COST;
-/// The health checks of a tick: two transactions, and three calls for each of two providers.
-pub(crate) const HEALTH_CHECKS_COST: usize = 8;
+/// A health check: two transactions and three calls.
+pub(crate) const HEALTH_CHECK_COST: usize = 5;
+/// Waking held mails, and queueing a message for them.
+pub(crate) const WAKING_COST: usize = 2;
 /// Cleaning up the file store: read the saved position, and query which objects are unreferenced.
 pub(crate) const FILE_SWEEP_COST: usize = 2;
 /// The overhead of asking the provider about a mail whose outcome is unknown: three transactions and one retry.

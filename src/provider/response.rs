@@ -141,6 +141,14 @@ impl ProviderResponse {
         }
     }
 
+    /// The wait that an ambiguous response asks for, or zero.
+    pub const fn wait_after_ambiguous_result(&self) -> Duration {
+        let Self::Ambiguous { wait: Some(wait), .. } = self else {
+            return Duration::ZERO;
+        };
+        *wait
+    }
+
     /// The provider's id of the mail, if it has accepted it.
     pub fn message_id(&self) -> Option<&str> {
         let Self::Accepted { message_id } = self else {

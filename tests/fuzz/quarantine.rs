@@ -70,7 +70,7 @@ fn unreadable_messages_are_quarantined_and_acknowledged() {
         let decisions = if from_dead_letter_queue {
             block_on(consume_dead_letters(&world, &config, &deliveries))
         } else {
-            block_on(consume(&world, &config, &deliveries))
+            block_on(consume(&world, &world.broker, &config, &deliveries))
         };
         // The database has no mails, so even valid messages are quarantined, and then acknowledged.
         prop_assert_eq!(decisions, vec![AckOrRetry::Acknowledge; deliveries.len()]);
@@ -100,7 +100,7 @@ fn a_full_batch_of_the_longest_bodies_is_kept() {
                 attempts: 1,
             })
             .collect();
-        let decisions = block_on(consume(&world, &config(), &deliveries));
+        let decisions = block_on(consume(&world, &world.broker, &config(), &deliveries));
         assert_eq!(decisions, vec![AckOrRetry::Acknowledge; 100], "{piece:?}");
         assert_eq!(quarantined_bodies(world.database()).len(), 100 * (round + 1));
     }
@@ -114,7 +114,7 @@ proptest! {
         let decisions = if from_dead_letter_queue {
             block_on(consume_dead_letters(&world, &config, &deliveries))
         } else {
-            block_on(consume(&world, &config, &deliveries))
+            block_on(consume(&world, &world.broker, &config, &deliveries))
         };
         prop_assert_eq!(decisions.len(), deliveries.len());
         for decision in decisions {
@@ -135,7 +135,7 @@ fn a_message_for_a_missing_mail_is_quarantined() {
         attempts: 1,
     }];
     assert_eq!(
-        block_on(consume(&world, &config(), &deliveries)),
+        block_on(consume(&world, &world.broker, &config(), &deliveries)),
         [AckOrRetry::Acknowledge]
     );
     assert_eq!(quarantined_bodies(world.database()), [(body.clone(), body.len())]);

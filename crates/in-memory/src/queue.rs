@@ -8,7 +8,7 @@ use sealpost::config::Config;
 use sealpost::config::timing::BATCH_MAX;
 use sealpost::mail::time::Millis;
 use sealpost::pipeline::consume::{AckOrRetry, ReceivedMessage, consume};
-use sealpost::ports::{Clock as _, QueueMessage, World};
+use sealpost::ports::{Broker, Clock as _, QueueMessage, World};
 
 /// A message in the queue.
 #[derive(Clone, Debug)]
@@ -73,13 +73,13 @@ impl Queue {
 
     /// Passes the next batch to the Worker's queue consumer, and requeues the retries. Returns the batch size, and the
     /// consumer's decision for each message.
-    pub async fn deliver(&self, world: &impl World, config: &Config) -> (usize, Vec<AckOrRetry>) {
+    pub async fn deliver(&self, world: &impl World, broker: &impl Broker, config: &Config) -> (usize, Vec<AckOrRetry>) {
         let batch = self.take_due(world.clock().now());
         let messages = batch.len();
         if messages == 0 {
             return (0, Vec::new());
         }
-        let decisions = consume(world, config, &received(&batch)).await;
+        let decisions = consume(world, broker, config, &received(&batch)).await;
         self.put_back(batch, &decisions, world.clock().now());
         (messages, decisions)
     }

@@ -285,7 +285,7 @@ async fn handle(worker: Worker, role: Role, batch: Vec<Message>) {
     let decisions = if role == Role::DeadLetters {
         consume_dead_letters(&worker, &config, &deliveries).await
     } else {
-        consume(&worker, &config, &deliveries).await
+        consume(&worker, &worker.broker(), &config, &deliveries).await
     };
     apps::start_webhook(&sim);
     let decisions = (sim.planted.decisions)(decisions);

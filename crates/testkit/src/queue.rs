@@ -89,7 +89,7 @@ impl Broker for TestBroker {
 impl TestWorld {
     /// Delivers one batch of due messages, and requeues those that the consumer retries. Returns the batch's size.
     pub async fn deliver_due(&self) -> usize {
-        let (messages, decisions) = self.broker.queue.deliver(self, &self.config).await;
+        let (messages, decisions) = self.broker.queue.deliver(self, &self.broker, &self.config).await;
         assert_eq!(decisions.len(), messages, "one decision for each message");
         for decision in decisions {
             if let AckOrRetry::Retry { delay_seconds } = decision {
@@ -109,7 +109,11 @@ impl TestWorld {
     /// Returns whether the crash happened. If so, the messages are redelivered after `delay`.
     pub async fn crash_in_batch_when(&self, should_crash: impl FnMut() -> bool, delay: Duration) -> bool {
         let batch = self.broker.queue.take_due(self.clock.now());
-        let decisions = super::crash_when(should_crash, consume(self, &self.config, &received(&batch))).await;
+        let decisions = super::crash_when(
+            should_crash,
+            consume(self, &self.broker, &self.config, &received(&batch)),
+        )
+        .await;
         let (crashed, delay_seconds) = (decisions.is_none(), delay.as_secs().try_into().unwrap());
         let decisions = decisions.unwrap_or(vec![AckOrRetry::Retry { delay_seconds }; batch.len()]);
         self.broker.queue.put_back(batch, &decisions, self.clock.now());

@@ -29,6 +29,7 @@ impl TestWorld {
             calls_beside_poison: ids.len(),
             bytes_max: usize::MAX,
             alone: false,
+            takes_others: false,
             batching: &self.config.batching(),
         };
         let claimed = claim(self.database(), &request, self.config.send_settings()).await;

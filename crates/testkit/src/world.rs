@@ -210,7 +210,7 @@ impl TestWorld {
 
     /// Delivers these bodies as one batch (first delivery).
     pub async fn deliver_bodies(&self, bodies: &[String]) -> Vec<AckOrRetry> {
-        consume(self, &self.config, &first_deliveries(bodies)).await
+        consume(self, &self.broker, &self.config, &first_deliveries(bodies)).await
     }
 
     /// Delivers a queue message for each of these mails, as one batch.

@@ -6,6 +6,7 @@ use wasm_bindgen::prelude::*;
 use worker::Env;
 use worker::worker_sys::{Context, Message, MessageBatch};
 
+use super::broker::QueueBroker;
 use super::log::EdgeLog;
 use super::script::member;
 use super::world::EdgeWorld;
@@ -56,7 +57,7 @@ async fn route_batch(name: &str, env: &Env, context: &Context, received: &[Recei
     // database transaction.
     let world = EdgeWorld::new(&config, env).with_group_commit(env);
     let decisions = if name == config.queue_name {
-        consume(&world, &config, received).await
+        consume(&world, &QueueBroker::new(env), &config, received).await
     } else if name == config.dead_letter_queue_name {
         consume_dead_letters(&world, &config, received).await
     } else if config.events_queue_name.as_deref() == Some(name) {

@@ -74,7 +74,7 @@ pub(super) fn run() {
         body: Some(Envelope::for_mail("em_000000000000000000000000").to_body()),
         attempts: 1,
     };
-    black_box(consume(&world, &config, &[message]).now_or_never());
+    black_box(consume(&world, &QueueBroker::new(&env), &config, &[message]).now_or_never());
     black_box(tick(&world, &QueueBroker::new(&env), &config).now_or_never());
     black_box(read_response(DATABASE_RESPONSE.as_bytes(), 1));
 }

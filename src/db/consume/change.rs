@@ -2,6 +2,9 @@
 //! record of one provider call) for each that it tried to send. This file closes each attempt by storing its outcome,
 //! and writes each mail's new state, such as `sent` or `retry`.
 
+use core::time::Duration;
+use std::collections::BTreeMap;
+
 use serde::Serialize;
 
 use super::mail_states::{self, MailState};
@@ -48,6 +51,12 @@ pub struct Change {
     /// `next_attempt_at` if the queue still holds a message for it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub relay_at: Option<i64>,
+    /// For `retry`: the scopes of the pauses whose end wakes the mail, each with whether its pause is partial.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub held_by: BTreeMap<String, bool>,
+    /// The wait that an ambiguous response has asked for, or zero.
+    #[serde(skip)]
+    pub requested_wait: Duration,
     /// Whether the attempt counts towards the family's `retry_limit`.
     pub counts_as_attempt: bool,
     /// The template version that failed to render. The mail is retried once another version is deployed.

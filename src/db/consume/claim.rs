@@ -56,6 +56,8 @@ pub struct ClaimRequest<'a> {
     pub bytes_max: usize,
     /// If true, only poison mails are claimed. If false, only the other mails are.
     pub alone: bool,
+    /// Whether the claim also takes woken mails, and those whose messages wait behind a mailing.
+    pub takes_others: bool,
     /// Which mails go out in batch calls: `Config::batching`.
     pub batching: &'a str,
     /// Set when an API request tries to send its new mails at once, without the queue. They are then claimed only if
@@ -151,6 +153,7 @@ pub async fn claim<'a>(
         calls_beside_poison,
         bytes_max,
         alone,
+        takes_others,
         batching,
         slot_by,
         daily_limits,
@@ -169,6 +172,7 @@ pub async fn claim<'a>(
         expires_at,
         relay_at,
         alone,
+        takes_others,
         batching,
         calls_max,
         calls_beside_poison,

@@ -7,7 +7,19 @@ use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Mode, Repeat};
 
-/// Marks SMTP attempts as possibly accepted, just before the final dot is sent. Returns those that may go on.
+/// How near a throttled urgent mail's next attempt must be for other mail to give way to it, in ms.
+const GIVES_WAY_WITHIN_MS: i64 = 2_000;
+
+/// The result of a handover.
+#[derive(Default)]
+pub struct HandedOver {
+    /// The attempts that may go on.
+    pub attempts: Vec<String>,
+    /// Whether an urgent mail waits because the server has throttled it.
+    pub is_urgent_mail_throttled: bool,
+}
+
+/// Marks SMTP attempts as possibly accepted, just before the final dot is sent.
 ///
 /// It also closes the attempts that have `finished`, so that a crash does not lose their known outcomes. A later
 /// transaction writes those changes again, in full.
@@ -19,7 +31,8 @@ pub async fn hand_over(
     now: Millis,
     attempts: &[String],
     finished: &[Change],
-) -> Result<Vec<String>, DatabaseError> {
+    urgent_families: &[&str],
+) -> Result<HandedOver, DatabaseError> {
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
     // Skip mails with refused recipients. They may become `sent` only in the later transaction, which also records who
     // was left out.
@@ -33,6 +46,18 @@ pub async fn hand_over(
         transaction.add(query!("consume/accept", changes = json(&accepted), now));
         transaction.add(query!("consume/close_attempts", changes = json(&finished), now));
     }
-    let statement = query!("consume/hand_over", attempts = json(&attempts), token);
-    transaction.query(database, statement).await?.decode()
+    let attempts = transaction.fetch(query!("consume/hand_over", attempts = json(&attempts), token));
+    let throttled = (!urgent_families.is_empty()).then(|| {
+        transaction.fetch::<bool>(query!(
+            "consume/throttled_urgent_mail",
+            urgent_families = json(&urgent_families),
+            now,
+            within_ms = GIVES_WAY_WITHIN_MS
+        ))
+    });
+    let results = transaction.run(database).await?;
+    Ok(HandedOver {
+        attempts: results.all(&attempts)?,
+        is_urgent_mail_throttled: !results.all_or_empty(throttled)?.is_empty(),
+    })
 }

@@ -1,41 +1,52 @@
-//! Chooses the paused mail providers that are due for a health check: a call that tests them without sending a mail.
+//! The transactions before and after a health check.
 
-use crate::db::query::json;
-use crate::db::row::{derive_with, row};
+use super::settle::{SettleStatements, Settled};
 use crate::db::transaction::TransactionBuilder;
-use crate::mail::providers::{Providers, pause_scope};
+use crate::mail::facts::Pause;
+use crate::mail::pause_changes::PauseChanges;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
-/// A provider's pause that is tested with a health check instead of a real mail.
-#[derive_with(row)]
-pub struct HealthCheck {
-    /// The pause's key, which names the provider.
-    pub scope: String,
-    /// Whether a successful check proves that the cause of the pause is gone.
-    pub can_end_pause: bool,
-}
-
-/// Reserves the right to check each provider whose pause has expired, until `probe_ends`. `token` is the caller's
-/// random id. Safe to repeat: a second run finds the reservations by that id.
-pub async fn start_health_checks(
+/// Reserves the right to check an expired pause until `probe_ends`, and returns whether it was free. `token` is the
+/// caller's random id. Safe to repeat: a second run finds the reservation by that id.
+pub async fn start(
     database: &impl Database,
-    providers: &Providers,
+    pause: &Pause,
     token: &str,
     now: Millis,
     probe_ends: Millis,
-) -> Result<Vec<HealthCheck>, DatabaseError> {
-    let statement = query!(
-        "consume/start_health_checks",
-        scopes = json(&providers.pause_scopes()),
-        // The standby is a provider that is used only as the fallback.
-        fallback_scope = providers.standby().map(pause_scope),
+) -> Result<bool, DatabaseError> {
+    let mut transaction = TransactionBuilder::repeatable_write();
+    let reserved = transaction.fetch(query!(
+        "consume/start_health_check",
+        scope = &pause.scope,
+        until = pause.until,
         token,
         now,
         probe_ends
-    );
-    TransactionBuilder::repeatable_write()
-        .query(database, statement)
-        .await?
-        .decode()
+    ));
+    Ok(transaction.run(database).await?.count(&reserved)? > 0)
+}
+
+/// Stores the result of a check, and reads all pauses again. `to_probe` is the pause if a mail may now test it.
+///
+/// Safe to repeat, like any settling.
+pub async fn finish(
+    database: &impl Database,
+    token: &str,
+    now: Millis,
+    changes: &PauseChanges,
+    to_probe: Option<&Pause>,
+) -> Result<(Settled, Vec<Pause>), DatabaseError> {
+    let mut transaction = TransactionBuilder::repeatable_write();
+    if let Some(Pause {
+        scope, mail_failed_at, ..
+    }) = to_probe
+    {
+        transaction.add(query!("consume/allow_probe", scope, mail_failed_at, now));
+    }
+    let settlement = SettleStatements::add(&mut transaction, token, now, &[], changes);
+    let pauses = transaction.fetch(query!("pauses"));
+    let results = transaction.run(database).await?;
+    Ok((settlement.read(&results)?, results.all(&pauses)?))
 }

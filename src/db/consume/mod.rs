@@ -9,3 +9,4 @@ pub mod health_checks;
 pub mod mail_states;
 pub mod open;
 pub mod settle;
+pub mod wake;

@@ -146,7 +146,7 @@ pub async fn open(database: &impl Database, args: &OpenArgs<'_>) -> Result<Opene
     // The transaction that locked the mails has already checked the schema's version.
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
     transaction.set_kind(TransactionKind::OpensAttempts(mail_ids.len()));
-    let mut earlier_outcomes = SettleStatements::add(&mut transaction, token, now, args.changes, args.pause_changes);
+    let earlier_outcomes = SettleStatements::add(&mut transaction, token, now, args.changes, args.pause_changes);
 
     // Store the requests, and record the attempts.
     freeze_new_requests(&mut transaction, args, &mails);
@@ -176,13 +176,10 @@ pub async fn open(database: &impl Database, args: &OpenArgs<'_>) -> Result<Opene
 
     let attempts = transaction.fetch(query!("consume/opened", mails, token));
     let states = transaction.fetch(mail_states::of(&mail_ids, token, now));
-    // An earlier outcome may have ended a pause, whose mails are then due again. This comes last, so that it sees the
-    // probes started above.
-    earlier_outcomes.wake_unpaused_mails(&mut transaction, now);
     let results = transaction.run(database).await?;
     Ok(Opened {
         attempts: results.all(&attempts)?,
-        settled: earlier_outcomes.read(&results, now)?,
+        settled: earlier_outcomes.read(&results)?,
         states: results.all(&states)?,
     })
 }

@@ -2,17 +2,15 @@
 //!
 //! An outcome can affect other mails too. If the provider is down, for example, sending is paused for a *scope*: all
 //! mail, one kind of mail, or one provider. When the pause expires, one trial call (the *probe*) goes out. If the probe
-//! fails, the pause is renewed for twice as long. If it succeeds, the pause ends, and the mails that waited for it are
-//! *woken*: made due at once.
+//! fails, the pause is renewed. If it succeeds, the pause ends.
 
 use super::change::{self, Change};
 use super::mail_states::MailState;
 use crate::db::monitoring::alarms::{ActiveAlarm, PauseAlarm};
-use crate::db::operate::pauses::{transient_reasons, wake, wake_for_provider};
+use crate::db::operate::pauses::{end, transient_reasons};
 use crate::db::query::json;
 use crate::db::transaction::{Handle, Results, TransactionBuilder};
 use crate::db::waits::doubling_waits;
-use crate::mail::codes::Cause;
 use crate::mail::codes::provider::ProviderCode;
 use crate::mail::pause_changes::{NewPause, PauseChanges};
 use crate::mail::time::Millis;
@@ -46,23 +44,17 @@ pub async fn settle(
     pause_changes: &PauseChanges,
 ) -> Result<Settled, DatabaseError> {
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::EvenIfOverloaded);
-    let mut settlement = SettleStatements::add(&mut transaction, token, now, changes, pause_changes);
-    settlement.wake_unpaused_mails(&mut transaction, now);
-    settlement.read(&transaction.run(database).await?, now)
+    let settlement = SettleStatements::add(&mut transaction, token, now, changes, pause_changes);
+    settlement.read(&transaction.run(database).await?)
 }
 
 /// Handles to the results of the settling statements. Between two rounds of calls, `open.rs` adds these statements to
-/// its own transaction. Call `add`, then `wake_unpaused_mails`, and `read` once the transaction has run.
+/// its own transaction. Call `add`, and `read` once the transaction has run.
 pub(super) struct SettleStatements {
     states: Option<Handle<MailState>>,
     ended_scopes: Option<Handle<String>>,
     is_new_pause: Vec<Handle<bool>>,
     alarm: Option<PauseAlarm>,
-    /// Whether `wake_unpaused_mails` may find any, which it can in two cases. After a probe, the pause may be over. And
-    /// a mail that is put aside now may wait for a pause that somebody has ended since this Worker read it.
-    may_have_mails_to_wake: bool,
-    /// The ids of the mails that were made due.
-    woken: Vec<Handle<String>>,
 }
 
 impl SettleStatements {
@@ -79,6 +71,7 @@ impl SettleStatements {
             ended: scopes_to_end,
             pauses,
             streaks,
+            gives_way,
         } = pause_changes;
         let states = change::add(transaction, token, now, changes);
         // A streak counts a provider's unexplained refusals in a row, because refusals for several recipients suggest
@@ -96,16 +89,10 @@ impl SettleStatements {
             });
         }
 
-        // A waiting mail is woken in one of two ways, depending on its cause:
-        //
-        // - It waits for a provider that is down or refuses mails. It is woken here, as a pause ends, without checking
-        //   for other pauses. Otherwise it would sleep until its next retry although the provider has recovered.
-        // - It was put aside because its kind of mail, or all mail, was paused (`Cause::Paused`). It is woken only if
-        //   neither is paused any more, which `wake_unpaused_mails` checks after all pauses have been written.
-        let wake_provider_mails = |scope: &String| transaction.fetch(wake_for_provider(scope, now));
-        let woken = scopes_to_end.iter().map(wake_provider_mails).collect();
-        let ended_scopes = (!scopes_to_end.is_empty())
-            .then(|| transaction.fetch(query!("consume/lift_pauses", scopes = json(scopes_to_end), token)));
+        for (bucket, until) in gives_way {
+            transaction.add(query!("consume/give_way", bucket, until));
+        }
+        let ended_scopes = (!scopes_to_end.is_empty()).then(|| transaction.fetch(end(json(scopes_to_end), token, now)));
 
         let mut is_new_pause = Vec::new();
         for pause in pauses {
@@ -123,31 +110,12 @@ impl SettleStatements {
             ended_scopes,
             is_new_pause,
             alarm: needs_a_person.then(|| PauseAlarm::raise(transaction, now)),
-            may_have_mails_to_wake: !probed.is_empty() || changes.iter().any(|change| Cause::Paused == change.cause),
-            woken,
         }
     }
 
-    /// Wakes the mails with `Cause::Paused` that no pause holds any more. Call it last, so that it sees the pauses and
-    /// probes that the same transaction starts.
-    pub(super) fn wake_unpaused_mails(&mut self, transaction: &mut TransactionBuilder, now: Millis) {
-        if self.may_have_mails_to_wake {
-            self.woken.push(transaction.fetch(wake(None, now)));
-        }
-    }
-
-    pub(super) fn read(self, results: &Results, now: Millis) -> Result<Settled, DatabaseError> {
-        let mut woken = Vec::new();
-        for ids in &self.woken {
-            woken.extend(results.all(ids)?);
-        }
-        let mut states = results.all_or_empty(self.states)?;
-        // A mail that this transaction both put aside and woke had its state read in between, so correct its due time.
-        for mail in states.iter_mut().filter(|mail| woken.contains(&mail.id)) {
-            mail.due_at = now;
-        }
+    pub(super) fn read(self, results: &Results) -> Result<Settled, DatabaseError> {
         Ok(Settled {
-            states,
+            states: results.all_or_empty(self.states)?,
             is_new_pause: self
                 .is_new_pause
                 .iter()

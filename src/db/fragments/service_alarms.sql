@@ -54,8 +54,9 @@ FROM pauses
 WHERE set_by = 'system'
   AND strikes > 0
   AND CASE
-    -- :down_since is 30 seconds ago. A pause after a single error ends sooner, and needs no alarm.
-    WHEN scope LIKE 'provider:%' THEN created_at <= :down_since
+    -- :down_since is 30 seconds ago. A single error needs no alarm, although its pause stays until the next mail.
+    WHEN scope LIKE 'provider:%'
+      THEN created_at <= :down_since AND (strikes > 1 OR reason NOT IN (SELECT value FROM json_each(:outage_reasons)))
     -- :late_since is ten minutes ago, and a pause that ran out before then is ignored. A transient fault ends without
     -- an operator, so its pause counts only once it is ten minutes old. Any other counts at once.
     ELSE until > :late_since

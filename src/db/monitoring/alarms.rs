@@ -4,7 +4,7 @@
 //! condition holds. To *report* it is to log it once, and to post it to `ALARM_URL`, if that is set, on every tick
 //! until a post succeeds. Some alarms are reported only after a while, so they can end without ever being reported.
 
-use crate::db::operate::pauses::transient_reasons;
+use crate::db::operate::pauses::{outage_reasons, transient_reasons};
 use crate::db::query::json;
 use crate::db::row::{Column, derive_with, row, words};
 use crate::db::transaction::{Handle, Results, TransactionBuilder, read_all};
@@ -178,6 +178,7 @@ impl AlarmCheck {
             is_full = alarm_settings.is_full,
             rate_rules = json(&alarm_rules(now)),
             no_queue = BrokerError::NotConfigured.code(),
+            outage_reasons = outage_reasons(),
             transient_reasons = transient_reasons(),
             several_providers = alarm_settings.several_providers,
             day_ago = now.get().saturating_sub(REPORT_AGAIN_MS),

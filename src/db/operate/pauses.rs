@@ -3,10 +3,10 @@
 //!
 //! For example, an operator pauses the newsletter until 18:00:
 //!
-//! - Its mails are rescheduled for 18:00 as they become due.
+//! - Its mails are held as they become due.
 //! - A second pause until 15:00 is stored *behind* the first, because only a scope's longest pause is active.
 //! - Lifting the first pause at noon makes the second active.
-//! - Lifting that one too must *wake* the mails: make them due now instead of at 18:00. One trial call (the *probe*)
+//! - Lifting that one too must *wake* the mails: make them due now. One trial call (the *probe*)
 //!   then goes first, to test whether sending works.
 //!
 //! Lifting does not delete a pause. It makes the pause expire and resets its count of failures (`strikes`) to 0, and
@@ -21,19 +21,13 @@ use crate::db::backup::load::merge_restore_pauses;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_all};
-use crate::mail::codes::provider::{ProviderCode, alarms_at_once};
-use crate::mail::providers::PAUSE_PREFIX;
+use crate::mail::codes::provider::{ProviderCode, alarms_at_once, is_outage};
 use crate::mail::string_enum::string_enum;
 use crate::mail::time::Millis;
-use crate::mail::wait::{Ends, Wait};
 use crate::ports::database::{Database, DatabaseError, Statement};
 
-/// The most mails that one transaction wakes, since each costs an update and an event. The cron job wakes as many again
-/// every minute, which is more than usual rate limits let out.
+/// The most mails that one transaction wakes, since each costs an update and an event.
 pub const WAKE_ROWS_MAX: i64 = 1_000;
-/// How many mails are woken to test whether the provider's quota is available again. One would do, but it may have been
-/// canceled or suppressed.
-const PROBE_ROWS_MAX: i64 = 3;
 
 /// The length of a pause that only an operator ends: ten years.
 pub(in crate::db) const UNTIL_LIFTED: Duration = Duration::from_secs(3_650 * 86_400);
@@ -102,6 +96,23 @@ pub(in crate::db) fn transient_reasons() -> Value {
     json(&reasons.filter(|reason| !alarms_at_once(reason)).collect::<Vec<_>>())
 }
 
+/// Lists, as an SQL argument, the reasons of pauses for outages.
+pub(in crate::db) fn outage_reasons() -> Value {
+    let codes = ProviderCode::ALL.iter().map(|code| code.as_str());
+    json(&Vec::from_iter(codes.filter(|reason| is_outage(reason))))
+}
+
+/// Ends the pauses of these scopes, as far as the holder of `token` may.
+pub(in crate::db) fn end(scopes: Value, token: &str, now: Millis) -> Statement {
+    query!(
+        "consume/lift_pauses",
+        scopes,
+        token,
+        now,
+        outage_reasons = outage_reasons()
+    )
+}
+
 /// The statement of [`list`].
 pub(in crate::db) fn all() -> Statement {
     query!("operate/list_pauses")
@@ -128,10 +139,9 @@ pub async fn set(
         result = reason,
         selection = by.selection
     ));
-    // Delete the scope's pause if it is *partial*: the circuit breaker has stopped only bulk mails and retries. The
-    // operator's pause could otherwise be stored behind it, and the other mails would keep going out. This query also
-    // deletes a pause whose probe has the given token, but no probe has an empty one.
-    transaction.add(query!("consume/lift_pauses", scopes = json(&[scope]), token = ""));
+    // Delete the scope's pause if it is partial or for an outage. The operator's pause could otherwise be stored behind
+    // it, while mails keep going out.
+    transaction.add(end(json(&[scope]), "", by.now));
     // Of the existing pause and the new one, the longer becomes active. The shorter goes behind it if an operator set
     // it, and is otherwise dropped.
     transaction.add(query!("operate/keep_shorter_pause", scope, reason, until, now = by.now));
@@ -164,7 +174,7 @@ pub struct Lifted {
 
 /// Lifts a pause by making it expire now, so a new probe goes first; the result of a probe in flight is ignored.
 ///
-/// Up to `WAKE_ROWS_MAX` mails are woken, and the cron job or another lift wakes the rest. If another pause is stored
+/// Up to `WAKE_ROWS_MAX` mails are woken, and their consumers wake the rest. If another pause is stored
 /// behind this one, it takes over and no mail is woken.
 pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -> Result<Lifted, DatabaseError> {
     let now = by.now;
@@ -178,15 +188,20 @@ pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -
     // Activate a pause that was stored behind this one, if there is any.
     transaction.add(query!("operate/next_pause", scope, now));
     transaction.add(delete_obsolete_behind(scope, now));
-    // Two groups of mails are woken: those that wait for a provider to become available, and those that were paused.
-    let for_provider = transaction.fetch(wake_for_provider(scope, now));
-    let woken = transaction.fetch(wake(Some(scope), now));
+    let woken = transaction.fetch(query!(
+        "operate/wake",
+        lifted_scope = scope,
+        now,
+        relay_at = now,
+        rows_max = WAKE_ROWS_MAX,
+        wakes_probes = false
+    ));
     // A repeated lift finds no pause to end, so nothing was logged above. Log it if it has woken further mails. This
     // must directly follow `wake`, whose changed rows it counts.
     transaction.add(log_query!("operate/log_lift_if_only_woken", by, scope));
     let remaining = transaction.fetch(query!(
         "operate/count_still_paused",
-        scope,
+        lifted_scope = scope,
         now,
         rows_max = WAKE_ROWS_MAX
     ));
@@ -194,33 +209,7 @@ pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -
     let results = transaction.run(database).await?;
     Ok(Lifted {
         pause: results.first(&pause)?,
-        woken: results.count(&woken)? + results.count(&for_provider)?,
+        woken: results.count(&woken)?,
         remaining: results.one(&remaining)?,
     })
-}
-
-/// Wakes mails that no pause holds back any more, the most urgent families first. With `lifted_scope`, which an
-/// operator has lifted in this transaction, only mails of that scope are woken.
-///
-/// Safe to retry: a second run wakes the next mails.
-pub(in crate::db) fn wake(lifted_scope: Option<&str>, now: Millis) -> Statement {
-    query!(
-        "operate/wake",
-        lifted_scope,
-        now,
-        rows_max = WAKE_ROWS_MAX,
-        probes_max = PROBE_ROWS_MAX
-    )
-}
-
-/// Wakes the mails that wait for a provider, once the pause of this scope has ended. Safe to retry, like [`wake`].
-pub(in crate::db) fn wake_for_provider(scope: &str, now: Millis) -> Statement {
-    query!(
-        "operate/wake_for_provider",
-        causes = json(&Wait::causes(|entry| entry.ends == Ends::Provider)),
-        // A scope that is neither `*` nor `provider:NAME` is a family, and only its mails are woken.
-        family = (scope != "*" && !scope.starts_with(PAUSE_PREFIX)).then_some(scope),
-        now,
-        rows_max = WAKE_ROWS_MAX
-    )
 }

@@ -122,10 +122,8 @@ pub async fn record_tick(
         scopes = json(&config.providers.pause_scopes()),
         now
     ));
-    // Make mails due that are no longer held back by a pause (`None`: of any scope).
-    transaction.add(pauses::wake(None, now));
-    // A mail whose family is switched off, or whose provider account is not configured, was postponed for an hour. If a
-    // deployment has changed that, the mail need not wait out the hour.
+    // Wake the mails whose family was switched off or whose provider account was missing, if a deployment has changed
+    // that.
     transaction.add(query!(
         "relay/release",
         is_held_by_family = config.policy.is_held_by_family(),

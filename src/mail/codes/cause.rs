@@ -48,6 +48,11 @@ codes! {
         General => AppLimit = "app_limit";
         /// It waits for the [rate limit](families.md#rate-limits-and-bulk-mails).
         General => RateLimited = "paced";
+        /// It is tried again in a moment, and uses up no retry. Another consumer has just taken its slot or probe, or begun a pause; its place in `per_day` has to be counted again; or the Worker's clock has gone back.
+        General =>
+            TurnTaken = "turn_taken",
+            QuotaRecounted = "quota_recounted",
+            ClockBehind = "clock_behind";
         /// It waits because a recipient is in the family's quiet hours. This uses up no retry.
         General => OutsideHours = "outside_hours";
         /// Its queue message has used up its retries. The relay will queue the mail again.

@@ -161,16 +161,20 @@ impl ProviderCode {
 
 /// Whether a pause for this reason ends without an operator's help, as after an outage or a rate limit.
 pub fn ends_by_itself(reason: &str) -> bool {
+    Cause::ProviderRateLimited == reason || is_outage(reason)
+}
+
+/// Whether a pause for this reason rests on errors alone, without a word of the provider on how long to wait.
+pub fn is_outage(reason: &str) -> bool {
     let unclear_responses = [
         ProviderCode::ResponseWithoutId,
         ProviderCode::ConflictUnknown,
         ProviderCode::UnclearDelivery,
     ];
-    Cause::ProviderRateLimited == reason
-        || OUTAGE_CODES
-            .iter()
-            .chain(&unclear_responses)
-            .any(|code| *code == reason)
+    OUTAGE_CODES
+        .iter()
+        .chain(&unclear_responses)
+        .any(|code| *code == reason)
 }
 
 /// Whether a pause for this reason raises its alarm at once, rather than after it has lasted a while.

@@ -19,7 +19,7 @@ use super::rates::{PAUSED_FOR_RATE, is_bounce_or_complaint_reason};
 use super::route::route;
 use super::status::Status;
 use super::time::Millis;
-use super::wait::{Wait, can_be_tried_now};
+use super::wait::{Wait, Waiting, can_be_tried_now};
 pub use why::Why;
 
 /// An operation that applies to the mail now. The values are serialised as the names of operations.
@@ -210,14 +210,20 @@ fn upcoming_step<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -
     let NextStep::NotDue(Why::TooEarly | Why::WaitsForTry, _) = step else {
         return step;
     };
-    let waits_for_a_pause = Wait::entry_of(&mail.cause).is_some_and(|entry| entry.why == Why::Paused);
-    let due = if waits_for_a_pause {
-        mail.not_before
-    } else {
-        mail.due_at()
-    };
+    let entry = Wait::entry_of(&mail.cause);
+    let sleeps = entry.is_some_and(|entry| matches!(entry.why, Why::Paused | Why::OnHold));
+    let due = if sleeps { mail.not_before } else { mail.due_at() };
     let last_moment = if_future(due, now).map_or(now, |due| due.minus(Duration::from_millis(1)));
     match route(mail, conditions, last_moment) {
+        // Its pause has run out or ended, and the mail has yet to be woken.
+        Ok(provider) if sleeps && last_moment == now => match conditions.pauses_of(mail, provider).next() {
+            Some(pause) => NextStep::Wait(Waiting {
+                wait: Wait::Paused,
+                until: None,
+                pause: Some(pause),
+            }),
+            None => NextStep::NotDue(Why::ToBePublished, None),
+        },
         Ok(_provider) => step,
         Err(waiting) => NextStep::Wait(waiting),
     }

@@ -1,8 +1,7 @@
 //! Two kinds of record can block a mail: a [`Pause`] delays it, and a [`Suppression`] keeps it from one recipient.
 //! Either can be limited to one *family*, which is a configured kind of mail.
 
-use crate::mail::codes::Cause;
-use crate::mail::codes::provider::ProviderCode;
+use crate::mail::codes::provider::{ProviderCode, is_outage};
 use crate::mail::time::Millis;
 
 /// The time in `Pause::mail_probes_at` after an operator has lifted the pause.
@@ -29,7 +28,8 @@ pub struct Pause {
     /// From when a real mail is used as the probe (Unix ms), even a mail that could use another provider.
     ///
     /// - `None`: no fixed time, because a health check notices this fault, such as a server that is down.
-    /// - A time: a health check may pass although the fault persists, as with a used-up quota.
+    /// - A time: a health check may pass although the fault persists, as with a used-up quota. In an outage, a
+    ///   check that passes brings that time forward, once.
     /// - `LIFTED`: at once, because an operator has lifted the pause.
     pub mail_probes_at: Option<i64>,
 }
@@ -46,9 +46,19 @@ impl Pause {
         self.mail_probes_at == Some(LIFTED)
     }
 
-    /// Whether it waits for the provider's quota to be renewed.
-    pub fn is_for_a_quota(&self) -> bool {
-        Cause::ProviderDayQuota == self.reason.as_str() || Cause::ProviderMonthQuota == self.reason.as_str()
+    /// Whether it is for an outage, whose end only another call can show.
+    pub fn is_for_an_outage(&self) -> bool {
+        is_outage(&self.reason)
+    }
+
+    /// Whether one mail's error has begun it, and nothing has tested the provider since.
+    pub fn is_untested(&self, now: Millis) -> bool {
+        self.is_for_an_outage() && self.mail_failed_at == self.created_at && self.mail_probes_at > Some(now.get())
+    }
+
+    /// Whether a health check is the next test: one has met the fault, or none has missed it yet.
+    pub fn awaits_check(&self, now: Millis) -> bool {
+        self.mail_probes_at.is_none() || self.is_untested(now)
     }
 }
 

@@ -13,6 +13,7 @@ mod blocks;
 mod row;
 mod settings;
 
+use super::providers::scopes_of;
 use super::time::Millis;
 pub use blocks::{Pause, Suppression};
 pub use row::{Mail, Recipient};
@@ -36,6 +37,12 @@ impl Conditions<'_> {
     /// The pause of this scope (a family, a provider, or `*` for all mail), even if it has run out.
     pub fn pause(&self, scope: &str) -> Option<&Pause> {
         self.pauses.iter().find(|pause| pause.scope == scope)
+    }
+
+    /// The pauses that apply to a call for this mail to this provider, even if they have run out.
+    pub fn pauses_of(&self, mail: &Mail, provider: &str) -> impl Iterator<Item = &Pause> + use<'_> {
+        let scopes = scopes_of(mail, provider);
+        self.pauses.iter().filter(move |pause| scopes.contains(&pause.scope))
     }
 
     /// Returns the suppression that stops the whole mail. The cases are:

@@ -50,6 +50,10 @@ pub struct Mail {
     pub not_before: Option<i64>,
     /// The deadline for sending.
     pub not_after: Option<i64>,
+    /// When it was recorded, or the later time for which it was scheduled.
+    pub first_due_at: i64,
+    /// Whether a pause held it at the end of its last claim.
+    pub was_held: bool,
     /// When the mail's cancellation was requested.
     pub called_off_at: Option<i64>,
     /// When an operator resolved its unknown outcome by sending it again.

@@ -65,7 +65,12 @@ impl SendSettings<'_> {
     ///   deferral, such as greylisting, does not count as a refusal.
     /// - A refused mail passes only if it is urgent, because somebody is waiting for it.
     pub fn passes_partial_pause(&self, mail: &Mail, provider: &str) -> bool {
-        !mail.bulk && (mail.refusals_unless_deferred_by(provider) == 0 || self.family_has(mail, |family| family.urgent))
+        !mail.bulk && (mail.refusals_unless_deferred_by(provider) == 0 || self.is_urgent(mail))
+    }
+
+    /// Whether the mail's family is urgent.
+    pub fn is_urgent(&self, mail: &Mail) -> bool {
+        self.family_has(mail, |family| family.urgent)
     }
 
     /// Whether the next attempt reuses the mail's frozen request instead of building a new one.
@@ -86,15 +91,10 @@ impl SendSettings<'_> {
     }
 
     /// Whether the mail may get a new request although the current one may have been accepted. Its family must prefer a
-    /// duplicate to a lost mail (`at_least_once`) and have a fallback provider. A mail that shares its request with
-    /// others (a batch) never may.
+    /// duplicate to a lost mail (`at_least_once`). A mail that shares its request with others (a batch) never may.
     pub fn may_go_twice(&self, mail: &Mail) -> bool {
-        let has_fallback = self.providers.candidates_for(&mail.family).count() > 1;
         let is_already_second_copy = mail.first_copy_provider.is_some();
-        has_fallback
-            && self.family_has(mail, |family| family.at_least_once)
-            && !is_already_second_copy
-            && !mail.is_in_a_batch()
+        self.family_has(mail, |family| family.at_least_once) && !is_already_second_copy && !mail.is_in_a_batch()
     }
 
     /// For an unfinished mail that may have been accepted, returns until when the provider still deduplicates a retry.

@@ -12,13 +12,13 @@
 //! A mail's request to its provider is *stored* before the call, so that a retry can repeat it exactly. The mail is *in
 //! doubt* if the provider may have accepted that request, as after a timeout.
 
+pub mod held;
 mod probe;
 
 use core::time::Duration;
 
 pub use self::probe::probe_interval;
 use super::attempt::RATE_LIMITS_PER_REFUSAL;
-use super::codes::provider::ProviderCode;
 use super::facts::{Conditions, Mail, Pause};
 use super::family::Mode;
 use super::providers::{Providers, pause_scope};
@@ -26,13 +26,10 @@ use super::sorting::StableSort;
 use super::time::Millis;
 use super::wait::{Wait, Waiting};
 
-/// The polling interval of a mail that waits for a probe's result. It is short enough for the mail to stay in the
-/// queue.
-const PROBE_POLL: Duration = Duration::from_secs(2);
-/// The polling interval of a mail that waits for a health check's result.
-const HEALTH_CHECK_POLL: Duration = Duration::from_secs(15);
-/// A refused mail lets other mails probe first, for longer with each refusal. Only this many refusals count.
-const COUNTED_REFUSALS_MAX: u32 = 2;
+/// When a mail that waits for a running test looks again, unless it sleeps (`held.rs`).
+const PROBE_POLL: Duration = Duration::from_secs(1);
+/// The time that is allowed for a health check of a mail's other provider.
+const HEALTH_CHECK_TIME: Duration = Duration::from_secs(15);
 
 /// Whether a mail goes through one particular provider.
 enum Verdict<'a> {
@@ -100,13 +97,7 @@ impl<'a> Route<'_, 'a> {
     /// # Errors
     /// The wait that ends first, if every provider is blocked.
     pub fn choose(&self, may_switch: bool) -> Result<&'static str, Waiting<'a>> {
-        let (mail, settings) = (self.mail, &self.conditions.settings);
-        let stored_request_provider = mail.provider.as_deref().filter(|_| mail.request_sha256.is_some());
-        let current_provider = settings.providers.of_mail(&mail.family, stored_request_provider);
-        let providers = match may_switch && settings.mode_of(&mail.family).is_some() {
-            true => providers_of(mail, settings.providers),
-            false => vec![current_provider],
-        };
+        let providers = self.candidates(may_switch);
         let mut waits = Vec::new();
         for provider in &providers {
             match self.verdict(provider, &providers) {
@@ -120,9 +111,18 @@ impl<'a> Route<'_, 'a> {
         let shortest_wait = waits.into_iter().min_by_key(|waiting| waiting.until);
         Err(shortest_wait.unwrap_or(Waiting {
             wait: Wait::ProviderDown,
-            until: Some(self.now.plus(HEALTH_CHECK_POLL)),
+            until: Some(self.now.plus(PROBE_POLL)),
             pause: None,
         }))
+    }
+
+    fn candidates(&self, may_switch: bool) -> Vec<&'static str> {
+        let (mail, settings) = (self.mail, &self.conditions.settings);
+        if may_switch && settings.mode_of(&mail.family).is_some() {
+            return providers_of(mail, settings.providers);
+        }
+        let stored_request_provider = mail.provider.as_deref().filter(|_| mail.request_sha256.is_some());
+        vec![settings.providers.of_mail(&mail.family, stored_request_provider)]
     }
 
     /// Judges `provider`, which is one of the mail's `candidates`. The first case that applies decides:
@@ -159,7 +159,7 @@ impl<'a> Route<'_, 'a> {
         Some(match self.pause_wait(Wait::ProviderDown, pause, other) {
             Some(waiting) => waiting.until.unwrap_or(self.now).since(self.now),
             // After a failure such as a timeout, allow time for a health check first.
-            None if providers.is_for_ambiguous_failure(pause) => HEALTH_CHECK_POLL,
+            None if providers.is_for_ambiguous_failure(pause) => HEALTH_CHECK_TIME,
             None => Duration::ZERO,
         })
     }
@@ -168,7 +168,12 @@ impl<'a> Route<'_, 'a> {
     fn family_or_global_pause_wait(&self, provider: &str) -> Option<Waiting<'a>> {
         [self.mail.family.as_str(), "*"]
             .into_iter()
-            .filter_map(|scope| self.pause_wait(Wait::Paused, self.conditions.pause(scope)?, provider))
+            .filter_map(|scope| {
+                let pause = self.conditions.pause(scope)?;
+                let is_risky = self.conditions.settings.providers.leaves_probe_unknown(pause);
+                self.pause_wait(Wait::Paused, pause, provider)
+                    .or_else(|| self.wait_before_risky_probe(Wait::Paused, pause).filter(|_| is_risky))
+            })
             .max_by_key(|waiting| waiting.until)
     }
 
@@ -195,31 +200,14 @@ impl<'a> Route<'_, 'a> {
     /// 1. The pause is partial, and does not block this sort of mail: no wait.
     /// 2. The pause is in force, or is being tested: the mail waits. The reason given is `ProviderRefuses` for a
     ///    partial pause, and `reason_if_full` for a full one.
-    /// 3. The pause has expired, but this mail was refused and may have a bad address. As the probe, it would renew the
-    ///    pause although the provider works. So it lets others probe first, unless an operator has lifted the pause.
-    ///    For each refusal it waits as long as a first pause lasts (`settings.pause`).
-    /// 4. Otherwise the mail may be the probe: no wait.
+    /// 3. Otherwise the mail may be the probe: no wait.
     fn pause_wait(&self, reason_if_full: Wait, pause: &'a Pause, provider: &str) -> Option<Waiting<'a>> {
-        let (mail, settings) = (self.mail, &self.conditions.settings);
-        if pause.is_partial() && settings.passes_partial_pause(mail, provider) {
-            return None;
-        }
-        if let Some(until) = self.in_force_until(pause) {
-            let wait = if pause.is_partial() {
-                Wait::ProviderRefuses
-            } else {
-                reason_if_full
-            };
-            return Some(Waiting::for_pause(wait, pause, until));
-        }
-        // Cases 3 and 4. `is_partial_pause` is true of the errors that a bad address could explain.
-        let may_have_bad_address =
-            pause.is_partial() || mail.last_error.as_deref().is_some_and(ProviderCode::is_partial_pause);
-        // This is 0 if the provider last said only "try later", as in greylisting, which is no sign of a bad address.
-        let refusals = mail.refusals_unless_deferred_by(provider).min(COUNTED_REFUSALS_MAX);
-        let may_probe_at = Millis::new(pause.until).plus(settings.pause.saturating_mul(refusals));
-        let lets_others_probe = may_have_bad_address && !pause.is_lifted() && may_probe_at > self.now;
-        lets_others_probe.then_some(Waiting::for_pause(Wait::ProviderRefuses, pause, may_probe_at))
+        let wait = match pause.is_partial() {
+            true if self.conditions.settings.passes_partial_pause(self.mail, provider) => return None,
+            true => Wait::ProviderRefuses,
+            false => reason_if_full,
+        };
+        Some(Waiting::for_pause(wait, pause, self.in_force_until(pause)?))
     }
 
     /// Returns when a mail that this pause blocks should check again, or `None` if the pause has expired and has no

@@ -13,11 +13,14 @@
 
 use core::time::Duration;
 
-use super::{HEALTH_CHECK_POLL, Millis, Pause, Route, Verdict, Wait, Waiting, has_failed, pause_scope};
+use super::held::is_new;
+use super::{Millis, PROBE_POLL, Pause, Route, Verdict, Wait, Waiting, has_failed, pause_scope};
 
-/// For this many claims (pick-ups by a consumer), a mail retries a provider that refused it temporarily, instead of
-/// probing one that could leave it in doubt.
-const CLAIMS_BEFORE_RISKY_PROBE: u32 = 3;
+/// While health checks miss a fault, the interval between risky probes is the pause's age plus this, so it doubles.
+const RISKY_PROBE_INTERVAL_MIN: Duration = Duration::from_secs(10);
+/// The longest such interval for a mail without another provider. It also believes failing checks only this long at
+/// first.
+const RISKY_PROBE_INTERVAL_MAX: Duration = Duration::from_secs(900);
 /// The largest factor by which the interval between risky probes grows during a long outage.
 const PROBE_INTERVAL_GROWTH_MAX: u32 = 8;
 /// How long failing health checks are believed, in multiples of a first pause's length. After that a mail probes the
@@ -41,38 +44,79 @@ impl<'a> Route<'_, 'a> {
     /// Decides whether the mail uses a provider whose pause does not block it, usually because the pause has expired.
     /// `candidates` are all providers that the mail may use. The first case that applies decides:
     ///
-    /// 1. Another provider has a lower `Risk`, and has neither refused this mail nor left it in doubt. The mail passes
+    /// 1. A mail has failed here within half of `PAUSE_MS`, and another provider has no pause. The mail passes over
+    ///    this one.
+    /// 2. Another provider has a lower `Risk`, and has neither refused this mail nor left it in doubt. The mail passes
     ///    over this one, unless it volunteers for a probe that is due.
-    /// 2. A probe is due, or the mail has no other provider. The mail uses this one.
-    /// 3. The pause is for a failure such as a timeout, so a call could leave the mail in doubt. The mail waits for a
-    ///    health check. If those cannot detect the fault, it waits only during its first few claims.
-    /// 4. Otherwise the mail uses this provider. After a clear failure, such as a rate limit, that risks little.
+    /// 3. A failed call would leave the mail `unknown`, or take its other provider from it. It may have to wait.
+    /// 4. Otherwise the mail uses this provider, which risks little.
     pub(super) fn probe_verdict(&self, pause: &'a Pause, provider: &str, candidates: &[&str]) -> Verdict<'a> {
-        let is_probe_due = self.needs_mail_as_probe(pause);
+        let settings = &self.conditions.settings;
+        let has_just_failed = pause.is_for_an_outage()
+            && !pause.is_lifted()
+            && self.now.since(Millis::new(pause.mail_failed_at)) < settings.pause / 2;
+        if has_just_failed && candidates.iter().any(|other| self.risk(other) == Risk::NotPaused) {
+            return Verdict::PassOver;
+        }
         let has_safer_provider = candidates
             .iter()
             .any(|other| !has_failed(self.mail, other) && self.risk(other) < self.risk(provider));
         if has_safer_provider {
             // Some mail has to probe, but each volunteers only the first time that a consumer picks it up. Probes are
             // sent last and may miss their turn, so a mail that always volunteered might never be sent.
-            let volunteers = is_probe_due && self.mail.claim_count <= 1;
+            let volunteers = self.needs_mail_as_probe(pause) && self.mail.claim_count <= 1;
             return if volunteers { Verdict::Use } else { Verdict::PassOver };
         }
-        if is_probe_due || candidates.len() == 1 {
-            return Verdict::Use;
+        let is_risky = match candidates {
+            [_] => settings.providers.leaves_probe_unknown(pause),
+            _ => settings.providers.is_for_ambiguous_failure(pause),
+        };
+        let waiting = self
+            .wait_before_risky_probe(Wait::ProviderDown, pause)
+            .filter(|_| is_risky);
+        waiting.map_or(Verdict::Use, Verdict::Wait)
+    }
+
+    /// The wait of a mail that has no better provider, before a probe that could cost it dearly:
+    ///
+    /// - If a health check can tell, the mail waits for one to pass. In case only the check is broken, a mail is risked
+    ///   now and then.
+    /// - Otherwise an urgent mail tries at once, as a direct call would, if it is new or has a second copy to spare.
+    /// - Other mails, and second copies, are risked ever more rarely.
+    pub(super) fn wait_before_risky_probe(&self, wait: Wait, pause: &'a Pause) -> Option<Waiting<'a>> {
+        let (mail, settings, now) = (self.mail, &self.conditions.settings, self.now);
+        if self.needs_mail_as_probe(pause) {
+            return None;
         }
-        let could_end_in_doubt = self.conditions.settings.providers.is_for_ambiguous_failure(pause);
-        // A pause has no fixed time for a probe (`mail_probes_at`) if health checks are expected to detect its fault.
-        let checks_detect_fault = pause.mail_probes_at.is_none();
-        let can_put_off_probe = checks_detect_fault || self.mail.claim_count <= CLAIMS_BEFORE_RISKY_PROBE;
-        if could_end_in_doubt && can_put_off_probe {
-            return Verdict::Wait(Waiting::for_pause(
-                Wait::ProviderDown,
-                pause,
-                self.now.plus(HEALTH_CHECK_POLL),
-            ));
+        let failed_at = Millis::new(pause.mail_failed_at);
+        let age = failed_at.since(Millis::new(pause.created_at));
+        if pause.awaits_check(now) {
+            let believes_checks = now.since(failed_at) < probe_interval(RISKY_PROBE_INTERVAL_MAX, age);
+            return believes_checks.then_some(Waiting::for_pause(wait, pause, now.plus(PROBE_POLL)));
         }
-        Verdict::Use
+        let is_first_try = is_new(mail, now) && mail.first_copy_provider.is_none();
+        if settings.is_urgent(mail) && (is_first_try || settings.may_go_twice(mail)) {
+            return None;
+        }
+        let probes_at = failed_at.plus(
+            age.saturating_add(RISKY_PROBE_INTERVAL_MIN)
+                .min(RISKY_PROBE_INTERVAL_MAX),
+        );
+        (now < probes_at).then_some(Waiting::for_pause(wait, pause, probes_at))
+    }
+
+    /// For a mail that has to wait: the pause that has run out, and holds it only for want of a health check.
+    pub fn pause_to_check(&self) -> Option<&'a Pause> {
+        let candidates = self.candidates(!self.mail.may_have_been_accepted());
+        let pauses = candidates
+            .iter()
+            .filter_map(|provider| match self.verdict(provider, &candidates) {
+                Verdict::Wait(waiting) => waiting.pause,
+                Verdict::Use | Verdict::PassOver => None,
+            });
+        pauses
+            .filter(|pause| pause.until <= self.now.get() && pause.awaits_check(self.now))
+            .min_by_key(|pause| pause.until)
     }
 
     /// Whether it is time to test a paused provider with a real mail instead of health checks. There are two cases:

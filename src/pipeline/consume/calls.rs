@@ -17,6 +17,7 @@ use futures_util::stream::FuturesUnordered;
 use super::breaker::{Breaker, Signal};
 use super::decide::History;
 use super::handover::{Dialogue, Handovers};
+use super::hold::hold;
 use super::next_state::{NotCalled, after_response, release};
 use super::request::ProviderRequest;
 use super::run::Lease;
@@ -89,7 +90,7 @@ pub(super) async fn call_all(
             let next = now.plus(config.timing_of(request.provider).min_time_between_calls(lane));
             round.next_call_at.borrow_mut().insert((request.provider, lane), next);
         }
-        running.push(round.call(request));
+        running.push(round.call_and_hold(request));
     }
     while let Some(ended) = running.next().await {
         changes.extend(ended);
@@ -132,6 +133,11 @@ impl<W: World> CallRound<'_, '_, W> {
         })
     }
 
+    async fn call_and_hold(&self, request: &ProviderRequest) -> Vec<Change> {
+        let changes = self.call(request).await;
+        hold(changes, request, &self.breaker.borrow(), self.world, self.config)
+    }
+
     /// Makes one call, and reports the response to the circuit breaker.
     ///
     /// The call is skipped if a pause or cooldown has begun, if it could outlast the lease, or if one of its mails may
@@ -171,7 +177,9 @@ impl<W: World> CallRound<'_, '_, W> {
             lease,
             handovers: &self.handovers,
             claimed,
+            policy: &config.policy,
             is_aborted: Cell::new(false),
+            gives_way: Cell::new(false),
         };
         let response = match provider.uses_smtp() {
             true => world.mailer().send_in_dialogue(mail_request, &dialogue).await,
@@ -185,6 +193,9 @@ impl<W: World> CallRound<'_, '_, W> {
         let mut breaker = self.breaker.borrow_mut();
         let (changes, signal) = after_response(request, history, provider, &response, &breaker, config);
         breaker.observe(signal, &claimed.mail, request.provider, now);
+        if dialogue.gives_way.get() {
+            breaker.cool_down(request.provider, now.plus(COOLDOWN_WAIT_MAX));
+        }
         if provider.uses_smtp() {
             // Let the next handover transaction store these results early, in case this Worker crashes.
             self.handovers.next.borrow_mut().finished.extend_from_slice(&changes);

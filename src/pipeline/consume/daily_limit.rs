@@ -12,9 +12,9 @@ use super::next_state::NotCalled;
 use super::request::ProviderRequest;
 use super::send_or_wait::Withheld;
 use crate::db::daily::Allowance;
-use crate::mail::daily::{NEVER, QuotaPosition};
+use crate::mail::daily::QuotaPosition;
 use crate::mail::time::Millis;
-use crate::mail::wait::Wait;
+use crate::mail::wait::{NEVER, Wait};
 
 /// The daily quota that is available to the mails of one claim.
 pub(super) struct DailyQuota {
@@ -103,7 +103,7 @@ fn wait_for_quota(allowance: &Allowance, is_urgent: bool, now: Millis) -> NotCal
     // out after all. An urgent mail therefore tries again shortly.
     let may_come_free = allowance.counted < allowance.ceiling && allowance.counted < allowance.used;
     if is_urgent && may_come_free {
-        NotCalled::Waits(Wait::RateLimited, now.plus(SHORT_WAIT))
+        NotCalled::Waits(Wait::QuotaRecounted, now.plus(SHORT_WAIT))
     } else {
         // The mail gets no time for a retry. The scheduled job wakes it when quota is available.
         NotCalled::Waits(Wait::AppLimit, NEVER)

@@ -52,8 +52,6 @@ pub(super) fn gather_case(
         } else {
             Recipients::WithCcOrBcc
         },
-        // A probe is a call that tests whether paused sending works again.
-        is_probe: breaker.probed_by(mail, name).next().is_some(),
         is_last_attempt: claimed.is_last_attempt(),
         was_refused: refused_at.is_some(),
         // If the provider has accepted other mail since it refused this one, this mail is probably at fault.

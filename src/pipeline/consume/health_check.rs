@@ -1,126 +1,136 @@
-//! Tests whether a paused provider has recovered, while its mails go through the fallback provider.
+//! Makes health checks: requests without a recipient, which test a paused provider and risk no mail.
 //!
-//! There are two kinds of test. A *probe* is a real mail, which a broken provider might lose. A *health check*, which
-//! this module makes, is a request without a recipient. It risks no mail, because nothing can be sent.
-//!
-//! Once a minute, the scheduled job reserves the pauses so that nobody else tests them, makes the calls, and stores the
-//! results. If it crashes in between, the reservations expire. A pause is identified by its *scope*, such as
-//! `provider:resend`.
+//! A check reserves the pause so that nobody else tests it, makes its calls, and stores the result. After a crash in
+//! between, the reservation expires.
 
 use core::time::Duration;
 
-use futures_util::future::join_all;
-
-use super::breaker::{PausePlan, Signal};
-use super::decide::{Case, Role, decide};
+use super::breaker::Signal;
+use super::breaker::check::{Finding, judge};
+use super::decide::{Case, OUTAGE_PAUSE, Role, decide};
+use super::run::Run;
 use super::settle::log_pauses;
 use crate::config::Config;
-use crate::db::consume::health_checks::{HealthCheck, start_health_checks};
-use crate::db::consume::settle::settle;
+use crate::db::consume::claim::Claimed;
+use crate::db::consume::health_checks::{finish, start};
 use crate::mail::codes::LogCode;
-use crate::mail::codes::provider::ends_by_itself;
+use crate::mail::facts::Pause;
 use crate::mail::id::claim_token;
 use crate::mail::message::address;
-use crate::mail::pause_changes::{NewPause, PauseChanges};
+use crate::mail::next_step::{NextStep, next_step};
+use crate::mail::pause_changes::PauseChanges;
 use crate::mail::proof::frozen::Assembled;
-use crate::mail::providers::PAUSE_PREFIX;
-use crate::ports::database::DatabaseError;
+use crate::mail::route::Route;
+use crate::mail::time::Millis;
+use crate::ports::subrequests::{HEALTH_CHECK_COST, REQUEST_COST};
 use crate::ports::{Clock as _, HEALTH_CHECK_PREFIX, MailRequest, Mailer as _, World};
 use crate::provider;
 
-/// How many consecutive checks must pass to end a pause. One is too few, since a provider may fail only every other
-/// call.
+/// How many consecutive checks must pass, unless an urgent mail waits. One is too few, since a provider may fail only
+/// every other call.
 const PASSES: u32 = 3;
 /// The interval between those checks, long enough for the lowest rate limit.
 const CHECK_INTERVAL: Duration = Duration::from_millis(1_100);
+/// For how long a test of an outage keeps other tests away, if it risks no mail. A call that hangs must not hide the
+/// end of the outage from the next urgent mail.
+pub(super) const HARMLESS_TEST_TIME: Duration = Duration::from_secs(3);
 
-/// Checks each paused provider whose pause has expired. Expiry does not end a pause, but only allows the next test.
-///
-/// - If the check fails, the pause is renewed.
-/// - If it passes, the pause ends, provided that `can_end_pause` is set. That is false if a request without a recipient
-///   might miss the fault, such as an exhausted quota.
-/// - Otherwise the pause stays, for a later check or probe.
-///
-/// Single providers are paused only if there is a fallback, so without one this does nothing.
-pub(in crate::pipeline) async fn check_paused_providers(world: &impl World, config: &Config) {
-    if config.providers.fallback.is_some() {
-        world.ok_or_warn(LogCode::DatabaseFailed, check_all(world, config).await);
+impl<W: World> Run<'_, W> {
+    /// Makes the health check that the first claimed mail waits for, if any does, and updates the claim's pauses.
+    /// Returns whether a check has left the mail waiting.
+    pub(super) async fn check_for_claimed(&mut self, claimed: &mut Claimed<'_>) -> bool {
+        let (conditions, now) = (&claimed.conditions, self.world.now());
+        let wanted = claimed.mails.iter().find_map(|mail| {
+            let waits = !conditions.pauses.is_empty() && matches!(next_step(mail, conditions, now), NextStep::Wait(_));
+            let route = Route {
+                mail,
+                conditions,
+                probes: &[],
+                now,
+            };
+            Some((
+                waits.then(|| route.pause_to_check())??,
+                conditions.settings.is_urgent(mail),
+            ))
+        });
+        let Some((pause, is_urgent)) = wanted else {
+            return false;
+        };
+        let Some((pauses, has_failed)) = self.check(pause, if is_urgent { 1 } else { PASSES }).await else {
+            return false;
+        };
+        claimed.conditions.pauses = pauses;
+        has_failed
     }
-}
 
-async fn check_all(world: &impl World, config: &Config) -> Result<(), DatabaseError> {
-    let (token, now) = (claim_token(world.random()), world.now());
-    let check_time = config.timing.provider_timeout.saturating_add(CHECK_INTERVAL);
-    let reserved_until = now.plus(check_time.saturating_mul(PASSES)).plus(config.timing.skew);
-    let checks = start_health_checks(world.database(), &config.providers, &token, now, reserved_until).await?;
-    if checks.is_empty() {
-        return Ok(());
-    }
-    let signals = join_all(checks.iter().map(|check| check_repeatedly(world, config, check))).await;
-    let mut pause_changes = PauseChanges::default();
-    for (HealthCheck { scope, can_end_pause }, signal) in checks.into_iter().zip(signals) {
-        if let Some(Signal::Fails(plan)) = signal {
-            pause_changes.pauses.push(renewed_pause(scope, plan));
-            continue;
+    /// Checks a pause for which no claimed mail waits, if it has run out or is about to. Returns whether a check failed.
+    pub(super) async fn check_in_background(&mut self, pause: &Pause) -> bool {
+        let wait = Millis::new(pause.until).since(self.world.now());
+        if wait > OUTAGE_PAUSE || !self.subrequests.has(HEALTH_CHECK_COST) {
+            return false;
         }
-        if can_end_pause && passes(signal) {
-            pause_changes.ended.insert(scope.clone());
+        if !wait.is_zero() {
+            self.world.clock().sleep(wait).await;
         }
-        // Give up the reservation, so that the pause can be probed again.
-        pause_changes.probed.push(scope);
+        self.check(pause, PASSES)
+            .await
+            .is_some_and(|(_, has_failed)| has_failed)
     }
-    // The empty list means that no mail changes its state.
-    let settled = settle(world.database(), &token, world.now(), &[], &pause_changes).await?;
-    log_pauses(world, &pause_changes, &settled);
-    Ok(())
-}
 
-/// The pause that follows a failed check.
-fn renewed_pause(scope: String, plan: PausePlan) -> NewPause {
-    // A fault that ends by itself, such as an outage, is rechecked in every run. For other faults the pause grows,
-    // since repeating a wrong password could lock the account.
-    let max = if ends_by_itself(plan.reason) {
-        plan.initial_length
-    } else {
-        plan.max_length
-    };
-    NewPause {
-        scopes: vec![scope],
-        reason: plan.reason,
-        first: plan.initial_length,
-        max,
-        mail: None,
-        // Checks detect this fault, so they will also detect its end, and no probe has to be scheduled.
-        mail_probes_at: None,
-    }
-}
+    /// Checks up to `passes` times. Returns all pauses afterwards, and whether this one was renewed; `None` if somebody
+    /// else is testing it or the database failed.
+    async fn check(&mut self, pause: &Pause, passes: u32) -> Option<(Vec<Pause>, bool)> {
+        let Self { world, config, .. } = *self;
+        let (token, now) = (claim_token(world.random()), world.now());
+        let reserved_for = match pause.is_for_an_outage() {
+            true => HARMLESS_TEST_TIME,
+            false => (config.timing.provider_timeout + CHECK_INTERVAL) * passes + config.timing.skew,
+        };
+        self.subrequests.take(REQUEST_COST);
+        let is_reserved = start(world.database(), pause, &token, now, now.plus(reserved_for)).await;
+        world.ok_or_warn(LogCode::DatabaseFailed, is_reserved)?.then_some(())?;
 
-/// Whether the check passed. A request without a recipient is expected to be refused, so a refusal passes unless it
-/// points to a fault of the provider or account.
-const fn passes(signal: Option<Signal>) -> bool {
-    matches!(
-        signal,
-        Some(Signal::Accepted | Signal::MailRefused | Signal::Unexplained(_))
-    )
-}
-
-/// Checks the provider up to `PASSES` times, stopping at the first failure, and returns the last result. A check that
-/// cannot end the pause runs only once: its sole use is that a failure renews the pause.
-async fn check_repeatedly(world: &impl World, config: &Config, check: &HealthCheck) -> Option<Signal> {
-    let mut signal = check_once(world, config, &check.scope).await;
-    for _ in 1..PASSES {
-        if check.can_end_pause && passes(signal) {
+        let mut finding = Finding::Nothing;
+        for pass in 1..=passes {
+            self.subrequests.take(REQUEST_COST);
+            let signal = check_once(world, config, config.providers.of_pause(pause)).await;
+            finding = judge(
+                signal.unwrap_or(Signal::NoEvidence),
+                passes == PASSES,
+                pause,
+                &config.providers,
+                now,
+            );
+            if pass == passes || matches!(finding, Finding::Renews(_) | Finding::Nothing) {
+                break;
+            }
             world.clock().sleep(CHECK_INTERVAL).await;
-            signal = check_once(world, config, &check.scope).await;
         }
+
+        // `probed` gives up the reservation, unless the pause is renewed or ended.
+        let mut changes = PauseChanges {
+            probed: vec![pause.scope.clone()],
+            ..PauseChanges::default()
+        };
+        let to_probe = (finding == Finding::AllowsProbe).then_some(pause);
+        match finding {
+            Finding::Renews(renewed) => changes.pauses.push(renewed),
+            Finding::Ends => changes.ended.extend([pause.scope.clone()]),
+            Finding::AllowsProbe | Finding::Nothing => {}
+        }
+        self.subrequests.take(REQUEST_COST);
+        let finished = finish(world.database(), &token, world.now(), &changes, to_probe).await;
+        let (settled, pauses) = world.ok_or_warn(LogCode::DatabaseFailed, finished)?;
+        log_pauses(world, &changes, &settled);
+        self.waking.has_ended_pause |= !changes.ended.is_empty();
+        Some((pauses, !changes.pauses.is_empty()))
     }
-    signal
 }
 
 /// Makes one call. Returns `None` if that is impossible, as with an unknown provider or an invalid sender address.
-async fn check_once(world: &impl World, config: &Config, scope: &str) -> Option<Signal> {
+async fn check_once(world: &impl World, config: &Config, provider: &str) -> Option<Signal> {
     let key = &format!("{HEALTH_CHECK_PREFIX}{}", claim_token(world.random()));
-    let provider = provider::named(scope.strip_prefix(PAUSE_PREFIX)?)?;
+    let provider = provider::named(provider)?;
     let body = provider.health_check(&address::parse(&config.sender.from).ok()?.email);
     let request = MailRequest {
         provider: provider.name(),

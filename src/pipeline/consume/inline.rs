@@ -5,38 +5,40 @@
 //! time), so only one of the two sends it.
 
 use core::time::Duration;
+use std::collections::BTreeSet;
 
-use super::ack_or_retry::AckOrRetry;
 use super::run::{ClaimKind, Run};
 use crate::config::Config;
+use crate::config::timing::CLAIM_SPARE_TIME;
 use crate::db::publish::{InlineSend, MailToPublish};
+use crate::mail::route::held::NEW_FOR;
 use crate::pipeline::inline_send::CLAIM_TIME_MAX;
-use crate::pipeline::unreadable::MessageOutcome;
-use crate::ports::World;
-use crate::ports::subrequests::INTAKE_COST;
+use crate::ports::subrequests::{CONSUMER_COST, INTAKE_COST};
+use crate::ports::{Broker, Clock as _, World};
 
 /// A mail that is not urgent is sent inline only if the rate limit allows a call within this time.
 const SLOT_FREE_WITHIN: Duration = Duration::from_millis(250);
 
-/// Sends the mails that are marked for an inline send. Returns the id and delay in seconds of each that needs a retry
-/// soon.
+/// Sends the mails that are marked for an inline send. An urgent mail is also retried here while it is new, because the
+/// queue's consumers may be busy with a backlog.
 ///
-/// The caller must queue those mails again. Their original queue message may have arrived while we held the claim. It
+/// A mail that then needs a retry soon is queued again. Its first message may have arrived while we held the claim. It
 /// is then postponed until the claim would have expired, which may be later than the retry is due.
 pub(in crate::pipeline) async fn send_inline(
     world: &impl World,
+    broker: &impl Broker,
     config: &Config,
     mails: &[MailToPublish],
-) -> Vec<(String, u32)> {
+) {
     let inline_mails = mails
         .iter()
         .filter(|mail| matches!(mail.inline_send, InlineSend::Urgent | InlineSend::IfSlotFree));
     let ids: Vec<&str> = inline_mails.map(|mail| mail.id.as_str()).collect();
     if ids.is_empty() {
-        return Vec::new();
+        return;
     }
     let kind = if mails.iter().any(|mail| mail.inline_send == InlineSend::Urgent) {
-        ClaimKind::AllDue
+        ClaimKind::Listed
     } else {
         ClaimKind::IfSlotFreeBy(world.now().plus(SLOT_FREE_WITHIN))
     };
@@ -45,16 +47,43 @@ pub(in crate::pipeline) async fn send_inline(
     subrequests.take(INTAKE_COST);
     let mut run = Run::new(world, config, subrequests);
     // The platform ends the invocation soon, so the claim is short and has no extra time for an SMTP server's reply.
-    run.claim_time = run.claim_time.min(CLAIM_TIME_MAX);
+    let (began, timing) = (world.now(), &config.timing);
+    let ends_at = began.plus(CLAIM_TIME_MAX);
     run.last_reply_time = Duration::ZERO;
-    let Some((claimed, lease)) = run.claim(&ids, kind).await else {
-        return Vec::new();
-    };
-    let claimed_ids: Vec<String> = claimed.mails.iter().map(|mail| mail.id.clone()).collect();
-    run.send(claimed, &lease, run.calls_max).await;
-    let retried = claimed_ids.into_iter().filter_map(|id| match run.outcomes.get(&id) {
-        Some(MessageOutcome::Decided(AckOrRetry::Retry { delay_seconds })) => Some((id, *delay_seconds)),
-        _ => None,
-    });
-    retried.collect()
+    let last_retry_at = began
+        .plus(NEW_FOR)
+        .min(ends_at.minus(timing.provider_timeout + timing.skew + CLAIM_SPARE_TIME));
+    let mut claimed_ids = BTreeSet::new();
+    loop {
+        run.claim_time = run.claim_time.min(ends_at.since(world.now()));
+        run.due_at.clear();
+        let Some((claimed, lease)) = run.claim(&ids, kind).await else {
+            break;
+        };
+        // A mail that a queue consumer has taken over is left to that consumer's message.
+        for mail in claimed.states.iter().filter(|mail| !mail.is_ours) {
+            run.decide_by_state(mail, world.now());
+            if mail.claim_expires_at.is_some() {
+                claimed_ids.remove(&mail.id);
+            }
+        }
+        claimed_ids.extend(claimed.mails.iter().map(|mail| mail.id.clone()));
+        run.send(claimed, &lease, run.calls_max).await;
+        let retry_at = claimed_ids.iter().filter_map(|id| run.due_at.get(id)).min();
+        match retry_at {
+            Some(&at)
+                if kind == ClaimKind::Listed
+                    && at.max(world.now()) <= last_retry_at
+                    && run.subrequests.has(CONSUMER_COST) =>
+            {
+                world.clock().sleep(at.since(world.now())).await;
+                run.plan_calls();
+            }
+            _ => break,
+        }
+    }
+    // The first message is back in time for a retry that is due after the claim.
+    claimed_ids.retain(|id| run.due_at.get(id).is_some_and(|at| *at < ends_at.plus(timing.skew)));
+    run.finish(broker, &Vec::from_iter(claimed_ids.iter().map(String::as_str)))
+        .await;
 }

@@ -23,6 +23,9 @@
 //! If requests could not be safely retried after a crash, steps 2 and 3 run in several small rounds (`rounds.rs`). The
 //! transaction that opens a round also writes the results of the previous one.
 //!
+//! A mail that a pause holds sleeps without a queue message (`hold.rs`). A run that has met a pause therefore wakes the
+//! next such mails after step 4 (`wake.rs`).
+//!
 //! An inline send (`pipeline/inline_send.rs`) runs steps 1 to 4 in the invocation that recorded the mails
 //! (`inline.rs`).
 //!
@@ -39,6 +42,7 @@ mod files;
 mod gather_case;
 mod handover;
 mod health_check;
+mod hold;
 mod inline;
 mod next_state;
 mod refused_recipients;
@@ -50,8 +54,9 @@ mod send;
 mod send_or_wait;
 mod settle;
 mod slots;
+mod wake;
 
 pub use ack_or_retry::{AckOrRetry, ReceivedMessage, redelivery_delay};
-pub(super) use health_check::check_paused_providers;
 pub(super) use inline::send_inline;
 pub use run::consume;
+pub(super) use wake::test_pauses;

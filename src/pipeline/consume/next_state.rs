@@ -8,6 +8,7 @@
 //! mail again, but that risks a duplicate if the request is *in doubt*: the provider may have accepted an earlier call.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 use super::ack_or_retry::queue_holds_message;
 use super::breaker::{Breaker, Signal};
@@ -22,14 +23,13 @@ use crate::mail::codes::Cause;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::mail::time::backoff::spread;
-use crate::mail::wait::{Wait, Waiting};
+use crate::mail::wait::{NEVER, Wait, Waiting};
 use crate::ports::CallResult;
 use crate::provider::Provider;
 
 /// The longest wait for a rate-limit slot, so that a raised limit takes effect within this time.
 const RATE_LIMITED_WAIT_MAX: Duration = Duration::from_secs(900);
-/// The longest wait of a mail whose family (kind of mail) is on hold, or whose provider account has changed. Once a
-/// person has acted, the relay (the job that queues due mails every minute) wakes the mail sooner.
+/// The longest wait of a mail in doubt whose family is on hold, or whose provider account has changed.
 const BLOCKED_WAIT_MAX: Duration = Duration::from_secs(3_600);
 
 /// Why no call is made for a claimed mail.
@@ -64,21 +64,15 @@ pub(super) enum NotCalled {
 
 /// When a request that has to wait is claimed again, unless something wakes it before.
 ///
-/// That is normally the end of its wait. The exception is a pause for an exhausted provider quota, which is retested
-/// every few minutes for up to a month. Requeueing the whole backlog each time would use up the daily limits of
-/// Cloudflare's free plan. So if the pause began two hours ago, a mail that is not urgent sleeps two hours past the
-/// next test. `wake.sql` wakes the mails that the tests need.
+/// A wait for a change of the settings has no end, so the mail sleeps until the relay wakes it. A mail in doubt also
+/// looks for itself, because it goes out if its family is removed, which wakes no mail.
 pub(super) fn due_after(waiting: &Waiting<'_>, request: &ProviderRequest, now: Millis) -> Millis {
-    let until = waiting.until.unwrap_or(now.plus(BLOCKED_WAIT_MAX));
-    let is_backlog = waiting.wait == Wait::Paused && !request.is_urgent();
-    // While a test is under way, `until` is not the pause's own end, and the mail waits only for the test's result.
-    match waiting.pause {
-        Some(pause) if is_backlog && pause.is_for_a_quota() && pause.until == until.get() => {
-            let pause_age = now.since(Millis::new(pause.created_at));
-            until.plus(pause_age)
-        }
-        _ => until,
-    }
+    let without_end = if request.is_in_doubt() {
+        now.plus(BLOCKED_WAIT_MAX)
+    } else {
+        NEVER
+    };
+    waiting.until.unwrap_or(without_end)
 }
 
 /// Applies `not_called` to all mails of a request. `history` has its earlier attempts, and the current time.
@@ -175,6 +169,7 @@ pub(super) fn after_response(
         let case = gather_case(claimed, history, provider, &sent, breaker, config);
         let (decision, signal) = decide(response, case, timing);
         let change = Change {
+            requested_wait: response.wait_after_ambiguous_result(),
             http_status: raw.status(),
             reply: reply.as_deref().map(Reply::of),
             message_id: response.message_id().map(str::to_owned),
@@ -195,41 +190,44 @@ pub(super) fn after_response(
     (changes, signals.first().copied().unwrap_or(Signal::NoEvidence))
 }
 
-/// Turns a decision into the change to store.
+/// Sets the two times of a mail that waits `until` some time:
 ///
-/// A mail that waits gets two times:
-///
-/// - `due_at` is the end of its wait. A pause may last for weeks, so the wait is cut short when the mail expires or,
+/// - `next_attempt_at` is the end of its wait. A pause may last for weeks, so it is cut short when the mail expires or,
 ///   for a request in doubt, when the provider forgets the idempotency key that makes a retry safe.
 /// - `relay_at` is when the relay queues the mail anew. After a wait of under a minute the queue redelivers the mail by
 ///   itself, so the relay steps in only if that has not happened within a grace period.
-fn to_change(claimed: &ClaimedMail, decision: &Decision, history: &History, timing: &Timing) -> Change {
-    let stays_in_doubt = history.is_in_doubt && decision.discards_request.is_none();
+pub(super) fn schedule(change: &mut Change, until: Millis, history: &History, timing: &Timing) {
+    let stays_in_doubt = (history.is_in_doubt || change.outcome.is_ambiguous()) && change.discards_request.is_none();
     let key_expires_at = stays_in_doubt.then(|| history.key_first_seen_at.plus(timing.key_lifetime.usable()));
-    let (status, due_at) = match decision.next {
-        Next::Ends(status) => (status, None),
-        Next::Waits(wait) => {
-            let times = [Some(history.now.plus(wait)), history.not_after, key_expires_at];
-            (Status::Retry, times.into_iter().flatten().min())
-        }
+    let due_at = [history.not_after, key_expires_at]
+        .into_iter()
+        .flatten()
+        .fold(until, Millis::min);
+    let relay_at = match queue_holds_message(due_at.since(history.now), timing) {
+        true => due_at.plus(timing.pending_grace),
+        false => due_at,
     };
-    let relay_at = due_at.map(|at| match queue_holds_message(at.since(history.now), timing) {
-        true => at.plus(timing.pending_grace),
-        false => at,
-    });
-    Change {
+    change.next_attempt_at = Some(due_at.get());
+    change.relay_at = Some(relay_at.get());
+}
+
+/// Turns a decision into the change to store.
+fn to_change(claimed: &ClaimedMail, decision: &Decision, history: &History, timing: &Timing) -> Change {
+    let mut change = Change {
         id: claimed.mail.id.clone(),
         attempt: claimed.attempt.clone(),
         outcome: decision.outcome,
         http_status: None,
         reply: None,
         message_id: None,
-        status,
+        status: Status::Retry,
         cause: decision.cause,
         error: decision.error,
         dead_class: None,
-        next_attempt_at: due_at.map(Millis::get),
-        relay_at: relay_at.map(Millis::get),
+        next_attempt_at: None,
+        relay_at: None,
+        held_by: BTreeMap::new(),
+        requested_wait: Duration::ZERO,
         counts_as_attempt: decision.counts_as_attempt,
         template_version: None,
         discards_request: decision.discards_request,
@@ -242,5 +240,10 @@ fn to_change(claimed: &ClaimedMail, decision: &Decision, history: &History, timi
         unreached_recipients: Vec::new(),
         bounces: Vec::new(),
         proves_unsent: decision.proves_unsent,
+    };
+    match decision.next {
+        Next::Ends(status) => change.status = status,
+        Next::Waits(wait) => schedule(&mut change, history.now.plus(wait), history, timing),
     }
+    change
 }

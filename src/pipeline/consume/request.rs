@@ -216,6 +216,7 @@ impl ProviderRequest {
             key_first_seen_at: self.key_first_seen_at().unwrap_or(now),
             not_after: deadlines.min().map(Millis::new),
             is_a_batch: self.batch_size.is_some(),
+            is_urgent: self.is_urgent(),
             now,
             random,
         }

@@ -13,6 +13,7 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::ack_or_retry::{self, AckOrRetry, ReceivedMessage};
+use super::wake::Waking;
 use crate::config::Config;
 use crate::config::timing::BATCH_MAX;
 use crate::db::consume::claim::{ClaimRequest, Claimed, claim};
@@ -23,7 +24,7 @@ use crate::mail::status;
 use crate::mail::time::Millis;
 use crate::pipeline::unreadable::{MessageOutcome, handle_batch};
 use crate::ports::subrequests::{CONSUMER_COST, POISON_MESSAGE_COST, REQUEST_COST, Subrequests};
-use crate::ports::{Level, Log as _, World};
+use crate::ports::{Broker, Level, Log as _, World};
 use crate::provider::{self, Provider};
 
 /// The most bytes of content, attachments and stored requests that one claim reads.
@@ -41,10 +42,18 @@ const ROUND_TRIP_LEAD_MAX: Duration = Duration::from_millis(500);
 
 /// Handles a batch of the main queue, and returns one decision for each message, in their order. It never fails: a
 /// message whose work cannot be done is retried.
-pub async fn consume(world: &impl World, config: &Config, messages: &[ReceivedMessage]) -> Vec<AckOrRetry> {
+pub async fn consume(
+    world: &impl World,
+    broker: &impl Broker,
+    config: &Config,
+    messages: &[ReceivedMessage],
+) -> Vec<AckOrRetry> {
     let send = async |ids: &[&str]| {
         let mut run = Run::new(world, config, config.timing.subrequests());
-        run.process(ids).await;
+        run.process(ids, ClaimKind::FromQueue).await;
+        let formerly_held = run.waking.formerly_held.clone();
+        let without_message = formerly_held.iter().map(String::as_str).filter(|id| !ids.contains(id));
+        run.finish(broker, &Vec::from_iter(without_message)).await;
         run.outcomes
     };
     // This calls `send` with the ids in the messages. Messages that are unreadable, or whose mail does not exist, are
@@ -55,9 +64,11 @@ pub async fn consume(world: &impl World, config: &Config, messages: &[ReceivedMe
 /// Which of the mails that are due a claim takes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum ClaimKind {
-    /// All but poison messages.
-    AllDue,
-    /// Like `AllDue`, but only if the rate limit allows a call by this time and few other mails are claimed. It serves
+    /// The listed mails, except poison messages.
+    Listed,
+    /// Like `Listed`, and also woken mails and those whose messages wait behind a mailing.
+    FromQueue,
+    /// Like `Listed`, but only if the rate limit allows a call by this time and few other mails are claimed. It serves
     /// a request that tries to send its new mails at once, without the queue.
     IfSlotFreeBy(Millis),
     /// Only a poison message.
@@ -86,11 +97,16 @@ pub(super) struct Run<'a, W> {
     pub(super) last_reply_time: Duration,
     /// The subrequests that are actually left. This count falls as the run proceeds.
     pub(super) subrequests: Subrequests,
-    /// The subrequests that are planned for sending, fixed at the start and at least 1. An ordinary provider call uses
+    /// The subrequests that are planned for sending, fixed before a claim and at least 1. An ordinary provider call uses
     /// one of them, and a poison message `POISON_MESSAGE_COST`, because it needs transactions of its own.
     pub(super) calls_max: usize,
     /// The outcomes so far, by mail id.
     pub(super) outcomes: BTreeMap<String, MessageOutcome>,
+    /// When each unfinished mail that nobody has claimed is due, as last read.
+    pub(super) due_at: BTreeMap<String, Millis>,
+    pub(super) waking: Waking,
+    /// How many SMTP connections it may open, each of which costs a subrequest.
+    smtp_connections: usize,
 }
 
 impl<'a, W: World> Run<'a, W> {
@@ -104,19 +120,29 @@ impl<'a, W: World> Run<'a, W> {
             true => (config.timing.connections(), config.timing.last_reply_time()),
             false => (0, Duration::ZERO),
         };
-        // Subtract the consumer's fixed overhead, and one subrequest for opening each SMTP connection. After that, an
-        // SMTP mail costs one subrequest like any other: its dialogue is free, but includes a database transaction.
-        let calls_max = subrequests.left_after(CONSUMER_COST + smtp_connections).max(1);
         subrequests.take(SUBREQUESTS_KEPT_BACK);
-        Self {
+        let mut run = Self {
             world,
             config,
             claim_time: config.timing.claim_time.saturating_add(last_reply_time),
             last_reply_time,
             subrequests,
-            calls_max,
+            calls_max: 0,
             outcomes: BTreeMap::new(),
-        }
+            due_at: BTreeMap::new(),
+            waking: Waking::default(),
+            smtp_connections,
+        };
+        run.plan_calls();
+        run
+    }
+
+    /// Sets `calls_max` from the subrequests that are left.
+    pub(super) fn plan_calls(&mut self) {
+        // Subtract the consumer's fixed overhead, and one subrequest for opening each SMTP connection. After that, an
+        // SMTP mail costs one subrequest like any other: its dialogue is free, but includes a database transaction.
+        let overhead = CONSUMER_COST - SUBREQUESTS_KEPT_BACK + self.smtp_connections;
+        self.calls_max = self.subrequests.left_after(overhead).max(1);
     }
 
     /// Claims, sends and settles these mails, in two phases:
@@ -125,8 +151,8 @@ impl<'a, W: World> Run<'a, W> {
     /// 2. The poison messages, one at a time, up to `POISON_MESSAGES_MAX` and while the subrequests last.
     ///
     /// If the first claim fails, the mails get no outcome, and the queue delivers their messages again.
-    async fn process(&mut self, ids: &[&str]) {
-        let Some((claimed, lease)) = self.claim(ids, ClaimKind::AllDue).await else {
+    pub(super) async fn process(&mut self, ids: &[&str], kind: ClaimKind) {
+        let Some((claimed, lease)) = self.claim(ids, kind).await else {
             return;
         };
         let now = self.world.now();
@@ -185,9 +211,10 @@ impl<'a, W: World> Run<'a, W> {
             calls_beside_poison: self.calls_beside_poison().min(calls_to_claim),
             bytes_max: CLAIM_BYTES_MAX,
             alone,
+            takes_others: kind == ClaimKind::FromQueue,
             slot_by: match kind {
                 ClaimKind::IfSlotFreeBy(at) => Some(at),
-                ClaimKind::AllDue | ClaimKind::Isolated => None,
+                ClaimKind::Listed | ClaimKind::FromQueue | ClaimKind::Isolated => None,
             },
             daily_limits: &self.config.daily_limits,
             batching: &self.config.batching(),
@@ -218,6 +245,10 @@ impl<'a, W: World> Run<'a, W> {
 
     /// Decides about the messages of a mail on which this run holds no claim.
     pub(super) fn decide_by_state(&mut self, mail: &MailState, now: Millis) {
+        match mail.status.phase() == status::Phase::Open && mail.claim_expires_at.is_none() {
+            true => self.due_at.insert(mail.id.clone(), mail.due_at),
+            false => self.due_at.remove(&mail.id),
+        };
         let decision = ack_or_retry::for_unclaimed_mail(mail, now, &self.config.timing);
         self.outcomes.insert(mail.id.clone(), MessageOutcome::Decided(decision));
     }

@@ -19,6 +19,8 @@ use super::calls::call_all;
 use super::daily_limit::DailyQuota;
 use super::decide::SHORT_WAIT;
 use super::files::load_files;
+use super::health_check::HARMLESS_TEST_TIME;
+use super::hold::hold;
 use super::next_state::NotCalled;
 use super::render::route_and_render;
 use super::request::{ClaimedMail, ProviderRequest, group_by_request};
@@ -48,10 +50,16 @@ impl<W: World> Run<'_, W> {
     /// calls made.
     pub(super) async fn send(&mut self, mut claimed: Claimed<'_>, lease: &Lease, calls_max: usize) -> usize {
         let (world, config) = (self.world, self.config);
+        let subrequests_before = self.subrequests.left;
+        let has_checked = self.check_for_claimed(&mut claimed).await;
+        let checks_cost = subrequests_before - self.subrequests.left;
+        let calls_max = calls_max.saturating_sub(checks_cost).max(1);
         let now = world.now();
+        self.waking.note_claim(&claimed, now);
         let requests = group_by_request(&mut claimed, world, config);
         let conditions = &claimed.conditions;
         let mut breaker = Breaker::new(config, conditions, claimed.streaks);
+        breaker.has_checked = has_checked;
         let mut daily_quota = DailyQuota::new(claimed.allowances);
         // Each request becomes `ready` for a call, or is withheld, and then its mails' new states go into `changes`.
         let (mut ready, mut changes) = (Vec::new(), Vec::new());
@@ -60,7 +68,8 @@ impl<W: World> Run<'_, W> {
                 .and_then(|()| daily_quota.assign_positions(&mut request, now))
                 .and_then(|()| route_and_render(&mut request, &breaker, config, now).map_err(Withheld::All));
             if let Err(withheld) = prepared {
-                changes.extend(withheld.into_changes(&request, world, config));
+                let withheld = withheld.into_changes(&request, world, config);
+                changes.extend(hold(withheld, &request, &breaker, world, config));
             } else if let Some(first) = request.mails.first() {
                 breaker.register_call(&first.mail, request.provider);
                 daily_quota.charge(&request);
@@ -91,6 +100,8 @@ impl<W: World> Run<'_, W> {
         };
         holding(memory_reservation.as_ref(), world.clock(), runner.run_rounds(plan)).await;
         drop(memory_reservation);
+        runner.run.waking.has_probed |= runner.breaker.has_probed();
+        runner.run.waking.has_paused |= runner.breaker.has_paused();
         // Step 4. If the database refuses the changes, they are stored in halves, to isolate the faulty one.
         runner
             .run
@@ -228,10 +239,21 @@ impl<W: World> RoundRunner<'_, '_, W> {
                 false => timeout_at,
             }
         });
+        let is_harmless = probed_pauses
+            .iter()
+            .filter_map(|scope| self.breaker.conditions.pause(scope))
+            .all(|pause| {
+                let providers = &config.providers;
+                let risks_fallback = providers.fallback.is_some() && providers.is_for_ambiguous_failure(pause);
+                pause.is_for_an_outage() && !providers.leaves_probe_unknown(pause) && !risks_fallback
+            });
         let args = OpenArgs {
             token: &self.lease.token,
             now,
-            probe_ends: probe_timeouts.max().unwrap_or(now).plus(config.timing.skew),
+            probe_ends: match is_harmless {
+                true => now.plus(HARMLESS_TEST_TIME),
+                false => probe_timeouts.max().unwrap_or(now).plus(config.timing.skew),
+            },
             provider_scope: &config.provider_scope,
             changes: &self.changes,
             pause_changes: &self.breaker.pause_changes,
@@ -251,7 +273,7 @@ impl<W: World> RoundRunner<'_, '_, W> {
                 Some(at) => calls.push((request, at, lane)),
                 // Since our claim, another Worker has taken the slot or the probe, or has started a pause. Retry
                 // shortly, when a new claim can read the actual reason.
-                None => self.release(request, NotCalled::Waits(Wait::RateLimited, now.plus(SHORT_WAIT))),
+                None => self.release(request, NotCalled::Waits(Wait::TurnTaken, now.plus(SHORT_WAIT))),
             }
         }
         // Calls start in the order of their slots, so one that waits long for its family or domain delays no other.
@@ -278,8 +300,9 @@ impl<W: World> RoundRunner<'_, '_, W> {
     /// Ends the claim on a request's mails without a call.
     fn release(&mut self, request: &ProviderRequest, reason: NotCalled) {
         let Run { world, config, .. } = *self.run;
+        let changes = Withheld::All(reason).into_changes(request, world, config);
         self.changes
-            .extend(Withheld::All(reason).into_changes(request, world, config));
+            .extend(hold(changes, request, &self.breaker, world, config));
     }
 }
 

@@ -83,13 +83,12 @@ fn check_stops(
     Ok(())
 }
 
-/// Fails with the longest wait of any mail, such as for a pause. Two rare waits have no reason code of their own, and
-/// are reported as `RateLimited`: for a clock that has gone back, and for a new day's quota.
+/// Fails with the longest wait of any mail, such as for a pause.
 fn check_waits(request: &ProviderRequest, steps: &[NextStep<'_>], now: Millis) -> Result<(), NotCalled> {
     let waits = steps.iter().filter_map(|step| match step {
         NextStep::Wait(waiting) => Some((waiting.wait, due_after(waiting, request, now))),
         // The consumer leases only mails that are due, so this happens only if the clock has gone back.
-        NextStep::NotDue(_, until) => Some((Wait::RateLimited, until.unwrap_or(now))),
+        NextStep::NotDue(_, until) => Some((Wait::ClockBehind, until.unwrap_or(now))),
         NextStep::Send(_) | NextStep::Stop(_, _) | NextStep::Nothing => None,
     });
     if let Some((wait, until)) = waits.max_by_key(|(_, until)| *until) {
@@ -98,7 +97,7 @@ fn check_waits(request: &ProviderRequest, steps: &[NextStep<'_>], now: Millis) -
     // If a mail was counted against its app's daily quota before midnight, retry shortly against the new day's quota.
     let mut positions = request.mails.iter().filter_map(|claimed| claimed.quota_position);
     if positions.any(|position| position.day != day_of(now)) {
-        return Err(NotCalled::Waits(Wait::RateLimited, now.plus(SHORT_WAIT)));
+        return Err(NotCalled::Waits(Wait::QuotaRecounted, now.plus(SHORT_WAIT)));
     }
     Ok(())
 }

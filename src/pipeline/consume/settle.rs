@@ -88,6 +88,8 @@ impl<W: World> Run<'_, W> {
         written_at: Millis,
     ) {
         let (now, log) = (self.world.now(), self.world.log());
+        self.waking.has_held |= changes.iter().any(|change| !change.held_by.is_empty());
+        self.waking.has_ended_pause |= !pause_changes.ended.is_empty();
         let mut sent = 0;
         for change in changes {
             let Some(mail) = settled.states.iter().find(|mail| mail.id == change.id) else {

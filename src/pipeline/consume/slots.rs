@@ -13,6 +13,7 @@ use std::collections::BTreeMap;
 use super::request::{ClaimedMail, ProviderRequest};
 use crate::config::Config;
 use crate::db::consume::open::SlotReservation;
+use crate::mail::route::held::is_new;
 use crate::mail::time::Millis;
 use crate::mail::time::rate_limit::{Buckets, Lane};
 
@@ -106,7 +107,9 @@ impl RateLimits {
         // wait for a domain.
         let is_unlimited = timing.calls_per_second == 0;
         let has_urgent_lane = timing.urgent_per_second > 0 || is_unlimited;
-        if !has_urgent_lane || !request.is_urgent() {
+        // Urgent mails that have slept through an outage must not keep a new one waiting.
+        let is_new = request.mails.iter().any(|claimed| is_new(&claimed.mail, now));
+        if !has_urgent_lane || !request.is_urgent() || !is_new {
             return Lane::Ordinary;
         }
         let next_slot = |lane: Lane| self.free_at(&lane.bucket(request.provider), now);

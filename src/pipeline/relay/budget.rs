@@ -4,7 +4,7 @@
 use crate::config::Config;
 use crate::config::timing::BATCH_MAX;
 use crate::ports::subrequests::{
-    ADOPTION_COST, HEALTH_CHECKS_COST, PAGE_COST, REQUEST_COST, Subrequests, TICK_END_COST,
+    CONSUMER_COST, HEALTH_CHECK_COST, PAGE_COST, REQUEST_COST, Subrequests, TICK_END_COST,
 };
 
 /// Reading the queue's backlog, and recording the tick.
@@ -12,18 +12,20 @@ const RECORDING_COST: usize = 2 * REQUEST_COST;
 /// The work after the tick is recorded, such as posting alarms. It is held back while mails are queued.
 pub(super) const FOLLOW_UP_COST: usize = TICK_END_COST - RECORDING_COST;
 
-/// The subrequests for queueing mails: all but the reserves for the end of the tick and for the health checks of
-/// providers. Even the smallest budget gets one page.
+/// The subrequests for queueing mails: all but the reserve for the end of the tick. Even the smallest budget gets one
+/// page.
 pub(super) fn for_publishing(config: &Config) -> Subrequests {
     let left = config.timing.subrequests().left_after(TICK_END_COST).max(PAGE_COST);
-    let mut subrequests = Subrequests { left };
-    if config.providers.fallback.is_some() {
-        // Health checks are rare, so their reserve never cuts into the cost of one page and of reading the mails that
-        // apps have inserted into the database.
-        let spare = subrequests.left_after(PAGE_COST + ADOPTION_COST);
-        subrequests.take(HEALTH_CHECKS_COST.min(spare));
-    }
-    subrequests
+    Subrequests { left }
+}
+
+/// Sets aside the subrequests for testing pauses: for two health checks and a probe, as far as they are left.
+pub(super) fn for_pauses(subrequests: &mut Subrequests) -> Subrequests {
+    let left = subrequests
+        .left
+        .min(2 * HEALTH_CHECK_COST + CONSUMER_COST + REQUEST_COST);
+    subrequests.take(left);
+    Subrequests { left }
 }
 
 /// The most mails that a page can queue, after `PAGE_COST` has been deducted. That pays for the first batch of mails,

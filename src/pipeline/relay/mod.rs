@@ -8,7 +8,8 @@
 //!
 //! 1. *Publish* page after page until nothing is due, within bounds on pages and time. One transaction reserves a page
 //!    of due mails, `admission.rs` adds bulk mails, and [`crate::pipeline::publish`] queues them. Letterbox rows
-//!    are *adopted*, that is, recorded as mails and published too. Meanwhile, paused providers get a health check.
+//!    are *adopted*, that is, recorded as mails and published too. Then the pauses that have run out are tested
+//!    (`consume/wake.rs`), and if one has ended, the bulk mails behind it are published.
 //! 2. *Record* the tick for `/health`, in a transaction that also prunes old content, wakes waiting mails and raises
 //!    alarms.
 //! 3. *Follow up* on what that transaction found, for example by posting the alarms.
@@ -26,10 +27,11 @@ mod maintenance;
 use core::pin::pin;
 use core::time::Duration;
 
-use futures_util::future::{Either, join, select};
+use futures_util::future::{Either, select};
 
 use crate::config::Config;
 use crate::db::backup;
+use crate::db::consume::wake::Woken;
 use crate::db::monitoring::alarms::AlarmSettings;
 use crate::db::operate::operator_log::link_lines;
 use crate::db::provider_events::reconciliations::reconcile;
@@ -37,10 +39,12 @@ use crate::db::publish::{MailToPublish, reserve_page};
 use crate::db::relay::tick::{Cleanup, TickFollowUp, TickRecord, record_tick};
 use crate::mail::alarm::LATE_MAX;
 use crate::mail::codes::LogCode;
+use crate::mail::facts::Pause;
+use crate::mail::providers::PAUSE_PREFIX;
 use crate::mail::sorting::StableSort;
 use crate::mail::time::Millis;
 use crate::pipeline::admission::{admit, bulk_page_size};
-use crate::pipeline::consume::check_paused_providers;
+use crate::pipeline::consume::test_pauses;
 use crate::pipeline::letterbox::{RowSelection, adopt_letterbox_rows};
 use crate::pipeline::publish::{Published, Publisher, publish};
 use crate::pipeline::{alarms, files};
@@ -98,8 +102,15 @@ pub struct Tick {
 pub async fn tick(world: &impl World, broker: &impl Broker, config: &Config) -> Tick {
     let ends_at = world.now().plus(TICK_TIME_MAX);
     let mut relay = Relay::new(world, broker, config);
-    let pages = relay.publish_pages(TICK_TIME_MAX, CAPACITY_TIME_MAX);
-    let ((), published) = join(check_paused_providers(world, config), pages).await;
+    relay.wakes_held_mails = true;
+    let mut published = relay.publish_pages(TICK_TIME_MAX, CAPACITY_TIME_MAX).await;
+    if let Some((pauses, woken, mut subrequests)) = relay.pauses_to_test.take() {
+        let has_pause_ended = test_pauses(world, broker, config, pauses, &woken, &mut subrequests).await;
+        relay.subrequests.give_back(subrequests.left);
+        if has_pause_ended && published.is_ok() {
+            published = relay.publish_pages(ends_at.since(world.now()), Duration::ZERO).await;
+        }
+    }
     relay.tick.stopped_by = published.err();
     let cleanup = relay.record().await;
     log_tick(world, &relay.tick);
@@ -129,6 +140,10 @@ struct Relay<'a, W, B> {
     queue_error: Option<&'static str>,
     /// Whether an adoption has failed or made no progress. The next tick then retries the letterbox rows.
     is_letterbox_stuck: bool,
+    /// Whether the next page wakes held mails. Only a tick's first does.
+    wakes_held_mails: bool,
+    /// The pauses that this page has read, the mails that it has woken, and the subrequests that are kept for them.
+    pauses_to_test: Option<(Vec<Pause>, Vec<Woken>, Subrequests)>,
 }
 
 impl<'a, W: World, B: Broker> Relay<'a, W, B> {
@@ -141,6 +156,8 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
             tick: Tick::default(),
             queue_error: None,
             is_letterbox_stuck: false,
+            wakes_held_mails: false,
+            pauses_to_test: None,
         }
     }
 
@@ -180,7 +197,8 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
         self.subrequests.take(PAGE_COST);
         let mails_max = BULK_ROWS_MAX.min(budget::affordable_mails(&self.subrequests));
         let bulk_rows_max = bulk_page_size(config, mails_max);
-        let page = reserve_page(world.database(), config, now, bulk_rows_max, is_first_page)
+        let wakes = core::mem::take(&mut self.wakes_held_mails);
+        let page = reserve_page(world.database(), config, now, bulk_rows_max, is_first_page, wakes)
             .await
             .map_err(|error| error.code())?;
         let bulk = admit(&page, config, now, mails_max.saturating_sub(page.reserved.len()));
@@ -192,6 +210,9 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
         self.tick.moved += page.retried_dead_letters;
 
         let adopts = page.has_letterbox_rows && !self.is_letterbox_stuck && self.subrequests.try_take(ADOPTION_COST);
+        if wakes && (!page.woken.is_empty() || page.pauses.iter().any(|pause| pause.scope.starts_with(PAUSE_PREFIX))) {
+            self.pauses_to_test = Some((page.pauses, page.woken, budget::for_pauses(&mut self.subrequests)));
+        }
         let has_work = adopts || !mails.is_empty() || page.retried_dead_letters > 0 || bulk.waits_for_capacity;
         if !has_work {
             let leaves_letterbox_rows = page.has_letterbox_rows || self.is_letterbox_stuck;

@@ -114,9 +114,12 @@ impl<S: Sockets> Client<S> {
             Err(Stop::Broken | Stop::Abandoned) => {}
             Err(Stop::TimedOut) => report.has_timed_out = true,
         }
-        // After "too many connections", lower the pool's limit. Otherwise reuse the connection, or drop it.
+        // After "too many connections", here or for an urgent mail elsewhere, lower the pool's limit. Otherwise reuse
+        // the connection, or drop it.
         match lease {
-            Some((slot, _)) if limits_connections(&report.reply) => slot.release_and_lower_limit(),
+            Some((slot, _)) if limits_connections(&report.reply) || handover.gives_way() => {
+                slot.release_and_lower_limit()
+            }
             Some((slot, connection)) if report.is_connection_reusable() => slot.return_connection(connection),
             _ => {}
         }

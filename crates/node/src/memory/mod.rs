@@ -105,7 +105,7 @@ impl Memory {
         loop {
             // `publish_due` publishes the database's due mails to the queue; `deliver` sends one batch of them.
             publish_due(&self.world, &self.world, &self.sending).await;
-            let (messages, _) = self.world.queue.deliver(&self.world, &self.sending).await;
+            let (messages, _) = self.world.queue.deliver(&self.world, &self.world, &self.sending).await;
             if messages == 0 {
                 return;
             }

@@ -115,7 +115,8 @@ async fn deliver(outbox: &Rc<Outbox>, batch: Vec<ReceivedMessage>) {
         .clock
         .note(|| format!("consumer begins with {} messages", batch.len()));
     batch.iter().for_each(|message| queue.count_operation(message));
-    let decisions = consume(&Invocation::new(outbox), &outbox.config, &batch).await;
+    let invocation = Invocation::new(outbox);
+    let decisions = consume(&invocation, &invocation, &outbox.config, &batch).await;
     outbox
         .clock
         .note(|| format!("consumer ends with {} messages", batch.len()));

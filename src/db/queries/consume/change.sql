@@ -10,8 +10,8 @@ SET
   -- A dead letter waits for an operator. `dead_class` is whether our side or the recipient's was at fault.
   dead_class = iif(change.status = 'dead_letter', change.dead_class, NULL),
   settled_at = iif(change.status IN ('failed', 'suppressed', 'expired', 'canceled'), :now, NULL),
-  -- When to send the mail again, and when to queue it again.
-  next_attempt_at = change.next_attempt_at, relay_at = change.relay_at,
+  -- When to send the mail again, when to queue it again, and the pauses whose end wakes it sooner.
+  next_attempt_at = change.next_attempt_at, relay_at = change.relay_at, held_by = change.held_by,
   -- Only some failures use up one of the mail's limited retries. The Worker says whether this one does.
   attempt_count = attempt_count + change.counts_as_attempt,
   -- The retry delay grows with each claim, and `claims_before` is the number of claims that do not count for it. This
@@ -42,6 +42,7 @@ FROM (
     value ->> 'dead_class' AS dead_class,
     value ->> 'next_attempt_at' AS next_attempt_at,
     value ->> 'relay_at' AS relay_at,
+    value ->> 'held_by' AS held_by,
     value ->> 'counts_as_attempt' AS counts_as_attempt,
     value ->> 'template_version' AS template_version,
     value ->> 'refusals' AS refusals,

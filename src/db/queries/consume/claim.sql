@@ -38,7 +38,12 @@ WITH mails AS MATERIALIZED (
     max(
       coalesce(o.claim_expires_at, 0), coalesce(o.next_attempt_at, 0), coalesce(o.not_before, 0)
     ) <= :now AS is_due
-  FROM (SELECT id FROM ({ids_with_batches}) UNION {mails_behind_a_mailing}) AS candidate
+  FROM (
+    SELECT id FROM ({ids_with_batches})
+    -- The queue's consumer also takes the mails whose own messages would come late, or not at all.
+    UNION SELECT id FROM ({mails_behind_a_mailing}) WHERE :takes_others
+    UNION {woken_mails} AND :takes_others
+  ) AS candidate
   JOIN outbox o ON o.id = candidate.id
   WHERE o.relay_at IS NOT NULL
 ),

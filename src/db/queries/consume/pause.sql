@@ -44,7 +44,8 @@ WHERE CASE
   WHEN until > :now THEN false
   -- Any failure renews an expired partial pause.
   WHEN {is_partial_pause} THEN true
-  -- What remains is an expired full pause. Only another full one renews it, because a partial one would weaken it.
-  -- If an operator has lifted it (`strikes` is 0), it stays lifted: this call was no probe, so it began before that.
-  ELSE NOT :new_is_partial AND strikes > 0
+  -- What remains is an expired full pause. This call was no probe, so it began earlier, and is news only if it shows
+  -- another sort of fault. A partial pause would weaken the pause, and one that an operator has lifted (`strikes` is 0)
+  -- stays lifted.
+  ELSE NOT :new_is_partial AND strikes > 0 AND NOT ({fault_continues_pause})
 END

@@ -14,9 +14,7 @@ SELECT
   -- The provider request, if the mail shares it with others. A request for one mail has that mail's idempotency key as
   -- its id.
   iif(request_id <> idempotency_key, request_id, NULL) AS batch_id,
-  -- A mail that waits for its app's daily quota has no known time. The column then holds its deadline or a date in the
-  -- far future, which would mislead.
-  iif(cause = 'app_limit', NULL, next_attempt_at) AS next_attempt_at,
+  {next_attempt} AS next_attempt_at,
   -- A mail with a single recipient has no row in `outbox_recipients`.
   max(1, (SELECT count(*) FROM outbox_recipients r WHERE r.outbox_id = o.id)) AS recipients,
   -- `left_out` lists the recipients who are excluded from the mail.

@@ -4,8 +4,7 @@
 -- `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
 SELECT
   id, seq, family, status, cause, delivery, created_at,
-  -- A mail that waits for its app's daily quota has no known time.
-  iif(cause = 'app_limit', NULL, coalesce(next_attempt_at, not_before)) AS waits_until,
+  iif(next_attempt_at IS NULL, not_before, {next_attempt}) AS waits_until,
   settled_at, relay_at AS place
 FROM outbox
 WHERE relay_at IS NOT NULL

@@ -1,52 +1,59 @@
--- Resumes paused mails, by making them due, once no pause holds them any more. It runs every minute, and in each
--- transaction that can end a pause.
+-- Makes held mails due:
 --
--- A pause's `scope` is one family (kind of mail), or '*' for all. It stops holding mail when it expires or an operator
--- lifts it, even while its row is still in `pauses`. There are three cases:
+-- - Up to :rows_max from the lines whose pauses are no longer those that held them, or whose pause an operator has
+--   just lifted (:lifted_scope). If another pause still holds such a mail, the consumer puts it into another line.
+-- - With :wakes_probes, one mail for each set of pauses of which one has run out, to test it.
 --
--- - An operator lifts the pause of :lifted_scope. Up to :rows_max mails in that scope resume. Lifting 'newsletter'
---   resumes newsletters, unless all mail is paused too.
--- - No operator is involved, so :lifted_scope is NULL. Up to :rows_max mails of any family resume.
--- - No operator is involved, and the expired pause was for a provider's used-up quota. The quota may still be used up,
---   and the whole backlog would then be paused again. So only :probes_max mails resume, to test it.
---
--- {paused_families} is a recursive query that lists the families with paused mails, and a final NULL.
-WITH RECURSIVE {paused_families},
-resumed_families (family) AS MATERIALIZED (
-  -- The families among them that may resume, the most urgent first.
-  SELECT family
-  FROM paused_families
-  WHERE family IS NOT NULL
-    AND coalesce(:lifted_scope, '*') IN ('*', family)
-    -- {family_is_paused} is true if a pause still holds all mail of the family.
-    AND NOT {family_is_paused}
-  ORDER BY (SELECT priority FROM paused_mails WHERE family = paused_families.family ORDER BY seq LIMIT 1), family
+-- The relay queues them from :relay_at on. Until then they are left to the next consumer ({woken_mails}).
+WITH RECURSIVE {lines},
+freed_lines AS MATERIALIZED (
+  SELECT line
+  FROM lines
+  WHERE :lifted_scope IS NOT NULL
+    -- An earlier release has held these mails.
+    OR coalesce(held_by, json_object()) = json_object()
+    OR EXISTS (
+      SELECT 1
+      FROM json_each(held_by) held
+      WHERE NOT EXISTS (SELECT 1 FROM pauses WHERE scope = held.key AND {is_partial_pause} = held.value)
+    )
+  ORDER BY {sending_order}, updated_at
   LIMIT 1000
 ),
--- The quota pauses of those families. They hold no mail any more, so they have either expired or been lifted.
-expired_quota_pauses AS (
-  SELECT 1
-  FROM pauses, resumed_families
-  -- Lifting a pause resets its count of failures (`strikes`), so this leaves the expired ones.
-  WHERE scope IN ('*', family) AND reason LIKE '%quota' AND strikes > 0
+probes AS MATERIALIZED (
+  SELECT seq, request_id
+  FROM (
+    -- A mail that has failed may itself be the cause, so the mails take turns.
+    SELECT seq, request_id, row_number() OVER (PARTITION BY held_by ORDER BY has_failed, updated_at, seq) AS place
+    FROM lines
+    WHERE :wakes_probes
+      AND line NOT IN freed_lines
+      AND EXISTS (SELECT 1 FROM json_each(held_by) held CROSS JOIN pauses ON scope = held.key WHERE until <= :now)
+  )
+  WHERE place = 1
+),
+chosen AS MATERIALIZED (
+  SELECT seq, request_id FROM probes
+  UNION ALL
+  SELECT *
+  FROM (
+    SELECT mail.seq, mail.request_id
+    FROM freed_lines
+    CROSS JOIN outbox_in_line mail ON mail.line = freed_lines.line
+    -- The mails that still wait for a consumer count towards the limit.
+    LIMIT :rows_max - (SELECT count(*) FROM ({woken_mails} LIMIT :rows_max))
+  )
 )
 UPDATE outbox
 SET
-  cause = CASE
-    -- An operator has lifted the pause in this transaction, which set its end (`until`) to :now.
-    WHEN EXISTS (SELECT 1 FROM pauses WHERE scope = :lifted_scope AND until = :now) THEN 'pause_lifted'
-    -- The pause has expired.
-    WHEN EXISTS (SELECT 1 FROM pauses WHERE scope IN ('*', outbox.family)) THEN 'pause_ran_out'
-    -- The pause has been deleted.
-    ELSE 'pause_lifted'
-  END,
-  -- {make_due} makes a mail due now, so that the next periodic check queues it.
-  {make_due}
+  cause = iif(seq IN (SELECT seq FROM probes), 'pause_ran_out', 'pause_lifted'),
+  next_attempt_at = :now, relay_at = :relay_at, updated_at = :now,
+  -- This tells the consumer that more mails may wait.
+  held_by = coalesce(held_by, json_object())
 WHERE seq IN (
-  SELECT o.seq
-  FROM resumed_families
-  CROSS JOIN outbox o INDEXED BY outbox_paused
-    ON o.status = 'retry' AND o.cause = 'paused' AND o.family = resumed_families.family
-  LIMIT iif(:lifted_scope IS NULL AND EXISTS (SELECT 1 FROM expired_quota_pauses), :probes_max, :rows_max)
+  SELECT seq FROM chosen
+  UNION
+  -- A batch request is claimed only if all its mails are due.
+  SELECT seq FROM outbox_in_line WHERE request_id IN (SELECT request_id FROM chosen)
 )
-RETURNING id
+RETURNING id, cause = 'pause_ran_out' AS is_probe

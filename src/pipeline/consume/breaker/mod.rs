@@ -12,6 +12,9 @@
 //! and mails that the provider has refused before unless they are urgent. All other mails are *exempt*, and go out. If
 //! one in its scope is accepted, the account evidently works, and both the streak and the pause end.
 
+pub(super) mod check;
+mod holds;
+
 use core::time::Duration;
 use std::collections::BTreeMap;
 
@@ -20,9 +23,10 @@ use crate::mail::codes::Cause;
 use crate::mail::codes::provider::ProviderCode as Code;
 use crate::mail::facts::{Conditions, Mail, Pause};
 use crate::mail::pause_changes::{NewPause, PauseChanges, Streak};
-use crate::mail::providers::pause_scope;
+use crate::mail::providers::{pause_scope, scopes_of};
 use crate::mail::route::{Route, probe_interval};
 use crate::mail::time::Millis;
+use crate::mail::time::rate_limit::Lane;
 use crate::mail::wait::Wait;
 
 /// A streak starts a pause once first attempts to this many different recipients have been refused.
@@ -32,6 +36,9 @@ const STREAK_RECIPIENTS: usize = 3;
 const STREAK_MAILS: u32 = 20;
 /// For how many ticks (minutes) health checks may try to detect an account fault, before a real mail has to probe.
 const HEALTH_CHECK_TICKS: u32 = 2;
+/// For how long after a throttled urgent mail's wait the ordinary lane stays closed. Calls that are already planned go
+/// on, so the mail may need several attempts.
+const GIVES_WAY_FOR: Duration = Duration::from_secs(3);
 /// The cause with which a mail waits under a partial pause. It also identifies such a pause in `newly_paused`.
 const PARTIAL_PAUSE: Wait = Wait::ProviderRefuses;
 
@@ -117,6 +124,8 @@ pub(super) struct Breaker<'a> {
     probes: Vec<String>,
     /// The scopes that this claim has paused, each with the cause and the end of the wait.
     newly_paused: BTreeMap<String, (Wait, Millis)>,
+    /// Whether a health check was made for this claim.
+    pub(super) has_checked: bool,
     /// Until when each provider has asked for no further call.
     pub(super) cooldowns: BTreeMap<&'static str, Millis>,
     /// The changes to pauses and streaks that are not stored yet.
@@ -131,6 +140,7 @@ impl<'a> Breaker<'a> {
             streaks,
             probes: Vec::new(),
             newly_paused: BTreeMap::new(),
+            has_checked: false,
             cooldowns: BTreeMap::new(),
             pause_changes: PauseChanges::default(),
         }
@@ -149,10 +159,9 @@ impl<'a> Breaker<'a> {
     /// The stored pauses for which sending this mail is a probe. A mail that a pause holds back goes out only as its
     /// probe, so these are all the pauses in its scopes, except partial ones from which it is exempt.
     pub(super) fn probed_by(&self, mail: &Mail, provider: &str) -> impl Iterator<Item = &'a Pause> + use<'a> {
-        let scopes = scopes_of(mail, provider);
         let is_exempt = self.conditions.settings.passes_partial_pause(mail, provider);
-        let pauses = self.conditions.pauses.iter();
-        pauses.filter(move |pause| scopes.contains(&pause.scope) && !(is_exempt && pause.is_partial()))
+        let pauses = self.conditions.pauses_of(mail, provider);
+        pauses.filter(move |pause| !(is_exempt && pause.is_partial()))
     }
 
     /// Registers that a mail will be sent to this provider. If it is a probe, other mails under the same pauses must
@@ -197,13 +206,25 @@ impl<'a> Breaker<'a> {
             Signal::Accepted => self.observe_acceptance(mail, provider),
             Signal::Unexplained(refusal) => self.observe_unexplained(refusal, mail, provider, now),
             Signal::Fails(plan) => self.observe_failure(plan, mail, provider, now),
-            Signal::StillFails(plan) => self.renew_probed_pauses(plan, mail, provider),
+            Signal::StillFails(plan) => self.renew_probed_pauses(plan, mail, provider, now),
             Signal::SlowDown(plan) => {
-                let until = self.cooldowns.entry(provider).or_insert(now);
-                *until = now.plus(plan.initial_length).max(*until);
-                self.renew_probed_pauses(plan, mail, provider);
+                let until = now.plus(plan.initial_length);
+                self.cool_down(provider, until);
+                self.renew_probed_pauses(plan, mail, provider, now);
+                // Without a lane of its own, the urgent mail would be kept waiting too.
+                if self.conditions.settings.is_urgent(mail) && self.config.timing_of(provider).urgent_per_second > 0 {
+                    self.pause_changes
+                        .gives_way
+                        .insert(Lane::Ordinary.bucket(provider), until.plus(GIVES_WAY_FOR).get());
+                }
             }
         }
+    }
+
+    /// Stops this claim's calls to the provider until the given time.
+    pub(super) fn cool_down(&mut self, provider: &'static str, until: Millis) {
+        let end = self.cooldowns.entry(provider).or_insert(until);
+        *end = until.max(*end);
     }
 
     /// Counts the refusal in the provider's streak, and acts on the first case that applies:
@@ -276,7 +297,7 @@ impl<'a> Breaker<'a> {
     }
 
     /// Renews the full pauses that this call has probed.
-    fn renew_probed_pauses(&mut self, plan: PausePlan, mail: &Mail, provider: &str) {
+    fn renew_probed_pauses(&mut self, plan: PausePlan, mail: &Mail, provider: &str, now: Millis) {
         for pause in self.probed_by(mail, provider) {
             // While all mail is paused, the family's pause is not renewed. Its back-off would grow, and would still
             // block the family after the global pause is lifted.
@@ -284,6 +305,7 @@ impl<'a> Breaker<'a> {
             if !pause.is_partial() && !is_covered {
                 let renewed = plan.pause(vec![pause.scope.clone()], mail, pause.mail_probes_at);
                 self.pause_changes.pauses.push(renewed);
+                self.newly_paused.insert(pause.scope.clone(), self.wait_for(plan, now));
             }
         }
     }
@@ -326,17 +348,21 @@ impl<'a> Breaker<'a> {
             return;
         }
 
-        let wait = if Code::is_partial_pause(plan.reason) {
-            // A mail that a partial pause blocks is due again at once, so that the next claim can route it.
-            (PARTIAL_PAUSE, now)
-        } else if self.config.providers.fallback.is_some() {
-            (Wait::ProviderDown, now.plus(plan.initial_length))
-        } else {
-            (Wait::Paused, now.plus(plan.initial_length))
-        };
+        let wait = self.wait_for(plan, now);
         self.newly_paused
             .extend(new.scopes.iter().map(|scope| (scope.clone(), wait)));
-        pauses.push(new);
+        self.pause_changes.pauses.push(new);
+    }
+
+    /// The cause and the end of the wait of the mails that a new pause blocks.
+    fn wait_for(&self, plan: PausePlan, now: Millis) -> (Wait, Millis) {
+        match (Code::is_partial_pause(plan.reason), self.config.providers.fallback) {
+            // The mail is due again at once, so that the next claim can choose its other provider.
+            (true, Some(_)) => (PARTIAL_PAUSE, now),
+            (true, None) => (PARTIAL_PAUSE, now.plus(plan.initial_length)),
+            (false, Some(_)) => (Wait::ProviderDown, now.plus(plan.initial_length)),
+            (false, None) => (Wait::Paused, now.plus(plan.initial_length)),
+        }
     }
 
     fn scopes_to_pause(&self, reason: &'static str, mail: &Mail, provider: &str) -> Vec<String> {
@@ -359,11 +385,6 @@ impl<'a> Breaker<'a> {
 /// A full pause outranks a partial one, then a longer pause a shorter one, then a later probe an earlier one.
 fn strictness(pause: &NewPause) -> impl Ord {
     (!Code::is_partial_pause(pause.reason), pause.first, pause.mail_probes_at)
-}
-
-/// The scopes whose pauses apply to a call: all mail, the mail's family, and the provider.
-fn scopes_of(mail: &Mail, provider: &str) -> [String; 3] {
-    ["*".to_owned(), mail.family.clone(), pause_scope(provider)]
 }
 
 #[cfg(test)]

@@ -9,11 +9,14 @@ use crate::config::Timing;
 use crate::mail::attempt::RATE_LIMITS_PER_REFUSAL;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::mail::time::backoff::{BACKOFF_CAP, backoff, spread};
+use crate::mail::time::backoff::{BACKOFF_CAP, backoff, doubled, spread};
 use crate::mail::time::window::Repetition;
 
 /// The longest back-off of a throttled mail: rate limits last seconds, and their end should be noticed soon.
 const THROTTLED_WAIT_MAX: Duration = Duration::from_secs(120);
+
+/// After this many rate limits, an urgent mail's wait begins to double.
+const URGENT_RATE_LIMITS: u32 = 4;
 
 /// The retry history of a provider request. All mails in a batch share it, so that they get the same wait.
 #[derive(Clone, Copy, Debug, Default)]
@@ -34,6 +37,7 @@ pub(crate) struct History {
     /// The earliest deadline among the request's mails.
     pub(crate) not_after: Option<Millis>,
     pub(crate) is_a_batch: bool,
+    pub(crate) is_urgent: bool,
     pub(crate) now: Millis,
     /// A random number for the jitter of the back-off.
     pub(crate) random: u64,
@@ -46,8 +50,6 @@ pub(crate) struct Case {
     pub(crate) role: Role,
     pub(crate) sender: Sender,
     pub(crate) recipients: Recipients,
-    /// Whether the call tested if a pause of sending can end.
-    pub(crate) is_probe: bool,
     /// Whether this is the last attempt that the family's retry limit allows.
     pub(crate) is_last_attempt: bool,
     /// Whether this provider has refused the mail before.
@@ -109,6 +111,18 @@ impl History {
         backoff(base, earlier.saturating_add(1), self.random)
     }
 
+    /// Shortens the back-off of an urgent mail to that of an app that retries by itself: 1, 2, 4 seconds and so on.
+    pub(super) fn shortened_if_urgent(&self, wait: Duration) -> Duration {
+        match self.is_urgent {
+            true => doubled(
+                SHORT_WAIT,
+                self.attempt_count.saturating_add(self.uncounted_attempts),
+                wait,
+            ),
+            false => wait,
+        }
+    }
+
     /// Schedules the retry of a request that the provider may have accepted, for example after a timeout. That is safe
     /// while the provider remembers the idempotency key, so the retry limit does not apply. Afterwards a retry could
     /// send the mail twice, so the mail ends as `Unknown`.
@@ -118,7 +132,7 @@ impl History {
         let Repetition::OpenUntil(end) = timing.key_lifetime.repetition(self.key_first_seen_at, self.now) else {
             return Next::Ends(Status::Unknown);
         };
-        let backoff_wait = self.backoff(timing.backoff_base, self.attempt_count);
+        let backoff_wait = self.shortened_if_urgent(self.backoff(timing.backoff_base, self.attempt_count));
         Next::Waits(
             backoff_wait
                 .max(requested_wait.min(BACKOFF_CAP))
@@ -130,13 +144,18 @@ impl History {
     ///
     /// If its other provider is available (`may_switch`), the mail goes there after a few rate limits, and needs no
     /// back-off until then. The mail's other waits do not lengthen this one, since they say nothing about the provider.
+    ///
+    /// An urgent mail waits as long as the provider asks, and longer only if the limit persists.
     pub(crate) fn wait_after_rate_limit(
         &self,
         requested_wait: Duration,
         may_switch: bool,
         timing: &Timing,
     ) -> Duration {
-        if may_switch && self.rate_limits < RATE_LIMITS_PER_REFUSAL {
+        if self.is_urgent {
+            let doublings = self.rate_limits.saturating_sub(URGENT_RATE_LIMITS);
+            requested_wait.max(doubled(SHORT_WAIT, doublings, timing.tick / 2))
+        } else if may_switch && self.rate_limits < RATE_LIMITS_PER_REFUSAL {
             requested_wait.max(SHORT_WAIT)
         } else {
             self.throttled_wait(requested_wait, self.rate_limits, timing)

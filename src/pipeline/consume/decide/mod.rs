@@ -43,21 +43,14 @@ use crate::provider::response::{ProviderResponse, ThrottleKind};
 pub(super) const SHORT_WAIT: Duration = Duration::from_secs(1);
 /// A rate limit at least this long pauses all Workers. Shorter ones are over before a pause could be noticed.
 const RATE_PAUSE_MIN: Duration = Duration::from_secs(10);
-/// The first pause in an outage.
-const OUTAGE_PAUSE: Duration = Duration::from_secs(5);
-/// The longest wait for the end of an outage.
+/// How long an error is believed in an outage. The pause does not grow, because only new mails and the relay test it.
+pub(super) const OUTAGE_PAUSE: Duration = Duration::from_secs(2);
+/// The longest back-off of a mail that was refused for a fault that may not be its own.
 const OUTAGE_WAIT_MAX: Duration = Duration::from_secs(300);
-/// The longest pause for a fault that an operator can fix, or for one whose failed probes leave mails `unknown`.
+/// The longest pause for a fault that an operator can fix.
 const PAUSE_MAX: Duration = Duration::from_secs(900);
-/// The initial extension of a pause whose probe failed with an error that would not start a pause by itself.
-const PROBE_PAUSE: Duration = Duration::from_secs(2);
-/// The longest such extension. It is under a minute, because a mail that waits longer has to be queued anew.
-const PROBE_PAUSE_MAX: Duration = Duration::from_secs(45);
-/// The cap on the back-off base of a mail that failed as a probe. It exceeds `PROBE_PAUSE`, so that another waiting
-/// mail probes next: this one may have caused the error.
-const PROBE_BACKOFF_BASE: Duration = Duration::from_secs(4);
 /// After an ambiguous result, mails that can use another provider avoid this one for this many times the configured
-/// length of a pause (`timing.pause`).
+/// length of a pause (`timing.pause`), unless health checks show sooner that it works.
 const PAUSES_BEFORE_PROBE: u32 = 30;
 
 /// A mail's next state.
@@ -135,10 +128,7 @@ impl Decision {
 }
 
 /// Decides about one mail whose call was made.
-pub(super) fn decide(response: &ProviderResponse, mut case: Case, mut timing: Timing) -> (Decision, Signal) {
-    if case.is_probe {
-        timing.backoff_base = timing.backoff_base.min(PROBE_BACKOFF_BASE);
-    }
+pub(super) fn decide(response: &ProviderResponse, mut case: Case, timing: Timing) -> (Decision, Signal) {
     // Earlier calls sent the same malformed bytes, so they were refused too, unless there is evidence of an acceptance.
     let proves_unsent = matches!(response, ProviderResponse::Malformed { .. })
         && case.history.is_in_doubt
@@ -298,26 +288,23 @@ fn after_ambiguous_result(
 ///
 /// - There is a fallback, which they could no longer use once in doubt. The provider is paused, so that they switch.
 /// - The provider has no idempotency keys, as with SMTP, so they would end as `unknown`. The provider is paused.
-/// - Otherwise they could simply be retried, so no pause starts.
+/// - Otherwise they could simply be retried, so one error starts no pause. If its first retry fails too, the provider
+///   is paused, so that a backlog waits for one success instead of for a back-off of each mail.
 fn ambiguous_signal(code: &'static str, case: &Case, timing: &Timing) -> Signal {
-    // Only a request's first ambiguous result counts here, since repeated ones may be caused by the request itself.
+    let mut plan = outage_plan(code, OUTAGE_PAUSE);
+    // A request begins a pause only once, since it may itself be the cause of its errors.
     let others_would_lose_fallback = case.role.has_fallback() && !case.history.is_in_doubt;
     let others_would_be_unknown = timing.key_lifetime.usable().is_zero();
     if !others_would_lose_fallback && !others_would_be_unknown {
-        return Signal::StillFails(PausePlan {
-            max_length: PROBE_PAUSE_MAX,
-            ..outage_plan(code, PROBE_PAUSE)
-        });
+        let is_first_retry = case.history.is_in_doubt && case.history.attempt_count == 1;
+        return match is_first_retry && case.role == Role::Only {
+            true => Signal::Fails(plan),
+            false => Signal::StillFails(plan),
+        };
     }
 
-    let mut plan = outage_plan(code, OUTAGE_PAUSE);
-    if others_would_lose_fallback {
-        // Health checks might miss this fault, so a real mail has to probe eventually.
-        plan.mail_probes_after = Some(timing.pause.saturating_mul(PAUSES_BEFORE_PROBE));
-    } else {
-        // Each failed probe leaves another mail `unknown`, so the pause may grow longer than in other outages.
-        plan.max_length = PAUSE_MAX;
-    }
+    // Health checks might miss this fault, so a real mail has to probe eventually.
+    plan.mail_probes_after = Some(timing.pause.saturating_mul(PAUSES_BEFORE_PROBE));
     // `UnclearDelivery` may be caused by a single recipient, so the breaker pauses only after a series of them.
     if Code::UnclearDelivery == code {
         let mut refusal = unexplained_refusal(Code::UnclearDelivery, case, timing);
@@ -352,7 +339,7 @@ const fn outage_plan(reason: &'static str, initial_length: Duration) -> PausePla
     PausePlan {
         reason,
         initial_length,
-        max_length: OUTAGE_WAIT_MAX,
+        max_length: initial_length,
         mail_probes_after: None,
     }
 }

@@ -60,6 +60,7 @@ pub(super) fn after_permanent_refusal(code: Code, case: &Case) -> Decision {
 /// - The request is in doubt. It is retried unchanged, as long as the provider remembers its idempotency key.
 /// - The request is a batch. Any of its mails may be the cause, so each is retried alone.
 /// - The other provider may take the mail. It is retried when that one is available, or after the usual wait if sooner.
+/// - The mail is urgent, and has had few attempts. It is retried sooner than usual, which uses up no retry.
 /// - The mail is at fault, and this was its last attempt. It becomes a dead letter, which waits for an operator.
 /// - Otherwise it is retried after the usual wait.
 pub(super) fn after_temporary_refusal(code: Code, blame: Blame, case: &Case, timing: &Timing) -> Decision {
@@ -94,13 +95,15 @@ pub(super) fn after_temporary_refusal(code: Code, blame: Blame, case: &Case, tim
     // the mail came back although that one is available, it cannot be sent there, and an early retry is useless.
     let came_back_anyway = case.was_refused && case.is_other_provider_available();
     let can_switch_in = if came_back_anyway { None } else { case.other_provider_in };
+    let urgent_wait = history.shortened_if_urgent(usual_wait);
     let (next, counts_as_attempt) = match can_switch_in {
         Some(available_in) => {
-            let wait = usual_wait.min(available_in).max(SHORT_WAIT);
+            let wait = urgent_wait.min(available_in).max(SHORT_WAIT);
             // Retries that are brought forward do not count, or they would exhaust the limit within minutes.
             let is_early_retry = case.was_refused && wait < usual_wait;
             (Next::Waits(wait), counts_against_mail && !is_early_retry)
         }
+        None if urgent_wait < usual_wait => (Next::Waits(urgent_wait), false),
         None if counts_against_mail && case.is_last_attempt => (Next::Ends(Status::DeadLetter), true),
         None => (Next::Waits(usual_wait), counts_against_mail),
     };

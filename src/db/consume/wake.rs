@@ -1,0 +1,44 @@
+//! Wakes held mails, one claim's worth at a time.
+
+use crate::config::Timing;
+use crate::db::row::{derive_with, row};
+use crate::db::transaction::TransactionBuilder;
+use crate::mail::time::Millis;
+use crate::ports::database::{Database, DatabaseError, Statement};
+
+/// A held mail that has been made due.
+#[derive_with(row)]
+pub struct Woken {
+    /// The mail.
+    pub id: String,
+    /// Whether it is to test a pause that has run out.
+    pub is_probe: bool,
+}
+
+/// The statement that wakes the next mails whose pause has ended, and with `wakes_probes` one for each pause that has
+/// run out. The relay queues them only if no consumer has claimed them within `pending_grace`.
+pub(in crate::db) fn statement(timing: &Timing, wakes_probes: bool, now: Millis) -> Statement {
+    query!(
+        "operate/wake",
+        lifted_scope = None::<&str>,
+        now,
+        relay_at = now.plus(timing.pending_grace),
+        rows_max = timing.rows_per_invocation(),
+        wakes_probes
+    )
+}
+
+/// Wakes the next mails. Returns the id of one mail that is woken and waits for a consumer, if there is any.
+///
+/// Repeatable: a second run wakes at most one more probe.
+pub async fn wake(
+    database: &impl Database,
+    timing: &Timing,
+    wakes_probes: bool,
+    now: Millis,
+) -> Result<Option<String>, DatabaseError> {
+    let mut transaction = TransactionBuilder::repeatable_write();
+    transaction.add(statement(timing, wakes_probes, now));
+    let next = transaction.fetch(query!("consume/next_woken", now));
+    transaction.run(database).await?.first(&next)
+}

@@ -1,0 +1,67 @@
+//! Decides whether a mail that a pause holds comes back by itself, or sleeps until it is woken.
+//!
+//! A mail that comes back after the pause has run out tests the provider. That ends a brief fault within seconds, but
+//! costs a call and a queue operation each time. So a mail does it only for about as long as an app would retry a direct
+//! call. After that, newer mails and the relay make the tests.
+
+use core::time::Duration;
+
+use az::SaturatingAs;
+
+use super::{Mail, Millis};
+
+/// For this long a mail, or an outage, is new. A direct call's retries after 1, 2 and 4 seconds fit into it.
+pub const NEW_FOR: Duration = Duration::from_secs(11);
+/// A mail comes back after this many claims however old it is, since the queue may have brought it late.
+const FIRST_CLAIMS: u32 = 2;
+/// After a failed test, a mail makes its next when its age is a multiple of this. That is three calls in all, none of
+/// them five seconds later than one of the direct call's four.
+const TEST_INTERVAL: Duration = Duration::from_millis(4_500);
+/// Most outages are brief, so urgent mails come back once more when theirs has lasted this long.
+const BRIEF_OUTAGE: Duration = Duration::from_secs(30);
+
+/// What is known about a mail's wait for a pause.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Held {
+    /// When the mail may test the pause.
+    pub until: Millis,
+    /// Whether the mail's family is urgent.
+    pub is_urgent: bool,
+    /// Whether this consumer has just tested the pause.
+    pub was_tested: bool,
+    /// Whether this mail's own call has just begun or renewed the pause.
+    pub met_the_fault: bool,
+    /// When the fault began, if it is one that ends by itself.
+    pub fault_began_at: Option<Millis>,
+}
+
+/// Whether an app that calls its provider directly would still be trying to send the mail at this time.
+pub fn is_new(mail: &Mail, at: Millis) -> bool {
+    at.since(Millis::new(mail.first_due_at)) < NEW_FOR || !mail.was_held
+}
+
+impl Held {
+    /// When the mail comes back by itself, or `None` if it sleeps. These come back:
+    ///
+    /// - a mail in its first claims, unless it is bulk;
+    /// - an urgent mail while it is new, and once more in a brief outage;
+    /// - the one mail that has met the fault, while that is new, so that one error does not stop a backlog until the
+    ///   next tick.
+    pub fn comes_back_at(&self, mail: &Mail, now: Millis) -> Option<Millis> {
+        let first_due_at = Millis::new(mail.first_due_at);
+        let mut at = self.until;
+        if self.was_tested {
+            let intervals = now.since(first_due_at).as_millis() / TEST_INTERVAL.as_millis() + 1;
+            at = at.max(first_due_at.plus(TEST_INTERVAL.saturating_mul(intervals.saturating_as())));
+        }
+        let is_recent = |since: Millis| at.since(since) < NEW_FOR;
+        if (!mail.bulk && mail.claim_count <= FIRST_CLAIMS)
+            || (self.is_urgent && is_recent(first_due_at))
+            || (self.met_the_fault && self.fault_began_at.is_some_and(is_recent))
+        {
+            return Some(at);
+        }
+        let last_test_at = self.fault_began_at?.plus(BRIEF_OUTAGE);
+        (self.is_urgent && now < last_test_at).then_some(at.max(last_test_at))
+    }
+}
