@@ -17,8 +17,10 @@ const FIRST_CLAIMS: u32 = 2;
 /// After a failed test, a mail makes its next when its age is a multiple of this. That is three calls in all, none of
 /// them five seconds later than one of the direct call's four.
 const TEST_INTERVAL: Duration = Duration::from_millis(4_500);
-/// Most outages are brief, so urgent mails come back once more when theirs has lasted this long.
+/// Most outages are brief, so an urgent mail that has met the start of one comes back once more at this age.
 const BRIEF_OUTAGE: Duration = Duration::from_secs(30);
+/// A server's limit often counts the mails of a minute. The next tick would come just too early for that.
+const USUAL_LIMIT_PERIOD: Duration = Duration::from_secs(60);
 
 /// What is known about a mail's wait for a pause.
 #[derive(Clone, Copy, Debug, Default)]
@@ -27,6 +29,8 @@ pub struct Held {
     pub until: Millis,
     /// Whether the mail's family is urgent.
     pub is_urgent: bool,
+    /// Whether another mail of this claim comes back for the same pauses.
+    pub is_represented: bool,
     /// Whether this consumer has just tested the pause.
     pub was_tested: bool,
     /// Whether this mail's own call has just begun or renewed the pause.
@@ -43,10 +47,10 @@ pub fn is_new(mail: &Mail, at: Millis) -> bool {
 impl Held {
     /// When the mail comes back by itself, or `None` if it sleeps. These come back:
     ///
-    /// - a mail in its first claims, unless it is bulk;
-    /// - an urgent mail while it is new, and once more in a brief outage;
-    /// - the one mail that has met the fault, while that is new, so that one error does not stop a backlog until the
-    ///   next tick.
+    /// - an urgent mail while it is new or in its first claims, and once more in a brief outage;
+    /// - one ordinary mail of the claim, in its first claims;
+    /// - the mail whose call has begun the pause, so that one error does not stop a backlog until the next tick. If it
+    ///   fails again, it tries once more after a minute.
     pub fn comes_back_at(&self, mail: &Mail, now: Millis) -> Option<Millis> {
         let first_due_at = Millis::new(mail.first_due_at);
         let mut at = self.until;
@@ -54,14 +58,18 @@ impl Held {
             let intervals = now.since(first_due_at).as_millis() / TEST_INTERVAL.as_millis() + 1;
             at = at.max(first_due_at.plus(TEST_INTERVAL.saturating_mul(intervals.saturating_as())));
         }
-        let is_recent = |since: Millis| at.since(since) < NEW_FOR;
-        if (!mail.bulk && mail.claim_count <= FIRST_CLAIMS)
-            || (self.is_urgent && is_recent(first_due_at))
-            || (self.met_the_fault && self.fault_began_at.is_some_and(is_recent))
-        {
+        let speaks_for_itself = self.is_urgent || self.met_the_fault || !self.is_represented;
+        let is_in_first_claims = !mail.bulk && mail.claim_count <= FIRST_CLAIMS;
+        if (speaks_for_itself && is_in_first_claims) || (self.is_urgent && at.since(first_due_at) < NEW_FOR) {
             return Some(at);
         }
-        let last_test_at = self.fault_began_at?.plus(BRIEF_OUTAGE);
-        (self.is_urgent && now < last_test_at).then_some(at.max(last_test_at))
+        let began_at = self.fault_began_at?;
+        if self.met_the_fault && began_at == now {
+            Some(at)
+        } else if self.is_urgent && now.since(first_due_at.min(began_at)) < BRIEF_OUTAGE {
+            Some(at.max(first_due_at.plus(BRIEF_OUTAGE)))
+        } else {
+            (self.met_the_fault && now.since(began_at) < NEW_FOR).then_some(at.max(began_at.plus(USUAL_LIMIT_PERIOD)))
+        }
     }
 }

@@ -15,7 +15,7 @@ use futures_util::future::{Either, select};
 use futures_util::stream::FuturesUnordered;
 
 use super::breaker::{Breaker, Signal};
-use super::decide::History;
+use super::decide::{COOLDOWN_WAIT_MAX, History};
 use super::handover::{Dialogue, Handovers};
 use super::hold::hold;
 use super::next_state::{NotCalled, after_response, release};
@@ -30,10 +30,6 @@ use crate::mail::time::rate_limit::Lane;
 use crate::mail::time::{Millis, whole_ms};
 use crate::ports::{Clock as _, Field, Level, Log as _, MailRequest, Mailer as _, World};
 use crate::provider;
-
-/// The longest cooldown (a wait that the provider requests) that the consumer sleeps through. After a longer one it
-/// releases the remaining mails.
-const COOLDOWN_WAIT_MAX: Duration = Duration::from_secs(2);
 
 /// The state that the calls of one round share, so that a response that triggers a pause or cooldown stops the later
 /// calls.
@@ -135,7 +131,13 @@ impl<W: World> CallRound<'_, '_, W> {
 
     async fn call_and_hold(&self, request: &ProviderRequest) -> Vec<Change> {
         let changes = self.call(request).await;
-        hold(changes, request, &self.breaker.borrow(), self.world, self.config)
+        hold(
+            changes,
+            request,
+            &mut self.breaker.borrow_mut(),
+            self.world,
+            self.config,
+        )
     }
 
     /// Makes one call, and reports the response to the circuit breaker.

@@ -21,7 +21,7 @@ use crate::ports::World;
 pub(super) fn hold(
     mut changes: Vec<Change>,
     request: &ProviderRequest,
-    breaker: &Breaker<'_>,
+    breaker: &mut Breaker<'_>,
     world: &impl World,
     config: &Config,
 ) -> Vec<Change> {
@@ -30,7 +30,7 @@ pub(super) fn hold(
     };
     // The first mail stands for a batch, whose mails must become due together.
     let (mail, timing) = (&first.mail, &config.timing_of(provider));
-    let mut history = None;
+    let (mut history, mut comes_back) = (None, false);
     for change in changes.iter_mut().filter(|change| change.status == Status::Retry) {
         let new_pause = breaker.new_pause_for(mail, provider);
         let has_failed = change.outcome != Outcome::NotSent
@@ -53,11 +53,15 @@ pub(super) fn hold(
         let keeps_backoff = cause != change.cause && comes_back_at.is_some() && !held.was_tested;
         if !switches && !keeps_backoff {
             change.cause = cause;
+            comes_back |= comes_back_at.is_some();
             schedule(change, comes_back_at.unwrap_or(NEVER), history, timing);
         }
         if change.cause == cause {
             change.held_by = breaker.pauses_holding(mail, provider);
         }
+    }
+    if comes_back {
+        breaker.watched.push(breaker.pauses_holding(mail, provider));
     }
     changes
 }

@@ -53,6 +53,8 @@ pub(in crate::pipeline) async fn send_inline(
     let last_retry_at = began
         .plus(NEW_FOR)
         .min(ends_at.minus(timing.provider_timeout + timing.skew + CLAIM_SPARE_TIME));
+    // The first message is back in time for a retry that is due after the claim.
+    let mut needs_message_before = ends_at.plus(timing.skew);
     let mut claimed_ids = BTreeSet::new();
     loop {
         run.claim_time = run.claim_time.min(ends_at.since(world.now()));
@@ -78,12 +80,13 @@ pub(in crate::pipeline) async fn send_inline(
             {
                 world.clock().sleep(at.since(world.now())).await;
                 run.plan_calls();
+                // After its quick retries, a mail can wait for its first message.
+                needs_message_before = began.plus(NEW_FOR);
             }
             _ => break,
         }
     }
-    // The first message is back in time for a retry that is due after the claim.
-    claimed_ids.retain(|id| run.due_at.get(id).is_some_and(|at| *at < ends_at.plus(timing.skew)));
+    claimed_ids.retain(|id| run.due_at.get(id).is_some_and(|at| *at < needs_message_before));
     run.finish(broker, &Vec::from_iter(claimed_ids.iter().map(String::as_str)))
         .await;
 }

@@ -69,7 +69,7 @@ impl<W: World> Run<'_, W> {
                 .and_then(|()| route_and_render(&mut request, &breaker, config, now).map_err(Withheld::All));
             if let Err(withheld) = prepared {
                 let withheld = withheld.into_changes(&request, world, config);
-                changes.extend(hold(withheld, &request, &breaker, world, config));
+                changes.extend(hold(withheld, &request, &mut breaker, world, config));
             } else if let Some(first) = request.mails.first() {
                 breaker.register_call(&first.mail, request.provider);
                 daily_quota.charge(&request);
@@ -302,7 +302,7 @@ impl<W: World> RoundRunner<'_, '_, W> {
         let Run { world, config, .. } = *self.run;
         let changes = Withheld::All(reason).into_changes(request, world, config);
         self.changes
-            .extend(hold(changes, request, &self.breaker, world, config));
+            .extend(hold(changes, request, &mut self.breaker, world, config));
     }
 }
 

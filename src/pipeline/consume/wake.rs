@@ -43,7 +43,11 @@ pub(super) struct Waking {
 
 impl Waking {
     pub(super) fn note_claim(&mut self, claimed: &Claimed<'_>, now: Millis) {
-        let formerly_held = claimed.mails.iter().filter(|mail| mail.was_held);
+        // A mail that has come back for its deadline says nothing about its pause.
+        let formerly_held = claimed
+            .mails
+            .iter()
+            .filter(|mail| mail.was_held && mail.not_after.is_none_or(|end| end > now.get()));
         self.formerly_held.extend(formerly_held.map(|mail| mail.id.clone()));
         let is_untested =
             |pause: &&Pause| pause.scope.starts_with(PAUSE_PREFIX) && pause.is_untested(now) && !pause.probing;

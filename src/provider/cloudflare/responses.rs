@@ -13,8 +13,8 @@ use crate::provider::response::{
     OVER_DAILY_QUOTA, ProviderResponse, ThrottleKind, UNEXPLAINED, ambiguous, misconfigured, refused,
 };
 
-/// The wait after a rate limit error, for which Cloudflare gives no retry time.
-const RATE_WAIT: Duration = Duration::from_secs(5);
+/// The wait after a rate limit error, for which Cloudflare gives no retry time. An urgent mail waits this long too.
+const RATE_WAIT: Duration = Duration::from_secs(3);
 
 /// Classifies one call. The Worker passes a result as JSON with `messageId`, and an exception as JSON with `code` and
 /// `message`.

@@ -1,3 +1,4 @@
--- Reads one of the mails that are woken and still wait for a consumer.
+-- Chooses the woken mail whose queue message will bring a consumer for all of them: the one that has had fewest turns.
 {woken_mails}
+ORDER BY claim_count
 LIMIT 1

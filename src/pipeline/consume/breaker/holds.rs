@@ -57,6 +57,7 @@ impl Breaker<'_> {
         Held {
             until,
             is_urgent: self.conditions.settings.is_urgent(mail),
+            is_represented: self.watched.contains(&self.pauses_holding(mail, provider)),
             was_tested: self.has_checked || stored().any(|pause| self.newly_paused.contains_key(&pause.scope)),
             met_the_fault: own_pause.is_some(),
             fault_began_at: continued

@@ -124,6 +124,8 @@ pub(super) struct Breaker<'a> {
     probes: Vec<String>,
     /// The scopes that this claim has paused, each with the cause and the end of the wait.
     newly_paused: BTreeMap<String, (Wait, Millis)>,
+    /// The results of `pauses_holding` for the mails that come back by themselves.
+    pub(super) watched: Vec<BTreeMap<String, bool>>,
     /// Whether a health check was made for this claim.
     pub(super) has_checked: bool,
     /// Until when each provider has asked for no further call.
@@ -140,6 +142,7 @@ impl<'a> Breaker<'a> {
             streaks,
             probes: Vec::new(),
             newly_paused: BTreeMap::new(),
+            watched: Vec::new(),
             has_checked: false,
             cooldowns: BTreeMap::new(),
             pause_changes: PauseChanges::default(),

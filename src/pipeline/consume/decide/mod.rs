@@ -41,7 +41,10 @@ use crate::provider::response::{ProviderResponse, ThrottleKind};
 
 /// The wait of a mail that should be retried as soon as possible.
 pub(super) const SHORT_WAIT: Duration = Duration::from_secs(1);
-/// A rate limit at least this long pauses all Workers. Shorter ones are over before a pause could be noticed.
+/// The longest cooldown (a wait that the provider requests) that the consumer sleeps through. A longer one pauses all
+/// Workers, so that the remaining mails sleep instead of backing off one by one.
+pub(super) const COOLDOWN_WAIT_MAX: Duration = Duration::from_secs(2);
+/// With a fallback, only a rate limit this long is a pause, since a pause moves all mail there.
 const RATE_PAUSE_MIN: Duration = Duration::from_secs(10);
 /// How long an error is believed in an outage. The pause does not grow, because only new mails and the relay test it.
 pub(super) const OUTAGE_PAUSE: Duration = Duration::from_secs(2);
@@ -226,7 +229,8 @@ fn after_unverified_sender(code: Code, case: &Case, timing: &Timing) -> (Decisio
 
 /// Decides after the provider has asked for a `wait`. A quota or a long rate limit pauses sending.
 fn after_throttling(kind: ThrottleKind, mut wait: Duration, case: &Case, timing: &Timing) -> (Decision, Signal) {
-    if kind != ThrottleKind::Rate || wait >= RATE_PAUSE_MIN {
+    let is_long = wait >= RATE_PAUSE_MIN || (case.role == Role::Only && wait > COOLDOWN_WAIT_MAX);
+    if kind != ThrottleKind::Rate || is_long {
         // With a fallback, frequent probes delay no mail, and they notice sooner if the limit has been raised.
         if case.role.has_fallback() {
             wait = wait.min(PAUSE_MAX);
