@@ -32,6 +32,7 @@ row!(Mail {
     not_after,
     first_due_at,
     was_held,
+    was_woken,
     called_off_at,
     resolved_at,
     bulk,

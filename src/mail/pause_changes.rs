@@ -20,7 +20,7 @@ pub struct PauseChanges {
     pub pauses: Vec<NewPause>,
     /// The changed streaks of refusals, by provider. `None` ends the provider's streak.
     pub streaks: BTreeMap<&'static str, Option<Streak>>,
-    /// The buckets of ordinary mail that give way to a throttled urgent mail, each with the end of that (Unix ms).
+    /// The buckets by which lower ranks give way to a throttled mail, each with the end of that (Unix ms).
     pub gives_way: BTreeMap<String, i64>,
 }
 

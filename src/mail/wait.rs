@@ -200,6 +200,11 @@ impl<'a> Waiting<'a> {
         }
     }
 
+    /// When the mail is due again, unless it is woken before.
+    pub fn due_at(&self) -> Millis {
+        self.until.unwrap_or(NEVER)
+    }
+
     /// A wait for a pause.
     pub const fn for_pause(wait: Wait, pause: &'a Pause, until: Millis) -> Self {
         Self {

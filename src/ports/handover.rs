@@ -1,13 +1,12 @@
 //! The callbacks from the SMTP client to the queue consumer during a conversation with a mail server (a *dialogue*).
 //!
-//! There are three:
+//! There are two:
 //!
 //! - `retry_stage`. A server may accept some recipients and defer others, for example by greylisting. A recipient who
 //!   is left out never gets the mail, so the client first retries for all of them. The stage tells it when to stop
 //!   waiting and send to the accepted ones.
 //! - `before_last_step`. The server cannot accept the mail before the last step, the dot that ends its text. The
 //!   consumer records that moment (the *handover*), because a retry after a later crash could send the mail twice.
-//! - `gives_way`. A server's connections are shared with other Workers, and one of those may have an urgent mail.
 
 use core::time::Duration;
 
@@ -61,11 +60,6 @@ pub trait Handover {
     /// On `None`, the client must abort before the last step. The future has its own timeout, and must not be dropped
     /// early.
     async fn before_last_step(&self) -> Option<Duration>;
-
-    /// Whether the client is to close its connection after the last step, and use one fewer from then on.
-    fn gives_way(&self) -> bool {
-        false
-    }
 }
 
 #[cfg(test)]

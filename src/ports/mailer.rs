@@ -86,6 +86,12 @@ pub trait Mailer {
         }
     }
 
+    /// Closes the SMTP connections that no mail is using, and returns their number. A server's limit on connections
+    /// counts those of all Workers.
+    fn close_idle_connections(&self) -> usize {
+        0
+    }
+
     /// Queries the provider's records, in exactly one call with a timeout.
     async fn look_up(&self, provider: &'static str, query: LookUp<'_>) -> CallResult;
 

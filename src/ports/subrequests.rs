@@ -33,6 +33,8 @@ pub(crate) const TICK_END_COST: usize = REQUEST_COST + REQUEST_WITH_RETRY_COST +
 pub(crate) const HEALTH_CHECK_COST: usize = 5;
 /// Waking held mails, and queueing a message for them.
 pub(crate) const WAKING_COST: usize = 2;
+/// What a consumer needs after its last call: settling, and waking held mails.
+pub(crate) const AFTER_CALLS_COST: usize = REQUEST_COST + WAKING_COST;
 /// Cleaning up the file store: read the saved position, and query which objects are unreferenced.
 pub(crate) const FILE_SWEEP_COST: usize = 2;
 /// The overhead of asking the provider about a mail whose outcome is unknown: three transactions and one retry.

@@ -95,6 +95,10 @@ impl Mailer for ProviderMailer {
             .await
     }
 
+    fn close_idle_connections(&self) -> usize {
+        self.smtp.close_idle()
+    }
+
     /// Queries the provider's records of sent mails.
     async fn look_up(&self, provider: &'static str, query: LookUp<'_>) -> CallResult {
         let call = provider::named(provider)

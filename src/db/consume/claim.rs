@@ -22,7 +22,7 @@ use crate::mail::facts::{Conditions, Mail, SendSettings};
 use crate::mail::pause_changes::Streak;
 use crate::mail::sorting::{Gather, StableSort};
 use crate::mail::time::Millis;
-use crate::mail::time::rate_limit::Lane;
+use crate::mail::time::rate_limit::{Lane, Rank};
 use crate::ports::database::{Database, DatabaseError, TransactionKind};
 
 /// The most mails in one claim, because their outcomes are written in one transaction. Mails that share a provider
@@ -161,7 +161,7 @@ pub async fn claim<'a>(
     let isolated_crashes_max = settings.isolated_crashes_max;
     // Each configured provider has two rate limits (buckets), one for ordinary and one for urgent mail.
     let buckets_of_provider = |provider| [Lane::Ordinary, Lane::Urgent].map(|lane| lane.bucket(provider));
-    let provider_buckets: Vec<String> = settings.providers.configured().flat_map(buckets_of_provider).collect();
+    let mut provider_buckets: Vec<String> = settings.providers.configured().flat_map(buckets_of_provider).collect();
     let mut transaction = TransactionBuilder::repeatable_write();
     transaction.set_kind(TransactionKind::PreparesSending);
     transaction.add(query!(
@@ -185,6 +185,12 @@ pub async fn claim<'a>(
     let contents = transaction.fetch(query!("consume/contents", token, isolated_crashes_max));
     let files = transaction.fetch(query!("consume/attachments", token, isolated_crashes_max));
     let requests = transaction.fetch(query!("consume/requests", token, isolated_crashes_max));
+    provider_buckets.extend(
+        settings
+            .providers
+            .configured()
+            .flat_map(|provider| Rank::Urgent.buckets_below(provider)),
+    );
     let buckets = transaction.fetch::<Bucket>(query!(
         "consume/rate_limit",
         provider_buckets = json(&provider_buckets),

@@ -2,21 +2,19 @@
 //! message. If a Worker crashes before that point, the mail is certainly unsent.
 
 use super::change::Change;
+use super::give_way;
 use crate::db::query::json;
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Mode, Repeat};
-
-/// How near a throttled urgent mail's next attempt must be for other mail to give way to it, in ms.
-const GIVES_WAY_WITHIN_MS: i64 = 2_000;
 
 /// The result of a handover.
 #[derive(Default)]
 pub struct HandedOver {
     /// The attempts that may go on.
     pub attempts: Vec<String>,
-    /// Whether an urgent mail waits because the server has throttled it.
-    pub is_urgent_mail_throttled: bool,
+    /// The buckets of the ranks that have to give way.
+    pub closed_buckets: Vec<String>,
 }
 
 /// Marks SMTP attempts as possibly accepted, just before the final dot is sent.
@@ -31,7 +29,6 @@ pub async fn hand_over(
     now: Millis,
     attempts: &[String],
     finished: &[Change],
-    urgent_families: &[&str],
 ) -> Result<HandedOver, DatabaseError> {
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
     // Skip mails with refused recipients. They may become `sent` only in the later transaction, which also records who
@@ -47,17 +44,10 @@ pub async fn hand_over(
         transaction.add(query!("consume/close_attempts", changes = json(&finished), now));
     }
     let attempts = transaction.fetch(query!("consume/hand_over", attempts = json(&attempts), token));
-    let throttled = (!urgent_families.is_empty()).then(|| {
-        transaction.fetch::<bool>(query!(
-            "consume/throttled_urgent_mail",
-            urgent_families = json(&urgent_families),
-            now,
-            within_ms = GIVES_WAY_WITHIN_MS
-        ))
-    });
+    let closed = transaction.fetch(give_way::statement("smtp", now));
     let results = transaction.run(database).await?;
     Ok(HandedOver {
         attempts: results.all(&attempts)?,
-        is_urgent_mail_throttled: !results.all_or_empty(throttled)?.is_empty(),
+        closed_buckets: results.all(&closed)?,
     })
 }

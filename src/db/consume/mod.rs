@@ -4,6 +4,7 @@
 pub mod change;
 pub mod claim;
 pub mod dead_letters;
+pub mod give_way;
 pub mod hand_over;
 pub mod health_checks;
 pub mod mail_states;

@@ -15,6 +15,12 @@ pub struct Woken {
     pub is_probe: bool,
 }
 
+/// As many mails as one consumer can send through any provider. It may need a quarter of its subrequests for further
+/// rounds or for connections.
+fn mails_per_waking(timing: &Timing) -> usize {
+    (timing.rows_per_invocation() * 3).div_ceil(4)
+}
+
 /// The statement that wakes the next mails whose pause has ended, and with `wakes_probes` one for each pause that has
 /// run out. The relay queues them only if no consumer has claimed them within `pending_grace`.
 pub(in crate::db) fn statement(timing: &Timing, wakes_probes: bool, now: Millis) -> Statement {
@@ -23,7 +29,7 @@ pub(in crate::db) fn statement(timing: &Timing, wakes_probes: bool, now: Millis)
         lifted_scope = None::<&str>,
         now,
         relay_at = now.plus(timing.pending_grace),
-        rows_max = timing.rows_per_invocation(),
+        rows_max = mails_per_waking(timing),
         wakes_probes
     )
 }

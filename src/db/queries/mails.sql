@@ -7,7 +7,7 @@ SELECT
   iif(o.claim_token IS :token, NULL, o.claim_expires_at) AS claim_expires_at,
   o.next_attempt_at, o.not_before, o.not_after,
   max(o.created_at, coalesce(o.not_before, 0)) AS first_due_at,
-  o.held_by IS NOT NULL AS was_held,
+  o.held_by IS NOT NULL AS was_held, o.held_by IS json_object() AS was_woken,
   -- When a cancellation was requested, and when an operator resent the mail because its outcome was unknown.
   o.called_off_at, o.resolved_at,
   -- Whether it is part of a mass mailing, and whether it must stay out of batch calls.

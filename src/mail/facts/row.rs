@@ -54,6 +54,8 @@ pub struct Mail {
     pub first_due_at: i64,
     /// Whether a pause held it at the end of its last claim.
     pub was_held: bool,
+    /// Whether it has been woken since.
+    pub was_woken: bool,
     /// When the mail's cancellation was requested.
     pub called_off_at: Option<i64>,
     /// When an operator resolved its unknown outcome by sending it again.

@@ -10,6 +10,7 @@ use crate::mail::family::{Family, FamilyVersion, Mode};
 use crate::mail::providers::Providers;
 use crate::mail::status::Phase;
 use crate::mail::time::Millis;
+use crate::mail::time::rate_limit::Rank;
 
 /// The parts of the deployed configuration that affect whether a mail is sent.
 #[derive(Clone, Copy, Debug)]
@@ -68,9 +69,18 @@ impl SendSettings<'_> {
         !mail.bulk && (mail.refusals_unless_deferred_by(provider) == 0 || self.is_urgent(mail))
     }
 
-    /// Whether the mail's family is urgent.
+    /// The mail's rank at a provider's own limit.
+    pub fn rank_of(&self, mail: &Mail) -> Rank {
+        match (mail.bulk, self.is_urgent(mail)) {
+            (true, _) => Rank::Bulk,
+            (false, true) => Rank::Urgent,
+            (false, false) => Rank::Ordinary,
+        }
+    }
+
+    /// Whether somebody waits for the mail: its family is urgent, and it is not part of a replay, which is bulk.
     pub fn is_urgent(&self, mail: &Mail) -> bool {
-        self.family_has(mail, |family| family.urgent)
+        !mail.bulk && self.family_has(mail, |family| family.urgent)
     }
 
     /// Whether the next attempt reuses the mail's frozen request instead of building a new one.

@@ -11,7 +11,7 @@ use az::SaturatingAs;
 use super::{Mail, Millis};
 
 /// For this long a mail, or an outage, is new. A direct call's retries after 1, 2 and 4 seconds fit into it.
-pub const NEW_FOR: Duration = Duration::from_secs(11);
+pub const NEW_FOR: Duration = Duration::from_secs(12);
 /// A mail comes back after this many claims however old it is, since the queue may have brought it late.
 const FIRST_CLAIMS: u32 = 2;
 /// After a failed test, a mail makes its next when its age is a multiple of this. That is three calls in all, none of
@@ -33,8 +33,6 @@ pub struct Held {
     pub is_represented: bool,
     /// Whether this consumer has just tested the pause.
     pub was_tested: bool,
-    /// Whether this mail's own call has just begun or renewed the pause.
-    pub met_the_fault: bool,
     /// When the fault began, if it is one that ends by itself.
     pub fault_began_at: Option<Millis>,
 }
@@ -49,8 +47,8 @@ impl Held {
     ///
     /// - an urgent mail while it is new or in its first claims, and once more in a brief outage;
     /// - one ordinary mail of the claim, in its first claims;
-    /// - the mail whose call has begun the pause, so that one error does not stop a backlog until the next tick. If it
-    ///   fails again, it tries once more after a minute.
+    /// - one mail of the claim that has begun the pause, so that one error does not stop a backlog until the next tick.
+    ///   If its test fails, it tries once more after a minute.
     pub fn comes_back_at(&self, mail: &Mail, now: Millis) -> Option<Millis> {
         let first_due_at = Millis::new(mail.first_due_at);
         let mut at = self.until;
@@ -58,18 +56,19 @@ impl Held {
             let intervals = now.since(first_due_at).as_millis() / TEST_INTERVAL.as_millis() + 1;
             at = at.max(first_due_at.plus(TEST_INTERVAL.saturating_mul(intervals.saturating_as())));
         }
-        let speaks_for_itself = self.is_urgent || self.met_the_fault || !self.is_represented;
+        let speaks_for_itself = self.is_urgent || !self.is_represented;
         let is_in_first_claims = !mail.bulk && mail.claim_count <= FIRST_CLAIMS;
         if (speaks_for_itself && is_in_first_claims) || (self.is_urgent && at.since(first_due_at) < NEW_FOR) {
             return Some(at);
         }
         let began_at = self.fault_began_at?;
-        if self.met_the_fault && began_at == now {
+        if !self.is_represented && began_at == now {
             Some(at)
-        } else if self.is_urgent && now.since(first_due_at.min(began_at)) < BRIEF_OUTAGE {
+        } else if self.is_urgent && !mail.was_woken && now.since(first_due_at.min(began_at)) < BRIEF_OUTAGE {
             Some(at.max(first_due_at.plus(BRIEF_OUTAGE)))
         } else {
-            (self.met_the_fault && now.since(began_at) < NEW_FOR).then_some(at.max(began_at.plus(USUAL_LIMIT_PERIOD)))
+            (self.was_tested && !self.is_represented && now.since(began_at) < NEW_FOR)
+                .then_some(at.max(began_at.plus(USUAL_LIMIT_PERIOD)))
         }
     }
 }

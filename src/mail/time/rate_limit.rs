@@ -26,6 +26,37 @@ impl Lane {
     }
 }
 
+/// Who goes first at a provider's own limit.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Rank {
+    /// Somebody waits for the mail.
+    Urgent,
+    /// It is neither urgent nor bulk.
+    Ordinary,
+    /// It is part of a mailing.
+    Bulk,
+}
+
+impl Rank {
+    /// The bucket that keeps mail of this rank waiting, while the provider throttles mail of a higher one. No call
+    /// occupies it.
+    pub fn give_way_bucket(self, provider: &str) -> Option<String> {
+        match self {
+            Self::Urgent => None,
+            Self::Ordinary => Some(format!("ordinary-gives-way:{provider}")),
+            Self::Bulk => Some(format!("bulk-gives-way:{provider}")),
+        }
+    }
+
+    /// Those buckets of all lower ranks.
+    pub fn buckets_below(self, provider: &str) -> impl Iterator<Item = String> {
+        let lower = [Self::Ordinary, Self::Bulk]
+            .into_iter()
+            .filter(move |other| *other > self);
+        lower.filter_map(move |rank| rank.give_way_bucket(provider))
+    }
+}
+
 /// Rate-limit buckets, each with the time at which it is free again.
 #[derive(Clone, Debug, Default)]
 pub struct Buckets {

@@ -6,6 +6,7 @@ use az::SaturatingAs;
 
 use crate::config::Timing;
 use crate::db::consume::mail_states::MailState;
+use crate::mail::route::held::NEW_FOR;
 use crate::mail::status;
 use crate::mail::time::Millis;
 
@@ -60,6 +61,13 @@ pub(super) fn retry_after(wait: Duration) -> AckOrRetry {
 /// scheduled job, which runs every `tick` (a minute), queues a new one when the mail is due.
 pub(super) fn queue_holds_message(wait: Duration, timing: &Timing) -> bool {
     wait < timing.tick
+}
+
+/// Postpones the message of a new urgent mail that it finds between two attempts. The invocation that recorded the mail
+/// makes those, so the message need not follow each of them.
+pub(super) fn after_inline_retries(mail: &MailState, now: Millis) -> Option<AckOrRetry> {
+    let retried_until = mail.urgent_retry_since?.plus(NEW_FOR);
+    (now < mail.due_at && mail.due_at < retried_until).then(|| retry_after(retried_until.since(now)))
 }
 
 /// Decides about a message whose mail this invocation has not claimed. A claim is the temporary lock that a Worker

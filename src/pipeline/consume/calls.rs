@@ -8,7 +8,7 @@
 use core::cell::{Cell, RefCell};
 use core::pin::pin;
 use core::time::Duration;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 
 use futures_util::StreamExt as _;
 use futures_util::future::{Either, select};
@@ -24,10 +24,12 @@ use super::run::Lease;
 use super::send_or_wait::check_may_send;
 use crate::config::Config;
 use crate::db::consume::change::Change;
+use crate::db::consume::give_way::closed_buckets;
 use crate::mail::codes::{Cause, LogCode};
 use crate::mail::proof::frozen::Assembled;
 use crate::mail::time::rate_limit::Lane;
 use crate::mail::time::{Millis, whole_ms};
+use crate::ports::subrequests::{AFTER_CALLS_COST, REQUEST_COST, Subrequests};
 use crate::ports::{Clock as _, Field, Level, Log as _, MailRequest, Mailer as _, World};
 use crate::provider;
 
@@ -46,15 +48,21 @@ struct CallRound<'a, 'lease, W> {
     /// The earliest time of the next call, by provider and `Lane` (the urgent or the ordinary share of its rate limit).
     /// It keeps calls apart even if earlier ones were late.
     next_call_at: RefCell<BTreeMap<(&'static str, Lane), Millis>>,
+    /// The subrequests that giving way has cost and that are not deducted yet: reads, and connections to open again.
+    unplanned_subrequests: Cell<usize>,
 }
 
 /// Makes the calls of a round, which must be sorted by slot. They start one after the other, and as many run
 /// concurrently as the configuration allows. Every mail gets a change, whether or not its call is made.
+///
+/// The calls are already deducted from `subrequests`. Giving way to a throttled mail of a higher rank costs more, for
+/// which the last calls are put off if none are left.
 pub(super) async fn call_all(
     world: &impl World,
     config: &Config,
     lease: &Lease,
     breaker: &mut Breaker<'_>,
+    subrequests: &mut Subrequests,
     calls: Vec<(&ProviderRequest, Millis, Lane)>,
 ) -> Vec<Change> {
     let round = CallRound {
@@ -64,10 +72,14 @@ pub(super) async fn call_all(
         breaker: RefCell::new(breaker),
         handovers: Handovers::default(),
         next_call_at: RefCell::default(),
+        unplanned_subrequests: Cell::new(0),
     };
     let mut changes = Vec::new();
     let mut running = FuturesUnordered::new();
-    for (request, planned_at, lane) in calls {
+    let mut calls = VecDeque::from(calls);
+    // The end of the latest cooldown after which this round has looked whether to give way.
+    let mut looked_after = world.now().minus(COOLDOWN_WAIT_MAX);
+    while let Some((request, planned_at, lane)) = calls.pop_front() {
         while running.len() >= config.timing.connections() {
             changes.extend(running.next().await.unwrap_or_default());
         }
@@ -81,6 +93,28 @@ pub(super) async fn call_all(
             }
         }
         let now = world.now();
+        let cooldown_end = round.breaker.borrow().cooldowns.get(request.provider).copied();
+        if let Some(end) = cooldown_end.filter(|end| looked_after < *end && *end <= now)
+            && round.blocked_by(request, now).is_none()
+            && let Some(bucket) = request.give_way_bucket(config)
+        {
+            looked_after = end;
+            finish_calls_during(
+                round.give_way_if_closed(request.provider, bucket),
+                &mut running,
+                &mut changes,
+            )
+            .await;
+            calls.push_front((request, planned_at, lane));
+            for _ in 0..round.unplanned_subrequests.take() {
+                if subrequests.has(REQUEST_COST + AFTER_CALLS_COST) {
+                    subrequests.take(REQUEST_COST);
+                } else if let Some((last, ..)) = calls.pop_back() {
+                    changes.extend(release(last, NotCalled::InvocationFull, &last.history(world), config));
+                }
+            }
+            continue;
+        }
         // For a blocked request, `call` only releases the mails, so it need not delay the next one.
         if round.blocked_by(request, now).is_none() {
             let next = now.plus(config.timing_of(request.provider).min_time_between_calls(lane));
@@ -94,11 +128,30 @@ pub(super) async fn call_all(
     changes
 }
 
+/// Awaits `work`, and meanwhile collects the changes of the running calls, which make progress only while polled.
+async fn finish_calls_during(
+    work: impl Future<Output = ()>,
+    running: &mut FuturesUnordered<impl Future<Output = Vec<Change>>>,
+    changes: &mut Vec<Change>,
+) {
+    let mut work = pin!(work);
+    loop {
+        match select(work.as_mut(), running.next()).await {
+            Either::Left(_) => return,
+            Either::Right((Some(ended), _)) => changes.extend(ended),
+            Either::Right((None, work)) => return work.await,
+        }
+    }
+}
+
 impl<W: World> CallRound<'_, '_, W> {
     /// How long the next call has to wait: for its slot, for the minimum distance to the previous call, and for the end
     /// of a short cooldown. `None` means that there is nothing to wait for: the call is due, or will be skipped.
     fn time_until_turn(&self, request: &ProviderRequest, lane: Lane, planned_at: Millis) -> Option<Duration> {
         let now = self.world.now();
+        if request.blocked_by_new_pause(&self.breaker.borrow()).is_some() {
+            return None;
+        }
         let turn = match self.blocked_by(request, now) {
             None => planned_at,
             Some(NotCalled::CoolingDown { until, .. }) if until.since(now) <= COOLDOWN_WAIT_MAX => {
@@ -113,19 +166,34 @@ impl<W: World> CallRound<'_, '_, W> {
         if wait.is_zero() { None } else { Some(wait) }
     }
 
+    /// Prolongs a cooldown if the provider has also throttled a mail of a higher rank, so that this one goes first.
+    async fn give_way_if_closed(&self, provider: &'static str, bucket: String) {
+        let world = self.world;
+        self.unplanned_subrequests.update(|count| count + REQUEST_COST);
+        let closed = closed_buckets(world.database(), provider, world.now()).await;
+        if world
+            .ok_or_warn(LogCode::DatabaseFailed, closed)
+            .is_some_and(|closed| closed.contains(&bucket))
+        {
+            self.give_way(provider);
+        }
+    }
+
+    /// Leaves the provider's limit, on calls or on connections, to other Workers for a moment.
+    fn give_way(&self, provider: &'static str) {
+        self.breaker
+            .borrow_mut()
+            .cool_down(provider, self.world.now().plus(COOLDOWN_WAIT_MAX));
+        let closed = self.world.mailer().close_idle_connections();
+        self.unplanned_subrequests.update(|count| count + closed);
+    }
+
     /// Returns the pause or cooldown, caused by an earlier response, that blocks this request.
     fn blocked_by(&self, request: &ProviderRequest, now: Millis) -> Option<NotCalled> {
         let (breaker, provider) = (self.breaker.borrow(), request.provider);
         request.blocked_by_new_pause(&breaker).or_else(|| {
             let until = *breaker.cooldowns.get(provider).filter(|until| now < **until)?;
-            let other_provider_in = breaker
-                .route(&request.mails.first()?.mail, now)
-                .other_provider_in(provider);
-            Some(NotCalled::CoolingDown {
-                provider,
-                until,
-                may_switch: other_provider_in == Some(Duration::ZERO),
-            })
+            Some(NotCalled::CoolingDown { provider, until })
         })
     }
 
@@ -179,7 +247,7 @@ impl<W: World> CallRound<'_, '_, W> {
             lease,
             handovers: &self.handovers,
             claimed,
-            policy: &config.policy,
+            give_way_bucket: request.give_way_bucket(config),
             is_aborted: Cell::new(false),
             gives_way: Cell::new(false),
         };
@@ -192,12 +260,12 @@ impl<W: World> CallRound<'_, '_, W> {
         if dialogue.is_aborted.get() {
             return release(request, NotCalled::LeaseTooShort, &history, config);
         }
+        if dialogue.gives_way.get() {
+            self.give_way(request.provider);
+        }
         let mut breaker = self.breaker.borrow_mut();
         let (changes, signal) = after_response(request, history, provider, &response, &breaker, config);
         breaker.observe(signal, &claimed.mail, request.provider, now);
-        if dialogue.gives_way.get() {
-            breaker.cool_down(request.provider, now.plus(COOLDOWN_WAIT_MAX));
-        }
         if provider.uses_smtp() {
             // Let the next handover transaction store these results early, in case this Worker crashes.
             self.handovers.next.borrow_mut().finished.extend_from_slice(&changes);

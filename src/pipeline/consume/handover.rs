@@ -18,7 +18,6 @@ use futures_util::lock::Mutex;
 use super::request::ClaimedMail;
 use super::run::Lease;
 use crate::config::Timing;
-use crate::config::policy::Policy;
 use crate::db::consume::change::Change;
 use crate::db::consume::hand_over::{HandedOver, hand_over};
 use crate::mail::codes::LogCode;
@@ -55,7 +54,7 @@ pub(super) struct Group {
 pub(super) struct Dialogue<'a, W> {
     pub(super) world: &'a W,
     pub(super) timing: &'a Timing,
-    pub(super) policy: &'a Policy,
+    pub(super) give_way_bucket: Option<String>,
     /// This Worker's exclusive right to send the mail, for a limited time.
     pub(super) lease: &'a Lease,
     pub(super) handovers: &'a Handovers,
@@ -63,7 +62,7 @@ pub(super) struct Dialogue<'a, W> {
     pub(super) claimed: &'a ClaimedMail,
     /// Whether we aborted the dialogue before its last step. Its result must then be ignored.
     pub(super) is_aborted: Cell<bool>,
-    /// Whether this mail is not urgent, and the handover has found an urgent one that the server has throttled.
+    /// Whether the handover has found `give_way_bucket` closed.
     pub(super) gives_way: Cell<bool>,
 }
 
@@ -79,10 +78,6 @@ impl<W: World> Handover for Dialogue<'_, W> {
         let may_proceed = is_recorded && lease_time_left >= self.timing.provider_timeout / LAST_REPLY_DIVISOR;
         self.is_aborted.set(!may_proceed);
         may_proceed.then(|| lease_time_left.min(self.timing.last_reply_time()))
-    }
-
-    fn gives_way(&self) -> bool {
-        self.gives_way.get()
     }
 
     /// How long the server has been deferring some of the mail's recipients, for example by greylisting. The client
@@ -127,22 +122,23 @@ impl<W: World> Dialogue<'_, W> {
             let _running = handovers.running.lock().await;
             // Close the group, and leave an empty one for later arrivals.
             let group = handovers.next.take();
-            let urgent = self.policy.families().filter(|family| family.urgent);
             let result = hand_over(
                 world.database(),
                 &self.lease.token,
                 world.now(),
                 &group.attempts,
                 &group.finished,
-                &Vec::from_iter(urgent.map(|family| family.name)),
             )
             .await;
             // After a database error, no attempt may proceed.
             *recorded = Some(world.ok_or_warn(LogCode::OpenFailed, result).unwrap_or_default());
         }
         let recorded = recorded.get_or_insert_default();
-        let is_urgent = claimed.family.is_some_and(|family| family.urgent);
-        self.gives_way.set(recorded.is_urgent_mail_throttled && !is_urgent);
+        self.gives_way.set(
+            self.give_way_bucket
+                .as_ref()
+                .is_some_and(|bucket| recorded.closed_buckets.contains(bucket)),
+        );
         recorded.attempts.contains(&claimed.attempt)
     }
 }

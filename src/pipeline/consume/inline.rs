@@ -14,7 +14,7 @@ use crate::db::publish::{InlineSend, MailToPublish};
 use crate::mail::route::held::NEW_FOR;
 use crate::pipeline::inline_send::CLAIM_TIME_MAX;
 use crate::ports::subrequests::{CONSUMER_COST, INTAKE_COST};
-use crate::ports::{Broker, Clock as _, World};
+use crate::ports::{Broker, Clock as _, Mailer as _, World};
 
 /// A mail that is not urgent is sent inline only if the rate limit allows a call within this time.
 const SLOT_FREE_WITHIN: Duration = Duration::from_millis(250);
@@ -78,6 +78,7 @@ pub(in crate::pipeline) async fn send_inline(
                     && at.max(world.now()) <= last_retry_at
                     && run.subrequests.has(CONSUMER_COST) =>
             {
+                world.mailer().close_idle_connections();
                 world.clock().sleep(at.since(world.now())).await;
                 run.plan_calls();
                 // After its quick retries, a mail can wait for its first message.

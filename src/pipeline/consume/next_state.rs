@@ -23,14 +23,12 @@ use crate::mail::codes::Cause;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::mail::time::backoff::spread;
-use crate::mail::wait::{NEVER, Wait, Waiting};
+use crate::mail::wait::Wait;
 use crate::ports::CallResult;
 use crate::provider::Provider;
 
 /// The longest wait for a rate-limit slot, so that a raised limit takes effect within this time.
 const RATE_LIMITED_WAIT_MAX: Duration = Duration::from_secs(900);
-/// The longest wait of a mail in doubt whose family is on hold, or whose provider account has changed.
-const BLOCKED_WAIT_MAX: Duration = Duration::from_secs(3_600);
 
 /// Why no call is made for a claimed mail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -50,29 +48,11 @@ pub(super) enum NotCalled {
     /// The rate limit has no free slot before this time.
     RateLimited(Millis),
     /// The provider has responded to another call with a short rate limit, which lasts `until` this time.
-    CoolingDown {
-        provider: &'static str,
-        until: Millis,
-        /// Whether the mail's other provider is available.
-        may_switch: bool,
-    },
+    CoolingDown { provider: &'static str, until: Millis },
     /// The claim could end before the response comes.
     LeaseTooShort,
     /// The invocation has no subrequests left for it.
     InvocationFull,
-}
-
-/// When a request that has to wait is claimed again, unless something wakes it before.
-///
-/// A wait for a change of the settings has no end, so the mail sleeps until the relay wakes it. A mail in doubt also
-/// looks for itself, because it goes out if its family is removed, which wakes no mail.
-pub(super) fn due_after(waiting: &Waiting<'_>, request: &ProviderRequest, now: Millis) -> Millis {
-    let without_end = if request.is_in_doubt() {
-        now.plus(BLOCKED_WAIT_MAX)
-    } else {
-        NEVER
-    };
-    waiting.until.unwrap_or(without_end)
 }
 
 /// Applies `not_called` to all mails of a request. `history` has its earlier attempts, and the current time.
@@ -113,12 +93,8 @@ pub(super) fn not_called(claimed: &ClaimedMail, reason: NotCalled, history: &His
             let wait = history.throttled_wait(until.since(history.now), history.uncounted_attempts, timing);
             waits(Cause::RateLimited, wait.min(RATE_LIMITED_WAIT_MAX)).without_error()
         }
-        NotCalled::CoolingDown {
-            provider,
-            until,
-            may_switch,
-        } => {
-            let wait = history.wait_after_rate_limit(until.since(history.now), may_switch, timing);
+        NotCalled::CoolingDown { provider, until } => {
+            let wait = history.wait_after_rate_limit(until.since(history.now), timing);
             return Change {
                 // The rate limit counts for this mail too. Otherwise a mail that never gets a turn at a throttling
                 // provider would never reach its fallback.

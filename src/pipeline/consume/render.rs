@@ -6,7 +6,7 @@
 //! support one of its headers.
 
 use super::breaker::Breaker;
-use super::next_state::{NotCalled, due_after};
+use super::next_state::NotCalled;
 use super::request::{ClaimedMail, ProviderRequest, RequestBody};
 use crate::config::Config;
 use crate::db::consume::claim::StoredContent;
@@ -74,7 +74,7 @@ fn choose_provider(
     // A request always has a mail, so this error does not occur.
     let claimed = request.mails.first().ok_or(NotCalled::BatchStopped)?;
     let chosen = breaker.route(&claimed.mail, now).choose(may_switch);
-    chosen.map_err(|waiting| NotCalled::Waits(waiting.wait, due_after(&waiting, request, now)))
+    chosen.map_err(|waiting| NotCalled::Waits(waiting.wait, waiting.due_at()))
 }
 
 /// The final state of a mail that could not be rendered. A dead letter waits for an operator.

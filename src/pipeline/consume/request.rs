@@ -169,12 +169,21 @@ impl ProviderRequest {
         self.ready().map_or(&[], FrozenBody::files)
     }
 
-    /// Whether the request's family is urgent. All mails of a request belong to one family.
+    /// Whether the request's family is urgent, and it is not bulk. All mails of a request belong to one family.
     pub(super) fn is_urgent(&self) -> bool {
         self.mails
             .first()
+            .filter(|claimed| !claimed.mail.bulk)
             .and_then(|claimed| claimed.family)
             .is_some_and(|family| family.urgent)
+    }
+
+    /// The bucket that keeps the request waiting while mail of a higher rank is throttled.
+    pub(super) fn give_way_bucket(&self, config: &Config) -> Option<String> {
+        config
+            .send_settings()
+            .rank_of(&self.mails.first()?.mail)
+            .give_way_bucket(self.provider)
     }
 
     pub(super) fn is_frozen(&self) -> bool {
@@ -238,7 +247,18 @@ impl ProviderRequest {
     }
 
     /// Returns the pause that blocks this request, if an earlier call of the same claim has triggered one.
+    ///
+    /// A throttled mail of a higher rank blocks it too, because that mail's retry has to wait for the end of the claim.
     pub(super) fn blocked_by_new_pause(&self, breaker: &Breaker<'_>) -> Option<NotCalled> {
+        if let Some(&until) = self
+            .give_way_bucket(breaker.config)
+            .and_then(|bucket| breaker.pause_changes.gives_way.get(&bucket))
+        {
+            return Some(NotCalled::CoolingDown {
+                provider: self.provider,
+                until: Millis::new(until),
+            });
+        }
         let (wait, until) = breaker.new_pause_for(&self.mails.first()?.mail, self.provider)?;
         Some(NotCalled::JustPaused(wait, until))
     }

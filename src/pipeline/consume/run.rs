@@ -51,8 +51,8 @@ pub async fn consume(
     let send = async |ids: &[&str]| {
         let mut run = Run::new(world, config, config.timing.subrequests());
         run.process(ids, ClaimKind::FromQueue).await;
-        let formerly_held = run.waking.formerly_held.clone();
-        let without_message = formerly_held.iter().map(String::as_str).filter(|id| !ids.contains(id));
+        let woken = run.waking.woken.clone();
+        let without_message = woken.iter().map(String::as_str).filter(|id| !ids.contains(id));
         run.finish(broker, &Vec::from_iter(without_message)).await;
         run.outcomes
     };
@@ -236,6 +236,8 @@ impl<'a, W: World> Run<'a, W> {
                 // This run holds the mail's claim. Unless settling decides otherwise, the queue redelivers the message
                 // after the claim has expired. `skew` allows for clocks that differ.
                 let retry = ack_or_retry::retry_after(self.claim_time.saturating_add(self.config.timing.skew));
+                self.outcomes.insert(mail.id.clone(), MessageOutcome::Decided(retry));
+            } else if let Some(retry) = ack_or_retry::after_inline_retries(mail, now) {
                 self.outcomes.insert(mail.id.clone(), MessageOutcome::Decided(retry));
             } else {
                 self.decide_by_state(mail, now);

@@ -39,7 +39,7 @@ use crate::mail::time::Millis;
 use crate::mail::wait::Wait;
 use crate::ports::database::DatabaseError;
 use crate::ports::memory::holding;
-use crate::ports::subrequests::REQUEST_COST;
+use crate::ports::subrequests::{AFTER_CALLS_COST, REQUEST_COST};
 use crate::ports::{Log as _, World};
 
 /// How long mails wait when the database is too full to send them. The cleanup job runs once in that time.
@@ -124,12 +124,15 @@ struct RoundRunner<'a, 'run, W> {
 impl<W: World> RoundRunner<'_, '_, W> {
     /// Runs the rounds in order, and stops early if a round's transaction fails.
     async fn run_rounds(&mut self, plan: RoundPlan) {
-        let mut rounds = plan.rounds.into_iter();
-        for round in rounds.by_ref() {
+        let mut rounds = plan.rounds.into_iter().peekable();
+        let mut next = rounds.next();
+        while let Some(round) = next {
             if let Err(error) = self.run_round(round).await {
                 self.run.world.log().warn(LogCode::OpenFailed, error.code());
                 break;
             }
+            // Giving way may have used the subrequests that were planned for the last rounds.
+            next = rounds.next_if(|round| self.run.subrequests.has(REQUEST_COST + round.len() + AFTER_CALLS_COST));
         }
         // The requests that no round reached are released: a claim that nobody settles looks like a crash.
         self.release_uncalled(rounds.flatten().chain(plan.left_over));
@@ -279,8 +282,18 @@ impl<W: World> RoundRunner<'_, '_, W> {
         // Calls start in the order of their slots, so one that waits long for its family or domain delays no other.
         calls.order_by_key(|(_, planned_at, _)| *planned_at);
         let Run { world, config, .. } = *self.run;
-        self.run.subrequests.take(calls.len());
-        let changes = call_all(world, config, self.lease, &mut self.breaker, calls).await;
+        let smtp_calls = calls.iter().filter(|(request, ..)| request.uses_smtp()).count();
+        let smtp_connections = smtp_calls.min(config.timing.connections());
+        self.run.subrequests.take(calls.len() + smtp_connections);
+        let changes = call_all(
+            world,
+            config,
+            self.lease,
+            &mut self.breaker,
+            &mut self.run.subrequests,
+            calls,
+        )
+        .await;
         self.changes.extend(changes);
     }
 

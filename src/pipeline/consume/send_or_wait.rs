@@ -12,7 +12,7 @@
 use core::time::Duration;
 
 use super::decide::SHORT_WAIT;
-use super::next_state::{NotCalled, due_after, not_called, release};
+use super::next_state::{NotCalled, not_called, release};
 use super::request::{ProviderRequest, RequestBody};
 use crate::config::Config;
 use crate::db::consume::change::Change;
@@ -86,7 +86,7 @@ fn check_stops(
 /// Fails with the longest wait of any mail, such as for a pause.
 fn check_waits(request: &ProviderRequest, steps: &[NextStep<'_>], now: Millis) -> Result<(), NotCalled> {
     let waits = steps.iter().filter_map(|step| match step {
-        NextStep::Wait(waiting) => Some((waiting.wait, due_after(waiting, request, now))),
+        NextStep::Wait(waiting) => Some((waiting.wait, waiting.due_at())),
         // The consumer leases only mails that are due, so this happens only if the clock has gone back.
         NextStep::NotDue(_, until) => Some((Wait::ClockBehind, until.unwrap_or(now))),
         NextStep::Send(_) | NextStep::Stop(_, _) | NextStep::Nothing => None,

@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 use super::request::{ClaimedMail, ProviderRequest};
 use crate::config::Config;
 use crate::db::consume::open::SlotReservation;
-use crate::mail::route::held::is_new;
+use crate::mail::route::held::{NEW_FOR, is_new};
 use crate::mail::time::Millis;
 use crate::mail::time::rate_limit::{Buckets, Lane};
 
@@ -64,6 +64,12 @@ impl RateLimits {
                 cost.push((scheduler.find_or_add(bucket.clone(), begins_at), ms));
                 reservations.push(SlotReservation { begins_at, bucket, ms });
             }
+            if let Some((bucket, &opens_at)) = request
+                .give_way_bucket(config)
+                .and_then(|bucket| self.0.get_key_value(&bucket))
+            {
+                cost.push((scheduler.find_or_add(bucket.clone(), opens_at), 0));
+            }
             unscheduled.push((request, lane, reservations));
             costs.push(cost);
         }
@@ -107,9 +113,13 @@ impl RateLimits {
         // wait for a domain.
         let is_unlimited = timing.calls_per_second == 0;
         let has_urgent_lane = timing.urgent_per_second > 0 || is_unlimited;
-        // Urgent mails that have slept through an outage must not keep a new one waiting.
-        let is_new = request.mails.iter().any(|claimed| is_new(&claimed.mail, now));
-        if !has_urgent_lane || !request.is_urgent() || !is_new {
+        // Urgent mails that have slept through an outage must not keep a new one waiting. One that has only just
+        // stopped being new may still be waited for.
+        let is_new = request
+            .mails
+            .iter()
+            .any(|claimed| is_new(&claimed.mail, now.minus(NEW_FOR)));
+        if !has_urgent_lane || !request.is_urgent() {
             return Lane::Ordinary;
         }
         let next_slot = |lane: Lane| self.free_at(&lane.bucket(request.provider), now);
@@ -119,7 +129,7 @@ impl RateLimits {
             .mails
             .iter()
             .any(|claimed| config.policy.interval_ms(&claimed.mail.family) > 0);
-        let lane = if is_sooner && is_near && !has_family_limit {
+        let lane = if (!is_new || (is_sooner && is_near)) && !has_family_limit {
             Lane::Ordinary
         } else {
             Lane::Urgent

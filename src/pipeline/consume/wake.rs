@@ -29,8 +29,8 @@ use crate::ports::{Broker, Clock as _, World};
 /// What a run has had to do with pauses.
 #[derive(Default)]
 pub(super) struct Waking {
-    /// The claimed mails that had been held. They may have no queue message.
-    pub(super) formerly_held: Vec<String>,
+    /// The claimed mails that had been woken. They may have no queue message.
+    pub(super) woken: Vec<String>,
     /// Whether it has held a mail. The pause may have ended since the claim read it.
     pub(super) has_held: bool,
     pub(super) has_probed: bool,
@@ -43,12 +43,8 @@ pub(super) struct Waking {
 
 impl Waking {
     pub(super) fn note_claim(&mut self, claimed: &Claimed<'_>, now: Millis) {
-        // A mail that has come back for its deadline says nothing about its pause.
-        let formerly_held = claimed
-            .mails
-            .iter()
-            .filter(|mail| mail.was_held && mail.not_after.is_none_or(|end| end > now.get()));
-        self.formerly_held.extend(formerly_held.map(|mail| mail.id.clone()));
+        let woken = claimed.mails.iter().filter(|mail| mail.was_woken);
+        self.woken.extend(woken.map(|mail| mail.id.clone()));
         let is_untested =
             |pause: &&Pause| pause.scope.starts_with(PAUSE_PREFIX) && pause.is_untested(now) && !pause.probing;
         self.untested = claimed.conditions.pauses.iter().find(is_untested).cloned();
@@ -67,8 +63,7 @@ impl<W: World> Run<'_, W> {
             _ => None,
         }));
         let waking = &self.waking;
-        let has_met_pause =
-            waking.has_held || waking.has_probed || waking.has_ended_pause || !waking.formerly_held.is_empty();
+        let has_met_pause = waking.has_held || waking.has_probed || waking.has_ended_pause || !waking.woken.is_empty();
         // A probe that has shown nothing, as when its mail was canceled, leaves its turn to the next mail.
         let wakes_probes = !waking.has_paused && (waking.has_probed || !waking.has_held);
         if has_met_pause && self.subrequests.try_take(REQUEST_COST) {
@@ -80,7 +75,14 @@ impl<W: World> Run<'_, W> {
         }
         self.subrequests.take(messages.len().min(REQUEST_COST));
         publish_again(world, broker, &messages).await;
-        if let Some(pause) = self.waking.untested.take() {
+        // A check may hang, and the queue learns of retries only when the run has ended.
+        let has_retries = self
+            .outcomes
+            .values()
+            .any(|outcome| matches!(outcome, MessageOutcome::Decided(AckOrRetry::Retry { .. })));
+        if let Some(pause) = self.waking.untested.take()
+            && !has_retries
+        {
             self.check_in_background(&pause).await;
         }
     }

@@ -19,11 +19,12 @@ pub(super) fn for_publishing(config: &Config) -> Subrequests {
     Subrequests { left }
 }
 
-/// Sets aside the subrequests for testing pauses: for two health checks and a probe, as far as they are left.
+/// Sets aside the subrequests for testing pauses: for two health checks and a probe, as far as they are left. Even
+/// the smallest budget gets one of them.
 pub(super) fn for_pauses(subrequests: &mut Subrequests) -> Subrequests {
     let left = subrequests
         .left
-        .min(2 * HEALTH_CHECK_COST + CONSUMER_COST + REQUEST_COST);
+        .clamp(CONSUMER_COST, 2 * HEALTH_CHECK_COST + CONSUMER_COST + REQUEST_COST);
     subrequests.take(left);
     Subrequests { left }
 }

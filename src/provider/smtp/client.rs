@@ -66,6 +66,11 @@ impl<S: Sockets> Client<S> {
         }
     }
 
+    /// Closes the connections that no mail is using, and returns their number.
+    pub fn close_idle(&self) -> usize {
+        core::iter::from_fn(|| self.pool.take_idle()).count()
+    }
+
     /// Runs a dialogue without recording an attempt, as for a health check.
     pub async fn send(&self, server: &Server, mail: &Mime<'_>, clock: &impl Clock, timeout: Duration) -> CallResult {
         self.send_in_dialogue(server, mail, clock, timeout, &NoopHandover(timeout))
@@ -114,12 +119,9 @@ impl<S: Sockets> Client<S> {
             Err(Stop::Broken | Stop::Abandoned) => {}
             Err(Stop::TimedOut) => report.has_timed_out = true,
         }
-        // After "too many connections", here or for an urgent mail elsewhere, lower the pool's limit. Otherwise reuse
-        // the connection, or drop it.
+        // After "too many connections", lower the pool's limit. Otherwise reuse the connection, or drop it.
         match lease {
-            Some((slot, _)) if limits_connections(&report.reply) || handover.gives_way() => {
-                slot.release_and_lower_limit()
-            }
+            Some((slot, _)) if limits_connections(&report.reply) => slot.release_and_lower_limit(),
             Some((slot, connection)) if report.is_connection_reusable() => slot.return_connection(connection),
             _ => {}
         }

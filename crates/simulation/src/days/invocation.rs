@@ -98,6 +98,10 @@ impl Mailer for Invocation {
             .await
     }
 
+    fn close_idle_connections(&self) -> usize {
+        self.smtp.close_idle()
+    }
+
     async fn look_up(&self, _provider: &'static str, _query: LookUp<'_>) -> CallResult {
         panic!("the project has no key for look-ups");
     }

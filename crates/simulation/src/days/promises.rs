@@ -3,17 +3,21 @@
 use std::collections::BTreeSet;
 
 use super::account::{Call, Outcome, RETRY_AFTER_MS};
-use super::day::{Failure, Family, Fault, MINUTE_MS, Mail, Provider, SECOND_MS, seconds};
+use super::day::{Failure, Family, Fault, Limit, MINUTE_MS, Mail, Provider, SECOND_MS, seconds};
 use super::project::rules_of;
 use super::record::Record;
 use super::rival;
 
 /// How much later than the rival's an urgent mail may leave.
 const BEHIND_RIVAL_MS_MAX: i64 = 5 * SECOND_MS;
+/// The rival has made its four calls by then, unless one has timed out.
+const RIVAL_RETRIES_MS_MAX: i64 = 10 * SECOND_MS;
 const BESIDE_MAILING_MS_MAX: i64 = 30 * SECOND_MS;
 /// How soon after a recovery the backlog moves, and mail is back from the fallback.
 const RECOVERY_MS_MAX: i64 = MINUTE_MS;
 const QUEUE_OPERATIONS_MAX: usize = 10;
+/// Its write, its read and its deletion.
+const OPERATIONS_PER_MESSAGE: usize = 3;
 /// With fewer codes than this, occasional logins cannot be told from one for each code.
 const CODES_AT_REFUSED_LOGIN_MIN: usize = 10;
 
@@ -95,7 +99,15 @@ fn behind_rival(record: &Record, number: usize, mail: Mail) -> Option<String> {
 /// own Worker, database or queue. The others are a copy that the family does not allow, and the provider's own word.
 fn deadline(record: &Record, number: usize, mail: Mail, rival_at: i64) -> Option<i64> {
     let possible_at = rival_at.max(quota_has_room_at(record, mail)?);
-    let deadline = possible_at + named_waits_ms(record, number, mail) + BEHIND_RIVAL_MS_MAX;
+    // Calls that hang stretch the rival's retries over most of a minute. A mail that old belongs to the backlog, since
+    // keeping up would take a new call every five seconds beside those that still hang.
+    let has_rival_hung = rival_at - mail.asked_at > RIVAL_RETRIES_MS_MAX;
+    let allowed_ms = if has_rival_hung {
+        RECOVERY_MS_MAX + BEHIND_RIVAL_MS_MAX
+    } else {
+        BEHIND_RIVAL_MS_MAX
+    };
+    let deadline = possible_at + named_waits_ms(record, number, mail) + allowed_ms;
     // The rival's call was among the last before an outage, so the five seconds were not there to be used.
     let is_cut_short = record
         .day
@@ -241,9 +253,21 @@ fn behind_mailing(record: &Record, number: usize, mail: Mail) -> Option<String> 
     (applies && took_ms > BESIDE_MAILING_MS_MAX).then(|| format!("took {} s", seconds(took_ms)))
 }
 
+/// A mail that the provider turns away for a limit is retried and not held, which may cost a new message each time.
+///
+/// Under a limit for each minute, pauses end and begin every few seconds, and a few mails carry the messages for all the
+/// others. There the bound holds for the average.
 fn too_many_operations(record: &Record, number: usize, _mail: Mail) -> Option<String> {
     let operations = record.endings[number].queue_operations;
-    (operations > QUEUE_OPERATIONS_MAX).then(|| format!("cost {operations} queue operations"))
+    let retries = record
+        .sealpost
+        .calls_for(number)
+        .filter(|call| call.outcome == Outcome::OverLimit);
+    let is_over = operations > QUEUE_OPERATIONS_MAX + OPERATIONS_PER_MESSAGE * retries.count();
+    let total: usize = record.endings.iter().map(|ending| ending.queue_operations).sum();
+    let is_shared =
+        matches!(record.day.limit, Limit::PerMinute(_)) && total <= QUEUE_OPERATIONS_MAX * record.endings.len();
+    (is_over && !is_shared).then(|| format!("cost {operations} queue operations"))
 }
 
 /// The backlog must also keep moving, or one lucky retry would count as its start.

@@ -355,10 +355,6 @@ impl<H: Handover> Handover for ObservedHandover<'_, H> {
         self.handover.retry_stage()
     }
 
-    fn gives_way(&self) -> bool {
-        self.handover.gives_way()
-    }
-
     async fn before_last_step(&self) -> Option<Duration> {
         self.dialogue.mailer.sim.oracle.record_handover(self.dialogue.call?);
         self.handover.before_last_step().await

@@ -27,9 +27,11 @@ WITH mails AS MATERIALIZED (
       o.goes_alone = 0 AND (
         -- :batching has `Config::is_batched` for each family that can be batched at its own provider. While that is
         -- paused, its mails go to the fallback one by one.
-        :batching ->> ('$.' || o.family || iif(o.batch_of IS NULL, '.alone', '.in_app_batch'))
-        AND NOT EXISTS (SELECT 1 FROM pauses WHERE scope = :batching ->> ('$.' || o.family || '.scope'))
-      ),
+        iif(o.batch_of IS NULL, :batching -> o.family ->> 'alone', :batching -> o.family ->> 'in_app_batch')
+        AND NOT EXISTS (SELECT 1 FROM pauses WHERE scope = :batching -> o.family ->> 'scope')
+      )
+      -- Of the mails that a pause holds, at most one makes a call.
+      OR EXISTS (SELECT 1 FROM pauses WHERE scope IN ('*', o.family) AND (o.bulk OR NOT {is_partial_pause})),
       1, 100
     ) AS call_percent,
     -- A crashed Worker leaves its mails 'processing', and they become due when its claim expires. `suspect` preserves

@@ -1,4 +1,4 @@
--- Books the rate limit :bucket until :until, so that its calls leave the provider to an urgent mail.
+-- Closes :bucket until :until, so that the mails of its rank leave the provider to a throttled mail of a higher one.
 INSERT INTO pace (name, next_free_at)
 VALUES (:bucket, :until)
 ON CONFLICT (name) DO UPDATE

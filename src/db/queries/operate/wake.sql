@@ -48,8 +48,8 @@ UPDATE outbox
 SET
   cause = iif(seq IN (SELECT seq FROM probes), 'pause_ran_out', 'pause_lifted'),
   next_attempt_at = :now, relay_at = :relay_at, updated_at = :now,
-  -- This tells the consumer that more mails may wait.
-  held_by = coalesce(held_by, json_object())
+  -- This tells the consumer that the mail was woken, and that more may wait.
+  held_by = json_object()
 WHERE seq IN (
   SELECT seq FROM chosen
   UNION

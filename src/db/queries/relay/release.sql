@@ -1,5 +1,14 @@
 -- Runs every minute, and resumes the mails that were waiting for a change of the settings. It searches by family (kind
 -- of mail) and by provider account, so mails that still have to wait cost nothing.
+WITH RECURSIVE held_families (name) AS (
+  SELECT ''
+  UNION ALL
+  SELECT (
+    SELECT min(family) FROM outbox INDEXED BY outbox_held WHERE status = 'retry' AND cause = 'held' AND family > name
+  )
+  FROM held_families
+  WHERE name IS NOT NULL
+)
 UPDATE outbox
 -- {make_due} makes a mail due now, so that the next periodic check queues it.
 SET cause = 'released', {make_due}
@@ -8,9 +17,12 @@ WHERE seq IN (
   FROM (
     -- Mails whose family is switched on again. :is_held_by_family maps each family to 1 (sending is off) or 0.
     SELECT o.seq
-    FROM json_each(:is_held_by_family) h
-    CROSS JOIN outbox o INDEXED BY outbox_held ON o.status = 'retry' AND o.cause = 'held' AND o.family = h.key
-    WHERE h.value = 0
+    FROM held_families
+    LEFT JOIN json_each(:is_held_by_family) h ON h.key = name
+    CROSS JOIN outbox o INDEXED BY outbox_held ON o.status = 'retry' AND o.cause = 'held' AND o.family = name
+    WHERE h.value IS NOT 1
+      -- If the family has been removed, only a mail with a frozen request that is not in doubt stays on hold.
+      AND (h.value = 0 OR o.request_sha256 IS NULL OR {ambiguous_attempts} > 0)
     LIMIT :rows_max
   )
   UNION ALL

@@ -47,19 +47,17 @@ impl Breaker<'_> {
     /// Describes the wait of a mail that may test its pause at `until`.
     pub(crate) fn held(&self, mail: &Mail, provider: &str, until: Millis, now: Millis) -> Held {
         let stored = || self.conditions.pauses_of(mail, provider);
-        let own_pause = self
+        let continued = stored().find(|pause| ends_by_itself(&pause.reason) && !pause.is_lifted());
+        let begun = self
             .pause_changes
             .pauses
             .iter()
-            .find(|pause| pause.mail.as_ref() == Some(&mail.id));
-        let continued = stored().find(|pause| ends_by_itself(&pause.reason) && !pause.is_lifted());
-        let begun = own_pause.filter(|pause| ends_by_itself(pause.reason));
+            .find(|pause| ends_by_itself(pause.reason));
         Held {
             until,
             is_urgent: self.conditions.settings.is_urgent(mail),
             is_represented: self.watched.contains(&self.pauses_holding(mail, provider)),
             was_tested: self.has_checked || stored().any(|pause| self.newly_paused.contains_key(&pause.scope)),
-            met_the_fault: own_pause.is_some(),
             fault_began_at: continued
                 .map(|pause| Millis::new(pause.created_at))
                 .or(begun.map(|_| now)),

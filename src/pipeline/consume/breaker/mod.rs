@@ -26,7 +26,6 @@ use crate::mail::pause_changes::{NewPause, PauseChanges, Streak};
 use crate::mail::providers::{pause_scope, scopes_of};
 use crate::mail::route::{Route, probe_interval};
 use crate::mail::time::Millis;
-use crate::mail::time::rate_limit::Lane;
 use crate::mail::wait::Wait;
 
 /// A streak starts a pause once first attempts to this many different recipients have been refused.
@@ -36,9 +35,8 @@ const STREAK_RECIPIENTS: usize = 3;
 const STREAK_MAILS: u32 = 20;
 /// For how many ticks (minutes) health checks may try to detect an account fault, before a real mail has to probe.
 const HEALTH_CHECK_TICKS: u32 = 2;
-/// For how long after a throttled urgent mail's wait the ordinary lane stays closed. Calls that are already planned go
-/// on, so the mail may need several attempts.
-const GIVES_WAY_FOR: Duration = Duration::from_secs(3);
+/// For how long after a throttled mail's wait the lower ranks give way: enough for its retry to be under way.
+const GIVES_WAY_FOR: Duration = Duration::from_millis(1_500);
 /// The cause with which a mail waits under a partial pause. It also identifies such a pause in `newly_paused`.
 const PARTIAL_PAUSE: Wait = Wait::ProviderRefuses;
 
@@ -116,7 +114,7 @@ impl PausePlan {
 }
 
 pub(super) struct Breaker<'a> {
-    config: &'a Config,
+    pub(super) config: &'a Config,
     /// The pauses, suppressions and settings, as the claim has read them.
     pub(super) conditions: &'a Conditions<'a>,
     streaks: Vec<Streak>,
@@ -213,13 +211,12 @@ impl<'a> Breaker<'a> {
             Signal::SlowDown(plan) => {
                 let until = now.plus(plan.initial_length);
                 self.cool_down(provider, until);
-                self.renew_probed_pauses(plan, mail, provider, now);
-                // Without a lane of its own, the urgent mail would be kept waiting too.
-                if self.conditions.settings.is_urgent(mail) && self.config.timing_of(provider).urgent_per_second > 0 {
+                for bucket in self.conditions.settings.rank_of(mail).buckets_below(provider) {
                     self.pause_changes
                         .gives_way
-                        .insert(Lane::Ordinary.bucket(provider), until.plus(GIVES_WAY_FOR).get());
+                        .insert(bucket, until.plus(GIVES_WAY_FOR).get());
                 }
+                self.renew_probed_pauses(plan, mail, provider, now);
             }
         }
     }

@@ -142,23 +142,16 @@ impl History {
 
     /// The wait after a short rate limit of the provider, in response to this mail or to another one.
     ///
-    /// If its other provider is available (`may_switch`), the mail goes there after a few rate limits, and needs no
-    /// back-off until then. The mail's other waits do not lengthen this one, since they say nothing about the provider.
-    ///
-    /// An urgent mail waits as long as the provider asks, and longer only if the limit persists.
-    pub(crate) fn wait_after_rate_limit(
-        &self,
-        requested_wait: Duration,
-        may_switch: bool,
-        timing: &Timing,
-    ) -> Duration {
+    /// The mail waits as long as the provider asks. If the limit persists, the mail goes to its other provider or backs
+    /// off, an urgent one more slowly. Its other waits do not lengthen this one, since they say nothing about the provider.
+    pub(crate) fn wait_after_rate_limit(&self, requested_wait: Duration, timing: &Timing) -> Duration {
         if self.is_urgent {
             let doublings = self.rate_limits.saturating_sub(URGENT_RATE_LIMITS);
             requested_wait.max(doubled(SHORT_WAIT, doublings, timing.tick / 2))
-        } else if may_switch && self.rate_limits < RATE_LIMITS_PER_REFUSAL {
+        } else if self.rate_limits < RATE_LIMITS_PER_REFUSAL {
             requested_wait.max(SHORT_WAIT)
         } else {
-            self.throttled_wait(requested_wait, self.rate_limits, timing)
+            self.throttled_wait(requested_wait, self.rate_limits - RATE_LIMITS_PER_REFUSAL, timing)
         }
     }
 

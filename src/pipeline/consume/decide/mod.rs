@@ -240,8 +240,7 @@ fn after_throttling(kind: ThrottleKind, mut wait: Duration, case: &Case, timing:
         return after_provider_failure(Outcome::Throttled, plan, case, timing);
     }
     let code = Cause::ProviderRateLimited.as_str();
-    let may_switch = case.is_other_provider_available();
-    let retry_wait = case.history.wait_after_rate_limit(wait, may_switch, timing);
+    let retry_wait = case.history.wait_after_rate_limit(wait, timing);
     let decision = Decision::new(Next::Waits(retry_wait), Outcome::Throttled, code).with_refusal(Refusal::RateLimit);
     (decision, Signal::SlowDown(outage_plan(code, wait)))
 }
