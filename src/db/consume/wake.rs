@@ -3,7 +3,8 @@
 use crate::config::Timing;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::TransactionBuilder;
-use crate::mail::time::Millis;
+use crate::mail::route::held::NEW_FOR;
+use crate::mail::time::{Millis, whole_ms};
 use crate::ports::database::{Database, DatabaseError, Statement};
 
 /// A held mail that has been made due.
@@ -30,7 +31,8 @@ pub(in crate::db) fn statement(timing: &Timing, wakes_probes: bool, now: Millis)
         now,
         relay_at = now.plus(timing.pending_grace),
         rows_max = mails_per_waking(timing),
-        wakes_probes
+        wakes_probes,
+        new_ms = whole_ms(NEW_FOR)
     )
 }
 

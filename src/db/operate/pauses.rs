@@ -194,7 +194,8 @@ pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -
         now,
         relay_at = now,
         rows_max = WAKE_ROWS_MAX,
-        wakes_probes = false
+        wakes_probes = false,
+        new_ms = 0_i64
     ));
     // A repeated lift finds no pause to end, so nothing was logged above. Log it if it has woken further mails. This
     // must directly follow `wake`, whose changed rows it counts.

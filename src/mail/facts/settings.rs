@@ -12,6 +12,9 @@ use crate::mail::status::Phase;
 use crate::mail::time::Millis;
 use crate::mail::time::rate_limit::Rank;
 
+/// How often an urgent mail is attempted despite a partial pause: at once, and after 1, 2 and 4 seconds.
+const URGENT_ATTEMPTS: u32 = 4;
+
 /// The parts of the deployed configuration that affect whether a mail is sent.
 #[derive(Clone, Copy, Debug)]
 pub struct SendSettings<'a> {
@@ -64,9 +67,11 @@ impl SendSettings<'_> {
     /// - Bulk mail always waits.
     /// - Another mail passes if this provider has not refused it, since it is the best test of the provider. A
     ///   deferral, such as greylisting, does not count as a refusal.
-    /// - A refused mail passes only if it is urgent, because somebody is waiting for it.
+    /// - A refused mail passes only if it is urgent, and for as many attempts as a direct call would get. After that it
+    ///   is better off held, since the next accepted mail wakes it.
     pub fn passes_partial_pause(&self, mail: &Mail, provider: &str) -> bool {
-        !mail.bulk && (mail.refusals_unless_deferred_by(provider) == 0 || self.is_urgent(mail))
+        let attempts = if self.is_urgent(mail) { URGENT_ATTEMPTS } else { 1 };
+        !mail.bulk && mail.refusals_unless_deferred_by(provider) < attempts
     }
 
     /// The mail's rank at a provider's own limit.

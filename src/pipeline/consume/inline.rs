@@ -7,6 +7,7 @@
 use core::time::Duration;
 use std::collections::BTreeSet;
 
+use super::decide::OUTAGE_PAUSE;
 use super::run::{ClaimKind, Run};
 use crate::config::Config;
 use crate::config::timing::CLAIM_SPARE_TIME;
@@ -81,8 +82,8 @@ pub(in crate::pipeline) async fn send_inline(
                 world.mailer().close_idle_connections();
                 world.clock().sleep(at.since(world.now())).await;
                 run.plan_calls();
-                // After its quick retries, a mail can wait for its first message.
-                needs_message_before = began.plus(NEW_FOR);
+                // A mail that has had its quick retries can wait for its first message.
+                needs_message_before = began.plus(NEW_FOR + OUTAGE_PAUSE);
             }
             _ => break,
         }

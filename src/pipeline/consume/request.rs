@@ -22,6 +22,7 @@ use crate::mail::family::Family;
 use crate::mail::id::attempt_id;
 use crate::mail::message::attachment::{Bytes, StoredFile};
 use crate::mail::proof::frozen::FrozenBody;
+use crate::mail::route::held::{NEW_FOR, is_new};
 use crate::mail::sorting::{Gather, StableSort};
 use crate::mail::time::Millis;
 use crate::mail::time::window::Repetition;
@@ -176,6 +177,16 @@ impl ProviderRequest {
             .filter(|claimed| !claimed.mail.bulk)
             .and_then(|claimed| claimed.family)
             .is_some_and(|family| family.urgent)
+    }
+
+    /// Whether it is urgent, and has not slept through a pause. Those that have must not keep a new one waiting. A mail
+    /// counts as new for twice the usual time here, since waking it takes a moment.
+    pub(super) fn is_awaited(&self, now: Millis) -> bool {
+        self.is_urgent()
+            && self
+                .mails
+                .iter()
+                .any(|claimed| is_new(&claimed.mail, now.minus(NEW_FOR)))
     }
 
     /// The bucket that keeps the request waiting while mail of a higher rank is throttled.

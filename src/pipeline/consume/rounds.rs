@@ -85,13 +85,13 @@ fn plan<W>(ready: Vec<ProviderRequest>, budget: usize, now: Millis, run: &Run<'_
         plan.rounds.push(safe);
     }
 
-    let mut risky = interleave_by_urgency(risky, connections);
+    let mut risky = interleave_by_urgency(risky, connections, now);
     loop {
         let transaction_cost = usize::from(!plan.rounds.is_empty());
         let size = connections.min(subrequests_left.saturating_sub(transaction_cost));
         let mut round: Vec<ProviderRequest> = risky.by_ref().take(size).collect();
         // A round can mix urgent and other requests. The urgent ones go first.
-        round.order_by_key(|request| !request.is_urgent());
+        round.order_by_key(|request| !request.is_awaited(now));
         if round.is_empty() {
             break;
         }
@@ -104,8 +104,12 @@ fn plan<W>(ready: Vec<ProviderRequest>, budget: usize, now: Millis, run: &Run<'_
 
 /// Alternates `size` urgent requests with `size` others. The last rounds may never run, so with all urgent requests
 /// first, a flood of them would starve other mail.
-fn interleave_by_urgency(requests: Vec<ProviderRequest>, size: usize) -> impl Iterator<Item = ProviderRequest> {
-    let (urgent, others): (Vec<_>, Vec<_>) = requests.into_iter().partition(ProviderRequest::is_urgent);
+fn interleave_by_urgency(
+    requests: Vec<ProviderRequest>,
+    size: usize,
+    now: Millis,
+) -> impl Iterator<Item = ProviderRequest> {
+    let (urgent, others): (Vec<_>, Vec<_>) = requests.into_iter().partition(|request| request.is_awaited(now));
     let mut all: Vec<_> = urgent
         .into_iter()
         .enumerate()

@@ -13,7 +13,6 @@ use std::collections::BTreeMap;
 use super::request::{ClaimedMail, ProviderRequest};
 use crate::config::Config;
 use crate::db::consume::open::SlotReservation;
-use crate::mail::route::held::{NEW_FOR, is_new};
 use crate::mail::time::Millis;
 use crate::mail::time::rate_limit::{Buckets, Lane};
 
@@ -103,7 +102,7 @@ impl RateLimits {
     }
 
     /// Chooses a request's lane. An urgent request books the next slot of the urgent lane, unless an ordinary slot is
-    /// near and comes sooner.
+    /// near and comes sooner, or the mail has slept through a pause.
     ///
     /// A family with its own rate limit stays in one lane. If other Workers have booked slots meanwhile, the database
     /// postpones each lane by a different amount, which would break the spacing of that family's calls.
@@ -113,12 +112,6 @@ impl RateLimits {
         // wait for a domain.
         let is_unlimited = timing.calls_per_second == 0;
         let has_urgent_lane = timing.urgent_per_second > 0 || is_unlimited;
-        // Urgent mails that have slept through an outage must not keep a new one waiting. One that has only just
-        // stopped being new may still be waited for.
-        let is_new = request
-            .mails
-            .iter()
-            .any(|claimed| is_new(&claimed.mail, now.minus(NEW_FOR)));
         if !has_urgent_lane || !request.is_urgent() {
             return Lane::Ordinary;
         }
@@ -129,7 +122,7 @@ impl RateLimits {
             .mails
             .iter()
             .any(|claimed| config.policy.interval_ms(&claimed.mail.family) > 0);
-        let lane = if (!is_new || (is_sooner && is_near)) && !has_family_limit {
+        let lane = if (!request.is_awaited(now) || (is_sooner && is_near)) && !has_family_limit {
             Lane::Ordinary
         } else {
             Lane::Urgent

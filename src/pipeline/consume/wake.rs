@@ -66,7 +66,8 @@ impl<W: World> Run<'_, W> {
         let has_met_pause = waking.has_held || waking.has_probed || waking.has_ended_pause || !waking.woken.is_empty();
         // A probe that has shown nothing, as when its mail was canceled, leaves its turn to the next mail.
         let wakes_probes = !waking.has_paused && (waking.has_probed || !waking.has_held);
-        if has_met_pause && self.subrequests.try_take(REQUEST_COST) {
+        if has_met_pause {
+            self.subrequests.take(REQUEST_COST);
             let woken = wake(world.database(), &config.timing, wakes_probes, world.now()).await;
             if let Some(Some(id)) = world.ok_or_warn(LogCode::DatabaseFailed, woken) {
                 messages.retain(|(other, _)| *other != id);

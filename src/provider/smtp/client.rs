@@ -68,7 +68,7 @@ impl<S: Sockets> Client<S> {
 
     /// Closes the connections that no mail is using, and returns their number.
     pub fn close_idle(&self) -> usize {
-        core::iter::from_fn(|| self.pool.take_idle()).count()
+        self.pool.close_idle()
     }
 
     /// Runs a dialogue without recording an attempt, as for a health check.

@@ -67,6 +67,15 @@ impl<C> Pool<C> {
         self.idle.borrow_mut().pop()
     }
 
+    /// Closes the idle connections, and returns their number. If mails wait for a slot, the limit is lowered, or they
+    /// would open the connections again at once.
+    pub(super) fn close_idle(&self) -> usize {
+        if self.is_full() {
+            self.limit.set(self.busy.get().max(1));
+        }
+        self.idle.take().len()
+    }
+
     /// Waits for a free slot, first come first served.
     pub(super) async fn slot(&self) -> Slot<'_, C> {
         let ticket = Rc::new(());

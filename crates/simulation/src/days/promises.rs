@@ -101,7 +101,7 @@ fn deadline(record: &Record, number: usize, mail: Mail, rival_at: i64) -> Option
     let possible_at = rival_at.max(quota_has_room_at(record, mail)?);
     // Calls that hang stretch the rival's retries over most of a minute. A mail that old belongs to the backlog, since
     // keeping up would take a new call every five seconds beside those that still hang.
-    let has_rival_hung = rival_at - mail.asked_at > RIVAL_RETRIES_MS_MAX;
+    let has_rival_hung = record.day.downtime().is_some() && rival_at - mail.asked_at > RIVAL_RETRIES_MS_MAX;
     let allowed_ms = if has_rival_hung {
         RECOVERY_MS_MAX + BEHIND_RIVAL_MS_MAX
     } else {
@@ -113,8 +113,10 @@ fn deadline(record: &Record, number: usize, mail: Mail, rival_at: i64) -> Option
         .day
         .downtime()
         .is_some_and(|time| (rival_at..=deadline).contains(&time.start));
-    let is_excused =
-        is_cut_short || has_no_copy_left(record, number, mail, deadline) || is_login_refused(record, mail, deadline);
+    let is_excused = is_cut_short
+        || has_no_copy_left(record, number, mail, deadline)
+        || is_login_refused(record, mail, deadline)
+        || is_quota_refused(record, mail, deadline);
     (!is_excused).then_some(deadline)
 }
 
@@ -149,6 +151,13 @@ fn named_waits_ms(record: &Record, number: usize, mail: Mail) -> i64 {
         .fold(rest_ms, |sum, _| sum + RETRY_AFTER_MS)
 }
 
+/// Whether the provider has refused the account for its quota while the mail was trying.
+fn is_quota_refused(record: &Record, mail: Mail, deadline: i64) -> bool {
+    record.day.limit.is_quota()
+        && primary_calls(record)
+            .any(|call| call.outcome == Outcome::OverLimit && (mail.asked_at..=deadline).contains(&call.at))
+}
+
 /// Whether the provider has refused the login, and had accepted no mail since when the app asked for this one.
 fn is_login_refused(record: &Record, mail: Mail, deadline: i64) -> bool {
     let refusal = primary_calls(record).rfind(|call| call.at <= deadline && call.outcome == Outcome::LoginRefused);
@@ -159,8 +168,16 @@ fn is_login_refused(record: &Record, mail: Mail, deadline: i64) -> bool {
 
 fn has_no_copy_left(record: &Record, number: usize, mail: Mail, deadline: i64) -> bool {
     let copies = possible_copies(record, number, deadline);
+    // If only a mail can show the end of an outage, the last copy is kept until another has got through. Otherwise every
+    // code of the outage would be lost, like the rival's.
+    let is_last_kept = record.day.fallback.is_none()
+        && matches!(
+            record.day.fault,
+            Fault::Outage(_, Failure::MailsOnly | Failure::LostResponse)
+        );
     // A call with an idempotency key can be repeated without making another copy.
-    copies.len() >= copies_allowed(mail) && copies.last().is_some_and(|call| call.key.is_none())
+    copies.len() + usize::from(is_last_kept) >= copies_allowed(mail)
+        && copies.last().is_some_and(|call| call.key.is_none())
 }
 
 fn primary_calls(record: &Record) -> impl DoubleEndedIterator<Item = &Call> {
@@ -244,7 +261,10 @@ fn too_many_calls(record: &Record) -> Option<String> {
 
 fn behind_mailing(record: &Record, number: usize, mail: Mail) -> Option<String> {
     let day = &record.day;
-    let has_working_provider = !day.limit.is_quota() && (day.downtime().is_none() || day.fallback.is_some());
+    // A provider that takes a fraction of the default rate is no healthy one.
+    let has_working_provider = !day.limit.is_quota()
+        && !matches!(day.limit, Limit::PerSecond(1) | Limit::SharedKey)
+        && (day.downtime().is_none() || day.fallback.is_some());
     let applies = mail.family == Family::Receipt
         && has_working_provider
         && day.mails.iter().any(|other| other.family.is_bulk())
@@ -253,21 +273,33 @@ fn behind_mailing(record: &Record, number: usize, mail: Mail) -> Option<String> 
     (applies && took_ms > BESIDE_MAILING_MS_MAX).then(|| format!("took {} s", seconds(took_ms)))
 }
 
-/// A mail that the provider turns away for a limit is retried and not held, which may cost a new message each time.
+/// Retries cost operations on top of those for being held: a message for each call that the provider turns away for a
+/// limit, and two for an urgent mail whose calls hang.
 ///
-/// Under a limit for each minute, pauses end and begin every few seconds, and a few mails carry the messages for all the
-/// others. There the bound holds for the average.
-fn too_many_operations(record: &Record, number: usize, _mail: Mail) -> Option<String> {
-    let operations = record.endings[number].queue_operations;
-    let retries = record
-        .sealpost
-        .calls_for(number)
-        .filter(|call| call.outcome == Outcome::OverLimit);
-    let is_over = operations > QUEUE_OPERATIONS_MAX + OPERATIONS_PER_MESSAGE * retries.count();
-    let total: usize = record.endings.iter().map(|ending| ending.queue_operations).sum();
-    let is_shared =
-        matches!(record.day.limit, Limit::PerMinute(_)) && total <= QUEUE_OPERATIONS_MAX * record.endings.len();
-    (is_over && !is_shared).then(|| format!("cost {operations} queue operations"))
+/// Under a limit for each second or minute, sending stops and starts all the time, and some mails carry the messages for
+/// the others. There the bound holds for the average.
+fn too_many_operations(record: &Record, number: usize, mail: Mail) -> Option<String> {
+    let hangs = mail.family.is_urgent() && matches!(record.day.fault, Fault::Outage(_, Failure::Silence));
+    let while_held = |number: usize| {
+        let refusals = record
+            .sealpost
+            .calls_for(number)
+            .filter(|call| call.outcome == Outcome::OverLimit);
+        let messages = refusals.count() + if hangs { 2 } else { 0 };
+        record.endings[number]
+            .queue_operations
+            .saturating_sub(OPERATIONS_PER_MESSAGE * messages)
+    };
+    let is_shared = || {
+        let mails = record.endings.len();
+        matches!(
+            record.day.limit,
+            Limit::PerSecond(_) | Limit::SharedKey | Limit::PerMinute(_)
+        ) && primary_calls(record).any(|call| call.outcome == Outcome::OverLimit)
+            && (0..mails).map(while_held).sum::<usize>() <= QUEUE_OPERATIONS_MAX * mails
+    };
+    (while_held(number) > QUEUE_OPERATIONS_MAX && !is_shared())
+        .then(|| format!("cost {} queue operations", record.endings[number].queue_operations))
 }
 
 /// The backlog must also keep moving, or one lucky retry would count as its start.

@@ -27,6 +27,8 @@ probes AS MATERIALIZED (
     SELECT seq, request_id, row_number() OVER (PARTITION BY held_by ORDER BY has_failed, updated_at, seq) AS place
     FROM lines
     WHERE :wakes_probes
+      -- A later `relay_at` means that the mail has a queue message, so it is about to make the test anyway.
+      AND NOT (relay_at > next_attempt_at AND next_attempt_at BETWEEN :now - 5000 AND :now + 5000)
       AND line NOT IN freed_lines
       AND EXISTS (SELECT 1 FROM json_each(held_by) held CROSS JOIN pauses ON scope = held.key WHERE until <= :now)
   )
@@ -40,6 +42,8 @@ chosen AS MATERIALIZED (
     SELECT mail.seq, mail.request_id
     FROM freed_lines
     CROSS JOIN outbox_in_line mail ON mail.line = freed_lines.line
+    -- A new urgent mail that is about to be retried inline would only be later as part of the backlog.
+    WHERE NOT (priority = 0 AND max(next_attempt_at, :now) < created_at + :new_ms)
     -- The mails that still wait for a consumer count towards the limit.
     LIMIT :rows_max - (SELECT count(*) FROM ({woken_mails} LIMIT :rows_max))
   )

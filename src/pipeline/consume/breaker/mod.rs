@@ -9,7 +9,7 @@
 //!
 //! Other refusals leave open who is at fault, so they are counted in a *streak*. Refused mails to Ada and Bob pause
 //! nothing, since both addresses may be mistyped. A third, to Eve, starts a *partial* pause. It holds back bulk mails,
-//! and mails that the provider has refused before unless they are urgent. All other mails are *exempt*, and go out. If
+//! and mails that the provider has refused before unless they are urgent and new. All other mails are *exempt*, and go out. If
 //! one in its scope is accepted, the account evidently works, and both the streak and the pause end.
 
 pub(super) mod check;
@@ -122,7 +122,8 @@ pub(super) struct Breaker<'a> {
     probes: Vec<String>,
     /// The scopes that this claim has paused, each with the cause and the end of the wait.
     newly_paused: BTreeMap<String, (Wait, Millis)>,
-    /// The results of `pauses_holding` for the mails that come back by themselves.
+    /// The results of `pauses_holding` for the mails that come back by themselves. Those that were held before the
+    /// latest failure do not count, since they come too early.
     pub(super) watched: Vec<BTreeMap<String, bool>>,
     /// Whether a health check was made for this claim.
     pub(super) has_checked: bool,
@@ -305,6 +306,7 @@ impl<'a> Breaker<'a> {
             if !pause.is_partial() && !is_covered {
                 let renewed = plan.pause(vec![pause.scope.clone()], mail, pause.mail_probes_at);
                 self.pause_changes.pauses.push(renewed);
+                self.watched.clear();
                 self.newly_paused.insert(pause.scope.clone(), self.wait_for(plan, now));
             }
         }
@@ -349,6 +351,7 @@ impl<'a> Breaker<'a> {
         }
 
         let wait = self.wait_for(plan, now);
+        self.watched.clear();
         self.newly_paused
             .extend(new.scopes.iter().map(|scope| (scope.clone(), wait)));
         self.pause_changes.pauses.push(new);
