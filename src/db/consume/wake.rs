@@ -36,17 +36,19 @@ pub(in crate::db) fn statement(timing: &Timing, wakes_probes: bool, now: Millis)
     )
 }
 
-/// Wakes the next mails. Returns the id of one mail that is woken and waits for a consumer, if there is any.
+/// Wakes the next mails. Returns the id of the one that needs a queue message, if there is any. `continues` means that
+/// the caller has claimed woken mails, and may have left others.
 ///
 /// Repeatable: a second run wakes at most one more probe.
 pub async fn wake(
     database: &impl Database,
     timing: &Timing,
     wakes_probes: bool,
+    continues: bool,
     now: Millis,
 ) -> Result<Option<String>, DatabaseError> {
     let mut transaction = TransactionBuilder::repeatable_write();
     transaction.add(statement(timing, wakes_probes, now));
-    let next = transaction.fetch(query!("consume/next_woken", now));
+    let next = transaction.fetch(query!("consume/next_woken", now, continues));
     transaction.run(database).await?.first(&next)
 }

@@ -54,8 +54,7 @@ pub(in crate::pipeline) async fn send_inline(
     let last_retry_at = began
         .plus(NEW_FOR)
         .min(ends_at.minus(timing.provider_timeout + timing.skew + CLAIM_SPARE_TIME));
-    // The first message is back in time for a retry that is due after the claim.
-    let mut needs_message_before = ends_at.plus(timing.skew);
+    let (mut claims, mut calls) = (0, 0);
     let mut claimed_ids = BTreeSet::new();
     loop {
         run.claim_time = run.claim_time.min(ends_at.since(world.now()));
@@ -71,7 +70,8 @@ pub(in crate::pipeline) async fn send_inline(
             }
         }
         claimed_ids.extend(claimed.mails.iter().map(|mail| mail.id.clone()));
-        run.send(claimed, &lease, run.calls_max).await;
+        claims += 1;
+        calls += run.send(claimed, &lease, run.calls_max).await;
         let retry_at = claimed_ids.iter().filter_map(|id| run.due_at.get(id)).min();
         match retry_at {
             Some(&at)
@@ -82,12 +82,16 @@ pub(in crate::pipeline) async fn send_inline(
                 world.mailer().close_idle_connections();
                 world.clock().sleep(at.since(world.now())).await;
                 run.plan_calls();
-                // A mail that has had its quick retries can wait for its first message.
-                needs_message_before = began.plus(NEW_FOR + OUTAGE_PAUSE);
             }
             _ => break,
         }
     }
+    // The first message is back after the claim at the latest. That is soon enough for a mail that is no longer new, unless
+    // the provider has answered its only call with a wait.
+    let needs_message_before = match claims == 1 && calls > 0 {
+        true => ends_at.plus(timing.skew),
+        false => began.plus(NEW_FOR + OUTAGE_PAUSE),
+    };
     claimed_ids.retain(|id| run.due_at.get(id).is_some_and(|at| *at < needs_message_before));
     run.finish(broker, &Vec::from_iter(claimed_ids.iter().map(String::as_str)))
         .await;

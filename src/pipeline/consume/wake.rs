@@ -68,7 +68,14 @@ impl<W: World> Run<'_, W> {
         let wakes_probes = !waking.has_paused && (waking.has_probed || !waking.has_held);
         if has_met_pause {
             self.subrequests.take(REQUEST_COST);
-            let woken = wake(world.database(), &config.timing, wakes_probes, world.now()).await;
+            let woken = wake(
+                world.database(),
+                &config.timing,
+                wakes_probes,
+                !waking.woken.is_empty(),
+                world.now(),
+            )
+            .await;
             if let Some(Some(id)) = world.ok_or_warn(LogCode::DatabaseFailed, woken) {
                 messages.retain(|(other, _)| *other != id);
                 messages.insert(0, (id, 0));
