@@ -3,6 +3,7 @@
 
 use super::operator_log::Attribution;
 use super::pauses::WAKE_ROWS_MAX;
+use super::pauses::outage_reasons;
 use crate::db::query::json;
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::wait::{Entry, Wait};
@@ -37,7 +38,8 @@ pub async fn try_now(
         rows_max = WAKE_ROWS_MAX,
         family,
         ids = ids.as_ref(),
-        deliberate_wait_causes
+        deliberate_wait_causes,
+        outage_reasons = outage_reasons()
     ));
     // Record the operation in the operator log.
     transaction.add(log_query!(
@@ -52,7 +54,8 @@ pub async fn try_now(
         rows_max = WAKE_ROWS_MAX,
         family,
         ids = ids.as_ref(),
-        deliberate_wait_causes
+        deliberate_wait_causes,
+        outage_reasons = outage_reasons()
     ));
     let results = transaction.run(database).await?;
     Ok(Woken {

@@ -157,8 +157,7 @@ fn reason_to_stop(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> Opti
 /// idempotency key has expired, or its provider is paused while another one is not.
 fn needs_second_copy(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> bool {
     let settings = &conditions.settings;
-    // A partial pause does not count as an outage, because a few bad addresses may have caused it. It holds back only
-    // bulk mail and the retries of non-urgent mails that this provider has refused before. All other mails still go.
+    // A partial pause does not count as an outage, because a few bad addresses may have caused it.
     let is_paused = |provider: &str| {
         conditions
             .pause(&pause_scope(provider))

@@ -4,7 +4,7 @@
 //! is not blocked by a *pause*, a circuit breaker for all mail, one family or one provider.
 //!
 //! A *full* pause blocks every mail in its scope. A *partial* pause follows refusals that a few bad addresses could
-//! explain, which is too little evidence for that. It blocks only bulk mail, and refused mails that are not urgent.
+//! explain, which is too little evidence for that. It blocks only bulk mail, and the retries of refused mails.
 //!
 //! When a pause expires, a *health check* (a call that sends no mail) or one real mail, the *probe*, tests whether
 //! sending works again.

@@ -32,7 +32,7 @@ const TRUSTED_CHECK_PAUSES: u32 = 45;
 enum Risk {
     NotPaused,
     /// It has refused several mails, perhaps only for bad addresses. Such a *partial* pause blocks just bulk mail, and
-    /// retries of refused mails that are not urgent.
+    /// retries of refused mails.
     PartiallyPaused,
     /// Its pause has expired, and a real mail should probe it from this time on (Unix ms). Sooner is safer.
     AwaitsProbe(i64),
