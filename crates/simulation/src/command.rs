@@ -266,7 +266,7 @@ fn catch_planted_bugs(args: &PlantedArgs) -> bool {
         let seen: String = lines
             .iter()
             .filter(|line| line.caught)
-            .map(|line| format!("{} {}\n", line.seed, line.name))
+            .filter_map(|line| Some(format!("{} {}\n", line.seed?, line.name)))
             .collect();
         std::fs::write(planted::SEEN_FILE, seen).expect("the seeds are written");
     }

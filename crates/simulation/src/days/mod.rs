@@ -93,6 +93,13 @@ pub fn check_seeds(seeds: Range<u64>) -> u64 {
     print_violations(&judge_all(&days, false))
 }
 
+/// Plays a day on a store that may have a planted bug, and returns the first violation of the promise with this id.
+pub fn first_violation(day: &str, id: &str, store: &Rc<Store>) -> Option<String> {
+    let promise = PROMISES.iter().find(|promise| promise.id == id).expect("a promise");
+    let record = Record::play(named(day).first().expect("a day"), store, false);
+    promise.violations(&record).into_iter().next()
+}
+
 fn named(name: &str) -> Vec<Day> {
     if let Some(seed) = name.strip_prefix(random::NAME_PREFIX) {
         return Vec::from_iter(seed.parse().map(random::day));

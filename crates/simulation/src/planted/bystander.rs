@@ -13,8 +13,8 @@ use sealpost::ports::CallResult;
 
 use super::{BASE, Planted, in_sql};
 use crate::invariant::Invariant::{
-    DailyLimitKept, NoFalseRecipientLimit, OnlyPermittedCalls, PausesRespected, QuotaLosesNothing,
-    SuppressionsRespected, UrgentBystanderPrompt,
+    NoFalseRecipientLimit, OnlyPermittedCalls, PrioritiesRespected, QuotaLosesNothing, SuppressionsRespected,
+    UrgentBystanderPrompt,
 };
 use crate::store::Rewrite;
 
@@ -63,7 +63,7 @@ pub static ALL: [Planted; 11] = [
     // Bulk mail leaves only the urgent tenth, and nothing for ordinary mail.
     in_sql(
         "bystander: a mailing leaves room only for codes",
-        DailyLimitKept,
+        PrioritiesRespected,
         &[(RESERVED_FROM_BULK, "(quota.value ->> 'per_day') / 10")],
     ),
     // The limit on mails to one recipient also counts `cc` and `bcc`, so an archive that is copied on every mail
@@ -88,14 +88,11 @@ pub static ALL: [Planted; 11] = [
         QuotaLosesNothing,
         &[(PAUSES, "AS probing FROM pauses WHERE reason <> 'refusal_unexplained'")],
     ),
-    // The statement that resumes waiting mails matches none if the pause covered only one family (kind of mail).
+    // Only the end of a full pause frees the mails that it has held.
     in_sql(
         "bystander: the end of a partial pause wakes nothing",
-        PausesRespected,
-        &[(
-            "AND (:family IS NULL OR family = :family) LIMIT :rows_max) RETURNING",
-            "AND :family IS NULL LIMIT :rows_max) RETURNING",
-        )],
+        QuotaLosesNothing,
+        &[("held WHERE NOT EXISTS", "held WHERE NOT held.value AND NOT EXISTS")],
     ),
     // A mail loses its deadline, and may be sent too late. The scenario's `expires_after` is ten minutes (600000 ms).
     in_sql(

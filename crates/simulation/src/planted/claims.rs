@@ -174,8 +174,8 @@ static TOO_EARLY: Planted = Planted {
             ", 0) <= :now AS is_due",
         ),
         (
-            "o.next_attempt_at, o.not_before, o.not_after, o.called_off_at",
-            "o.next_attempt_at, NULL AS not_before, o.not_after, o.called_off_at",
+            "o.next_attempt_at, o.not_before, o.not_after, max(o.created_at",
+            "o.next_attempt_at, NULL AS not_before, o.not_after, max(o.created_at",
         ),
     ],
     ..BASE
@@ -186,8 +186,8 @@ static TOO_LATE: Planted = Planted {
     name: "notAfter is not looked at",
     breaks: Invariant::OnlyPermittedCalls,
     sql: &[(
-        "o.not_before, o.not_after, o.called_off_at",
-        "o.not_before, NULL AS not_after, o.called_off_at",
+        "o.not_before, o.not_after, max(o.created_at",
+        "o.not_before, NULL AS not_after, max(o.created_at",
     )],
     ..BASE
 };

@@ -69,8 +69,8 @@ pub static ALL: [Planted; 16] = [
         "fallback: a good answer does not end the pause",
         ReturnsToPrimary,
         &[(
-            "DELETE FROM pauses WHERE (probe_token",
-            "DELETE FROM pauses WHERE scope NOT LIKE 'provider:%' AND (probe_token",
+            "DELETE FROM pauses WHERE scope IN (SELECT",
+            "DELETE FROM pauses WHERE scope NOT LIKE 'provider:%' AND scope IN (SELECT",
         )],
     ),
     // An expired pause is deleted without a probe, even if it has counted failures (`strikes`).
@@ -82,11 +82,14 @@ pub static ALL: [Planted; 16] = [
             "until <= :now OR scope NOT IN",
         )],
     ),
-    // The paused fallback (`:fallback_scope`) waits for a real mail to probe it, although no mail goes there.
+    // A pause that a mail may probe gets no health check, even that of the fallback, where no mail goes.
     in_sql(
         "fallback: its own pause waits for a mail",
         ReturnsToPrimary,
-        &[("OR scope = :fallback_scope", "OR false AND scope = :fallback_scope")],
+        &[(
+            "(until = :until AND",
+            "(coalesce(mail_probes_at > :now, true) AND until = :until AND",
+        )],
     ),
     // Real mails go to the failing provider as probes from the start, instead of leaving that to health checks.
     in_sql(
@@ -98,13 +101,13 @@ pub static ALL: [Planted; 16] = [
     in_sql(
         "fallback: no mail probes for a blind health check",
         ReturnsToPrimary,
-        &[(MAIL_MAY_PROBE_FROM, "NULL")],
+        &[(MAIL_MAY_PROBE_FROM, "iif(strikes = 0, 0, mail_probes_at * 2)")],
     ),
-    // `can_end_pause` is whether a passing health check may end the pause. The bug makes it always true.
+    // Every pause looks like one whose fault a health check has met, so a passing check ends it.
     in_sql(
         "fallback: a blind health check ends the pause",
         NoNeedlessSwitch,
-        &[(" AS can_end_pause", " OR true AS can_end_pause")],
+        &[(MAIL_MAY_PROBE_FROM, "iif(strikes = 0, 0, NULL)")],
     ),
     // A health check takes the probe even if the pause or another probe has not expired.
     in_sql(

@@ -6,9 +6,10 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use super::days::{self, DayBug};
 use super::{NO_BUG, Planted, all};
 use crate::choices::Choices;
-use crate::invariant::Invariant;
+use crate::days::first_violation;
 use crate::oracle::Violation;
 use crate::run;
 use crate::runner::parallel_map;
@@ -18,10 +19,10 @@ use crate::store::Store;
 #[derive(Clone, Debug)]
 pub struct SearchResult {
     pub name: &'static str,
-    /// The invariant that the bug must violate.
-    pub invariant: Invariant,
-    /// The seed that revealed the bug, if it was caught.
-    pub seed: u64,
+    /// The id of the promise that the bug must break.
+    pub promise: String,
+    /// The seed that revealed the bug, if one did.
+    pub seed: Option<u64>,
     pub caught: bool,
     /// The first violation of that invariant, or why the bug does not count as caught.
     pub what: String,
@@ -29,13 +30,13 @@ pub struct SearchResult {
 
 impl std::fmt::Display for SearchResult {
     fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let invariant = format!("{:?}", self.invariant);
-        let found = if self.caught {
-            format!("by seed {}", self.seed)
-        } else {
-            "NOT CAUGHT".to_owned()
+        let promise = &self.promise;
+        let found = match (self.caught, self.seed) {
+            (true, Some(seed)) => format!("by seed {seed}"),
+            (true, None) => "by its day".to_owned(),
+            (false, _) => "NOT CAUGHT".to_owned(),
         };
-        write!(out, "{invariant:<4} {:<56} {found:<16} {}", self.name, self.what)
+        write!(out, "{promise:<4} {:<56} {found:<16} {}", self.name, self.what)
     }
 }
 
@@ -63,7 +64,7 @@ pub fn run_all(seeds_max: u64, named: &str) -> Vec<SearchResult> {
     let seeds: BTreeSet<u64> = results
         .iter()
         .filter(|result| result.caught)
-        .map(|result| result.seed)
+        .filter_map(|result| result.seed)
         .collect();
     let seeds: Vec<u64> = seeds.into_iter().collect();
     let passes = parallel_map(
@@ -71,17 +72,31 @@ pub fn run_all(seeds_max: u64, named: &str) -> Vec<SearchResult> {
         || Rc::new(Store::open(&[], &[])),
         |store, at| violations(seeds[at], store, &NO_BUG).is_empty(),
     );
-    for result in results.iter_mut().filter(|result| result.caught) {
-        if !seeds
-            .iter()
-            .zip(&passes)
-            .any(|(seed, passes)| *passes && *seed == result.seed)
-        {
+    for (seed, _) in seeds.into_iter().zip(passes).filter(|(_, passes)| !passes) {
+        for result in results.iter_mut().filter(|result| result.seed == Some(seed)) {
             result.caught = false;
-            result.what = format!("the program itself fails seed {}", result.seed);
+            result.what = format!("the program itself fails seed {seed}");
         }
     }
+    let day_bugs = Vec::from_iter(days::ALL.iter().filter(|bug| bug.name.contains(named)));
+    results.extend(parallel_map(day_bugs.len(), || (), |(), at| play_day(day_bugs[at])));
     results
+}
+
+fn play_day(bug: &DayBug) -> SearchResult {
+    let violation = |sql| first_violation(bug.day, bug.breaks, &Rc::new(Store::open(&[], sql)));
+    let (caught, what) = match violation(bug.sql) {
+        None => (false, "the promise is kept".to_owned()),
+        Some(_) if violation(&[]).is_some() => (false, "the program itself breaks the promise".to_owned()),
+        Some(what) => (true, what),
+    };
+    SearchResult {
+        name: bug.name,
+        promise: bug.breaks.to_owned(),
+        seed: None,
+        caught,
+        what: format!("{}: {what}", bug.day),
+    }
 }
 
 fn violations(seed: u64, store: &Rc<Store>, planted: &'static Planted) -> Vec<Violation> {
@@ -93,8 +108,8 @@ fn hunt(bug: &'static Planted, seeds_max: u64) -> SearchResult {
     let mut other_invariants = BTreeSet::new();
     let mut result = SearchResult {
         name: bug.name,
-        invariant: bug.breaks,
-        seed: 0,
+        promise: format!("{:?}", bug.breaks),
+        seed: None,
         caught: false,
         what: String::new(),
     };
@@ -106,7 +121,7 @@ fn hunt(bug: &'static Planted, seeds_max: u64) -> SearchResult {
             .find(|violation| violation.invariant == bug.breaks && violation.what != run::NEVER_ENDS);
         if let Some(expected_violation) = expected_violation {
             result.caught = true;
-            result.seed = seed;
+            result.seed = Some(seed);
             result.what.clone_from(&expected_violation.what);
             break;
         }
@@ -129,16 +144,17 @@ pub fn check_pieces() {
     let statements = sealpost_testkit::internals::statements();
     let mut default_store = Store::open(&[], &[]);
     let mut missing = Vec::new();
-    for bug in all() {
-        let mut altered_store = (!bug.schema.is_empty()).then(|| Store::open(bug.schema, &[]));
+    let bugs = all().into_iter().map(|bug| (bug.name, bug.schema, bug.sql));
+    for (name, schema, rewrites) in bugs.chain(days::ALL.iter().map(|bug| (bug.name, NO_BUG.schema, bug.sql))) {
+        let mut altered_store = (!schema.is_empty()).then(|| Store::open(schema, &[]));
         let store = altered_store.as_mut().unwrap_or(&mut default_store);
-        store.plant(bug.sql);
+        store.plant(rewrites);
         for (file, sql) in &statements {
             if let Err(error) = store.try_rewrites(sql) {
-                panic!("{:?} breaks {file}: {error}", bug.name);
+                panic!("{name:?} breaks {file}: {error}");
             }
         }
-        missing.extend(store.missing_piece().map(|piece| (bug.name, piece)));
+        missing.extend(store.missing_piece().map(|piece| (name, piece)));
     }
     assert!(missing.is_empty(), "no statement has these pieces: {missing:#?}");
 }

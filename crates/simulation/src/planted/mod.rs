@@ -11,6 +11,7 @@ mod batches;
 mod bystander;
 mod claims;
 mod copies;
+mod days;
 mod deduplication;
 mod deploys;
 mod designs;
@@ -30,6 +31,7 @@ mod rate_limit;
 mod records;
 mod times;
 mod urgent;
+mod waking;
 
 use sealpost::config::Config;
 use sealpost::mail::time::Millis;
@@ -149,7 +151,7 @@ fn close_attempts_index(transaction: &Transaction) -> Option<usize> {
 /// No bug: the Worker runs unchanged.
 pub static NO_BUG: Planted = BASE;
 
-/// Every bug.
+/// Every bug that a seed shows. `days.rs` has the others.
 pub fn all() -> Vec<&'static Planted> {
     let mut all: Vec<&'static Planted> = Vec::new();
     all.extend(designs::ALL);
@@ -176,6 +178,7 @@ pub fn all() -> Vec<&'static Planted> {
     all.extend(&limits::PER_DAY);
     all.extend(&limits::PAUSE_ON_BOUNCES);
     all.extend(&bystander::ALL);
+    all.extend(&waking::ALL);
     all
 }
 

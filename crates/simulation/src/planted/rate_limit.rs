@@ -15,7 +15,7 @@ use crate::store::Rewrite;
 const SLOTS_TO_RESERVE: &str = "ON a.id = t.value ->> 'attempt' GROUP BY";
 
 /// Selects the mails to wake. `:lifted_scope` is the scope that an operator lifted, or NULL after a probe.
-const MAILS_TO_WAKE: &str = "AND coalesce(:lifted_scope, '*') IN ('*', family)";
+const MAILS_TO_WAKE: &str = "FROM lines WHERE :lifted_scope IS NOT NULL";
 
 pub const ALL: [&Planted; 14] = [
     &PROVIDER_SLOTS_NOT_RESERVED,
@@ -103,9 +103,9 @@ static PRIORITY_IGNORED: Planted = Planted {
     name: "the priority is not looked at",
     breaks: Invariant::PrioritiesRespected,
     sql: &[
-        ("(ORDER BY is_over_urgent_share, priority, seq)", "(ORDER BY seq)"),
+        ("(ORDER BY bulk, is_over_urgent_share, priority, seq)", "(ORDER BY seq)"),
         (
-            "OR o.claim_token = :token ORDER BY o.priority, o.seq",
+            "OR o.claim_token = :token ORDER BY bulk, priority, o.seq",
             "OR o.claim_token = :token ORDER BY o.seq",
         ),
     ],
@@ -149,15 +149,18 @@ static NO_PROBE: Planted = Planted {
 static LIFT_WAKES_NOTHING: Planted = Planted {
     name: "a lift wakes nothing",
     breaks: Invariant::PausesRespected,
-    sql: &[(MAILS_TO_WAKE, "AND :lifted_scope IS NULL")],
+    sql: &[(MAILS_TO_WAKE, "FROM lines WHERE false")],
     ..BASE
 };
 
-/// When a probe succeeds or is released without a call, the mails that waited for it are not woken.
+/// When a probe succeeds, the mails that waited for it are not woken.
 static PROBE_WAKES_NOTHING: Planted = Planted {
     name: "the end of a pause wakes nothing",
-    breaks: Invariant::PausesRespected,
-    sql: &[(MAILS_TO_WAKE, "AND :lifted_scope IN ('*', family)")],
+    breaks: Invariant::NoMailOverdue,
+    sql: &[(
+        MAILS_TO_WAKE,
+        "FROM (SELECT * FROM lines WHERE :lifted_scope IS NOT NULL) WHERE true",
+    )],
     ..BASE
 };
 
@@ -191,13 +194,13 @@ static CRASHED_PROBE_KEEPS_PAUSE: Planted = Planted {
     ..BASE
 };
 
-/// Lifting a pause makes its mails due, but they are queued only when the pause would have ended.
+/// Lifting a pause makes its mails due, but they are queued only a minute later.
 static LIFT_LEFT_TO_THE_RELAY: Planted = Planted {
     name: "a lift leaves its mails to a later tick",
     breaks: Invariant::PromptAfterPause,
     sql: &[(
-        "relay_at = min(relay_at, :now), updated_at = :now WHERE seq IN (SELECT o.seq FROM resumed_families",
-        "updated_at = :now WHERE seq IN (SELECT o.seq FROM resumed_families",
+        "next_attempt_at = :now, relay_at = :relay_at,",
+        "next_attempt_at = :now, relay_at = :relay_at + iif(:lifted_scope IS NULL, 0, 60000),",
     )],
     ..BASE
 };

@@ -51,7 +51,7 @@ pub static ALL: [Planted; 7] = [
     in_sql(
         "urgent: a flood takes every call of a claim",
         UrgentPromptAndFair,
-        &[("ORDER BY is_over_urgent_share, ", "ORDER BY ")],
+        &[("ORDER BY bulk, is_over_urgent_share, ", "ORDER BY bulk, ")],
     ),
     // Urgent calls inherit the delay of the ordinary lane.
     in_sql(

@@ -1,0 +1,58 @@
+//! Planted bugs that lose no mail, but make it late or costly. An ordinary day beside the rival shows each of them.
+
+use crate::store::Rewrites;
+
+pub struct DayBug {
+    pub name: &'static str,
+    /// The name of the day that shows it.
+    pub day: &'static str,
+    /// The id of the promise that it must break.
+    pub breaks: &'static str,
+    pub sql: Rewrites,
+}
+
+pub static ALL: [DayBug; 7] = [
+    // Every held mail looks as if its pause had ended, and is woken again and again.
+    DayBug {
+        name: "day: a held mail forgets what holds it",
+        day: "outage-resend-3m",
+        breaks: "R7",
+        sql: &[("held_by = change.held_by", "held_by = NULL")],
+    },
+    DayBug {
+        name: "day: a claim leaves out the woken mails",
+        day: "outage-resend-30m-no-codes",
+        breaks: "R8",
+        sql: &[("relay_at > :now AND :takes_others", "relay_at > :now AND false")],
+    },
+    DayBug {
+        name: "day: no message is queued for woken mails",
+        day: "outage-resend-30m-no-codes",
+        breaks: "R8",
+        sql: &[("AND relay_at > :now LIMIT 1", "AND relay_at > :now LIMIT 0")],
+    },
+    DayBug {
+        name: "day: a claim does not put bulk mail last",
+        day: "mailing-microsoft-unbatched",
+        breaks: "R6",
+        sql: &[("ORDER BY bulk, is_over_urgent_share", "ORDER BY is_over_urgent_share")],
+    },
+    DayBug {
+        name: "day: mail waits in the queue behind a mailing",
+        day: "mailing-microsoft-unbatched",
+        breaks: "R6",
+        sql: &[("WHERE :takes_others", "WHERE false")],
+    },
+    DayBug {
+        name: "day: no call gives way to a throttled code",
+        day: "limit-resend-shared-key",
+        breaks: "R1",
+        sql: &[("VALUES (:bucket, :until)", "VALUES (:bucket, 0 * :until)")],
+    },
+    DayBug {
+        name: "day: no connection gives way to a throttled code",
+        day: "limit-microsoft-3-connections",
+        breaks: "R1",
+        sql: &[("AND provider = 'smtp' AND family IN", "AND false AND family IN")],
+    },
+];
