@@ -45,7 +45,7 @@ const SMTP_AND_SES_OUTAGES: [&[FaultKind]; 3] = [
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Routes {
     pub fallback_provider: &'static str,
-    /// Whether some mails are also sent through the fallback when it is unknown if the primary accepted them.
+    /// Whether some mails are sent once more when it is unknown if a provider accepted them.
     at_least_once: bool,
 }
 
@@ -106,7 +106,14 @@ impl Fallback {
             _ => OTHER_RUNS_PERMILLE,
         };
         if !choices.chance(STREAM, permille) {
-            return Self::default();
+            return Self {
+                routes: Routes {
+                    at_least_once: choices.chance(STREAM, 150),
+                    ..Routes::default()
+                },
+                validates_first: choices.chance(STREAM, 400),
+                ..Self::default()
+            };
         }
         let others = Vec::from_iter(PROVIDERS.into_iter().filter(|other| *other != primary));
         let fallback_provider = choices.one(RandomStream::Routes, &others);

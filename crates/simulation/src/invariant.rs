@@ -39,7 +39,7 @@ pub enum Invariant {
     RateLimitsRespected,
     /// Urgent mails go first, and no more bulk mails are queued than the rate limit lets through.
     PrioritiesRespected,
-    /// No call is made during a pause. A single probe goes first, and the end of the pause wakes the waiting mails.
+    /// No call is made during a pause. A single probe goes first, and lifting the pause wakes the waiting mails.
     PausesRespected,
     /// Once a pause is lifted, its mails go out within seconds of the last fault, without a tick of the relay.
     PromptAfterPause,

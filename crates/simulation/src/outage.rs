@@ -10,7 +10,7 @@
 //! - A mail fails only by a refusal that is about that mail.
 //! - A mail that was certainly not accepted goes out soon while some provider works. With `at_least_once`, so does a
 //!   mail in doubt (one that may have been accepted).
-//! - While the fallback works, at most one mail in half an hour ends up in doubt.
+//! - While the fallback works, an outage leaves one mail in doubt, or a few if only mails can show it.
 //! - When the primary provider works again, new mails return to it.
 
 use std::rc::Rc;
@@ -40,17 +40,13 @@ const APART_TICKS: i64 = 3;
 /// It is the sum of 2 s for a wait of 1 s that the queue rounds up, 2 s of clock skew, and 2 s for the strictest rate
 /// limit and the round trips.
 const FAILOVER_MS: i64 = 6_000;
-/// Extra time in ms if the provider throttles: a mail switches provider after three waits of up to 5 s, plus clock
-/// skew.
+/// How much longer a mail may stay with a provider that throttles it, in ms.
 const RATE_LIMITS_MS: i64 = 20_000;
-/// From the end of an outage until its mails have left, in ticks: the longest wait of 15 minutes, and two ticks.
-const RECOVERED_TICKS: i64 = 17;
-/// The same bound for greylisted mails, whose back-off grows to an hour.
-const GREYLISTED_TICKS: i64 = 62;
-/// After an ambiguous response, no mail is used to probe the paused provider for this many ticks.
-const NO_PROBE_TICKS: i64 = 30;
-/// That wait grows with the age of the pause, up to this many ticks.
-const NO_PROBE_TICKS_MAX: i64 = 240;
+/// From the end of a plain outage until its mails have left, in ticks: one to notice it, and one for the backlog.
+const RECOVERED_TICKS: i64 = 2;
+/// The most mails that end in doubt beside a working fallback, if only mails can show the fault.
+const RISKED_MAILS_MAX: usize = 3;
+const HOUR_MS: i64 = 60 * TICK_MS;
 // Fault kinds are named after what an HTTP API does. The models of SMTP and SES give some of them another meaning.
 /// With SMTP or SES: the account is in a sandbox, and refuses every recipient.
 const SANDBOX: Kind = Kind::Conflict;
@@ -159,13 +155,17 @@ impl Scene<'_> {
             self.fail_every_call(fallback, SANDBOX);
         }
         let began = sim.now();
-        // The outage lasts 3, 12 or 39 minutes. The longest exceeds `NO_PROBE_TICKS`.
+        // The outage lasts 3, 12 or 39 minutes.
         for _ in 0..sim.choices.one(STREAM, &[1, 4, 13]) {
-            self.send_during_outage(began);
+            self.send_during_outage();
         }
         sim.note(|| format!("the outage of {primary} ends"));
         sim.plan.fallback.scenario_faults.borrow_mut().remove(primary);
-        self.check_recovery();
+        self.check_recovery((sim.now() - began) / TICK_MS);
+        if self.is_plain_outage() && self.has_working_fallback {
+            self.ticks(1, || false);
+            self.check_next_mail_uses_primary();
+        }
     }
 
     fn fail_every_call(&self, provider: &'static str, fault: Kind) {
@@ -189,6 +189,21 @@ impl Scene<'_> {
 
     fn is_in_doubt(&self, fact: &str) -> bool {
         self.sim.oracle.calls_for(fact).iter().any(Call::is_unclear)
+    }
+
+    /// Whether the provider is simply down, which a request without a mail shows too.
+    fn is_plain_outage(&self) -> bool {
+        self.fault == Kind::RefuseConnection
+            || (self.fault == Kind::ServiceUnavailable && !self.sim.plan.fallback.validates_first)
+    }
+
+    fn is_at_least_once(&self) -> bool {
+        self.sim
+            .plan
+            .fallback
+            .routes
+            .at_least_once_families()
+            .contains(&self.family)
     }
 
     fn is_paused(&self) -> bool {
@@ -216,14 +231,14 @@ impl Scene<'_> {
     }
 
     /// Sends one mail, checks what becomes of it, and waits until the next is due.
-    fn send_during_outage(&mut self, outage_began_at: i64) {
+    fn send_during_outage(&mut self) {
         let (sim, was_paused) = (self.sim, self.is_paused());
         let (fact, submitted_at) = (self.new_mail(), sim.now());
         self.wait_for_failover(&fact);
         self.check_late_reply_awaited(&fact);
         if self.has_working_fallback {
             self.check_sent_by_fallback(&fact);
-            self.check_few_in_doubt(&fact, submitted_at - outage_began_at, was_paused);
+            self.check_few_in_doubt(&fact, was_paused);
         }
         run::run_until(sim, submitted_at + TICK_MS);
         self.ticks(APART_TICKS - 1, || false);
@@ -239,20 +254,19 @@ impl Scene<'_> {
     }
 
     fn check_sent_by_fallback(&self, fact: &str) {
-        let resent_in_doubt = self.sim.plan.fallback.routes.at_least_once_families();
-        if !self.is_in_doubt(fact) || resent_in_doubt.contains(&self.family) {
+        if !self.is_in_doubt(fact) || self.is_at_least_once() {
             self.sim
                 .oracle
                 .check_sent(fact, SentWhileProviderWorks, "although the fallback works");
         }
     }
 
-    /// One mail may end up in doubt at the start of the outage, and one more every half hour.
-    fn check_few_in_doubt(&self, fact: &str, outage_age_ms: i64, was_paused: bool) {
+    /// One mail may end up in doubt at the start of the outage. More are risked only if nothing else shows its end.
+    fn check_few_in_doubt(&self, fact: &str, was_paused: bool) {
         self.sim.oracle.report().checked(NoNeedlessSwitch);
-        let allowed = 1 + outage_age_ms / (NO_PROBE_TICKS * TICK_MS);
+        let allowed = if self.is_plain_outage() { 1 } else { RISKED_MAILS_MAX };
         let in_doubt = self.facts.iter().filter(|fact| self.is_in_doubt(fact));
-        if self.is_in_doubt(fact) && in_doubt.count() as i64 > allowed {
+        if self.is_in_doubt(fact) && in_doubt.count() > allowed {
             let how = if was_paused {
                 "as a probe"
             } else {
@@ -286,30 +300,23 @@ impl Scene<'_> {
         }
     }
 
-    /// Checks that the waiting mails go out once the outage is over.
-    fn check_recovery(&self) {
+    /// Checks that the waiting mails go out once the outage is over. Where each test has a price, such as a mail in
+    /// doubt or a locked account, that may take as long again as the outage did.
+    fn check_recovery(&self, outage_ticks: i64) {
         let oracle = &self.sim.oracle;
-        let has_gone = |fact: &String| {
-            oracle
-                .calls_for(fact)
-                .iter()
-                .any(|call| call.accepted || call.is_unclear())
-        };
         // Greylisting concerns the recipient, so it uses up the mail's attempts.
         let is_greylisting = (self.primary, self.fault) == ("smtp", GREYLISTING);
-        let ticks = if is_greylisting {
-            GREYLISTED_TICKS
-        } else {
-            RECOVERED_TICKS
+        let is_owed = |fact: &&String| {
+            let calls = oracle.calls_for(fact);
+            let has_copy_left =
+                calls.iter().filter(|call| call.is_unclear()).count() <= usize::from(self.is_at_least_once());
+            let is_given_up = is_greylisting && oracle.row_of(fact).is_some_and(|row| row.status == "dead_letter");
+            has_copy_left && !is_given_up
         };
-        self.ticks(ticks, || self.facts.iter().all(has_gone));
-        let is_given_up =
-            |fact: &str| is_greylisting && oracle.row_of(fact).is_some_and(|row| row.status == "dead_letter");
-        for fact in self
-            .facts
-            .iter()
-            .filter(|fact| !self.is_in_doubt(fact) && !is_given_up(fact))
-        {
+        let has_gone = |fact: &String| oracle.calls_for(fact).iter().any(|call| call.accepted);
+        let ticks = RECOVERED_TICKS + if self.is_plain_outage() { 0 } else { outage_ticks };
+        self.ticks(ticks, || self.facts.iter().filter(is_owed).all(has_gone));
+        for fact in self.facts.iter().filter(is_owed) {
             oracle.check_sent(fact, SentWhileProviderWorks, "long after the outage");
         }
     }
@@ -325,20 +332,13 @@ impl Scene<'_> {
         let sim = self.sim;
         self.wait_out_pauses();
         self.ticks(APART_TICKS, || sim.store.pauses().is_empty());
-        // If a pause remains, wait until it allows a mail as its probe.
-        if let Some(at) = sim
-            .store
-            .pauses()
-            .values()
-            .filter_map(|pause| pause.mail_probes_at)
-            .max()
-        {
-            wait(sim, (at - sim.now()).clamp(0, NO_PROBE_TICKS_MAX * TICK_MS) + TICK_MS);
+        // If only a mail can show the recovery, one is risked within an hour, or as long again as the fault has lasted.
+        let pauses = sim.store.pauses();
+        if let Some(began) = pauses.values().map(|pause| pause.created_at).min() {
+            wait(sim, (sim.now() - began).max(HOUR_MS));
             run::run_one_tick(sim);
         }
-        let fact = self.new_mail();
-        wait(sim, FAILOVER_MS);
-        sim.oracle.check_sent(&fact, ReturnsToPrimary, "although all works");
+        self.check_next_mail_uses_primary();
         for scope in sim
             .store
             .pauses()
@@ -348,6 +348,12 @@ impl Scene<'_> {
             sim.oracle
                 .report_violation(ReturnsToPrimary, format!("all works, and {scope} is still paused"));
         }
+    }
+
+    fn check_next_mail_uses_primary(&mut self) {
+        let (sim, fact) = (self.sim, self.new_mail());
+        wait(sim, FAILOVER_MS);
+        sim.oracle.check_sent(&fact, ReturnsToPrimary, "although all works");
         if sim
             .oracle
             .calls_for(&fact)

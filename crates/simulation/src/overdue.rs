@@ -8,7 +8,8 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use sealpost::mail::family::Mode;
-use sealpost::mail::providers::pause_scope;
+use sealpost::mail::providers::{PAUSE_PREFIX, pause_scope};
+use sealpost::mail::wait::NEVER;
 
 use super::invariant::Invariant;
 use super::oracle::DAY_MS;
@@ -39,8 +40,8 @@ impl Excuses {
 pub fn check_none(sim: &Rc<Sim>) {
     for row in sim.oracle.rows().values() {
         sim.oracle.report().checked(Invariant::NoMailOverdue);
-        // Held and paused mails are expected to wait.
-        if ["held", "paused"].contains(&row.cause.as_str()) {
+        // The mails of a family on hold are expected to wait.
+        if row.cause == "held" {
             continue;
         }
         if has_reason_to_wait(sim, row) {
@@ -67,7 +68,27 @@ pub fn excuse_waiting_mails(sim: &Rc<Sim>) {
 }
 
 fn has_reason_to_wait(sim: &Rc<Sim>, row: &OutboxRow) -> bool {
-    waits_for_a_pause(sim, row) || waits_for_its_family(sim, row) || rate_limited::waits_for_others(sim, row)
+    // A pause that nobody has tested since the last tick is no excuse.
+    sleeps_until(sim, row).is_some_and(|end| end + 2 * TICK_MS > sim.now())
+        || waits_for_a_pause(sim, row)
+        || waits_for_its_family(sim, row)
+        || rate_limited::waits_for_others(sim, row)
+}
+
+/// For a mail that a pause holds: when the last of the pauses that may apply to it runs out, or 0 if there is none.
+fn sleeps_until(sim: &Sim, row: &OutboxRow) -> Option<i64> {
+    row.is_held_by_a_pause()
+        .then(|| pause_ends(sim, row).into_iter().max().unwrap_or(0))
+}
+
+fn pause_ends(sim: &Sim, row: &OutboxRow) -> Vec<i64> {
+    let may_apply = |scope: &str| scope == "*" || scope == row.family || scope.starts_with(PAUSE_PREFIX);
+    let pauses = sim.store.pauses();
+    pauses
+        .iter()
+        .filter(|(scope, _)| may_apply(scope))
+        .map(|(_, pause)| pause.until)
+        .collect()
 }
 
 fn is_waiting_bulk(row: &OutboxRow) -> bool {
@@ -93,10 +114,16 @@ fn waits_for_its_family(sim: &Rc<Sim>, row: &OutboxRow) -> bool {
 /// The earliest time at which an unfinished mail can make progress. A mail over `per_day` waits for the next day.
 pub fn waits_until(sim: &Rc<Sim>, row: &OutboxRow) -> Option<i64> {
     let relay_at = row.relay_at?;
-    Some(if waits_for_a_pause(sim, row) {
-        relay_at.max(paused_until(sim, row))
+    Some(if row.is_held_by_a_pause() {
+        let first_end = pause_ends(sim, row).into_iter().min().unwrap_or(0);
+        relay_at.min(first_end.max(paused_until(sim, row)))
     } else if row.is_over_limit() {
         relay_at.min((sim.now() / DAY_MS + 1) * DAY_MS + TICK_MS)
+    } else if relay_at == NEVER.get() {
+        // It waits for other settings, which any tick may find.
+        sim.now()
+    } else if waits_for_a_pause(sim, row) {
+        relay_at.max(paused_until(sim, row))
     } else {
         relay_at
     })

@@ -29,14 +29,8 @@ const FACTS: std::ops::Range<u32> = 900..904;
 /// How long the key is wrong, in ms. The two values cover mails with and without a message left in the queue.
 const WRONG_KEY_MS: [i64; 2] = [90_000, 15_000];
 
-/// The time allowed from the end of the last fault until the last mail is sent, in ms:
-///
-/// - 10 s until the next probe. A pause doubles after each failed probe, and up to two probes fail. The second wait is
-///   10 s for a provider without idempotency keys, and 4 s for the others.
-/// - Twice 3 s: a mail checks every 2 s whether the running probe is over, and the queue rounds to whole seconds. It
-///   may wait behind the probe that fails, and behind the one that succeeds.
-/// - 2 s of clock skew.
-/// - 2 s for the strictest rate limit and the round trips.
+/// The time allowed from the end of the last fault until the last mail is sent, in ms. An operator who has lifted a
+/// pause watches for about this long.
 const SOON_MS: i64 = 20_000;
 /// The longest time until a crashed consumer's batch is redelivered, in ms. The batch's other mails must wait for that.
 const REDELIVERY_MS: i64 = 70_000;

@@ -10,7 +10,7 @@ use std::rc::Rc;
 use super::app::{App, To};
 use super::refusals::{JUNK_DOMAIN, Refusals};
 use super::{BULK_FAMILY, Bystander, CODES_PER_PERSON, PER_DAY, SIGN_IN_FAMILY, STREAM, Trouble};
-use crate::invariant::Invariant::QuotaLosesNothing;
+use crate::invariant::Invariant::{PrioritiesRespected, QuotaLosesNothing};
 use crate::oracle::{Call, DAY_MS};
 use crate::plan::{Fact, MARKER, PLAIN_FAMILY, WorkerVersion};
 use crate::run::run_until_finished;
@@ -26,9 +26,10 @@ const AFTER_MS: [i64; 5] = [300, 5_000, 58_000, 61_000, 200_000];
 const MAILING_SIZE: usize = 12;
 /// The most calls a minute that mailings may make once the provider has reported its quota exhausted.
 const PROBES_PER_TICK: i64 = 1;
-/// The minutes (cron ticks) allowed for sending all mails once the quota is back: the longest wait of five minutes, a
-/// pause, and two ticks.
-const RECOVERED_TICKS: i64 = 8;
+/// The minutes allowed for sending all mails once the quota is back.
+const RECOVERED_TICKS: i64 = 4;
+/// How much longer than a code an ordinary mail may take beside a mailing, in ms.
+const BESIDE_MAILING_MS: i64 = 20_000;
 
 /// Runs the scenario that `run` names, and then the final checks.
 pub fn play(sim: &Rc<Sim>, run: &Bystander) {
@@ -135,7 +136,7 @@ fn repeated_codes(app: &mut App, refusals: &Refusals) {
 }
 
 /// Submits more than twice the app's daily limit (`per_day`), minutes before midnight. A code must still go out that
-/// day, and another after midnight.
+/// day, and another after midnight. Bulk mail must also leave room for an ordinary mail.
 fn mailing(app: &mut App) {
     let (sim, mails) = (app.sim, 2 * PER_DAY as usize + 2);
     // Bulk mail only, ordinary mail only, or both in either order.
@@ -153,7 +154,13 @@ fn mailing(app: &mut App) {
     let draw_delay = || sim.choices.one(STREAM, &[5_000, 0, 60, 120, TICK_MS + 60, 2 * TICK_MS]);
     let until_next_tick = TICK_MS - sim.now() % TICK_MS;
     app.advance(until_next_tick + draw_delay());
+    let ordinary = (families == [BULK_FAMILY]).then(|| app.submit(1, PLAIN_FAMILY, GOOD).remove(0));
     app.expect_prompt_code(GOOD, "behind a mailing");
+    if let Some(mail) = ordinary.filter(|_| app.is_calm) {
+        app.advance(BESIDE_MAILING_MS);
+        sim.oracle
+            .check_sent(&mail.name, PrioritiesRespected, "behind a mailing");
+    }
     // Wait until it is past midnight for both Worker instances. The first one's clock is exact, and the second one's
     // may be off in either direction.
     let until_midnight = DAY_MS - sim.now() % DAY_MS;

@@ -38,7 +38,7 @@ impl Oracle {
         if let Some(row) = &row {
             state.check_limits_on_acceptance(call, row, to);
         }
-        // With `at_least_once`, a mail whose first call has an unknown outcome may also go out through the fallback.
+        // With `at_least_once`, a mail whose first call has an unknown outcome may go out once more.
         let may_go_twice = row_id.is_some_and(|id| state.responses.abandoned_keys.contains_key(&id));
         let obligation = row.as_ref().map_or_else(|| fact.clone(), |row| state.obligation(row));
         state.check_no_duplicate(&obligation, message_id, if may_go_twice { 2 } else { 1 });

@@ -1,7 +1,8 @@
 //! The part of the simulation's oracle (its checker of invariants) that checks how bulk mails are *admitted*: put into
 //! the queue. Invariant `PrioritiesRespected` keeps a large mailing from delaying more urgent mail:
 //!
-//! - Bulk mails are admitted only by the relay, the job that runs every minute, or singly by an operator.
+//! - Bulk mails are admitted only by the relay, the job that runs every minute, or singly by an operator. One that a
+//!   pause has held since may be queued again by whoever wakes it.
 //! - The relay admits no more than the rate limits of the provider and the family (kind of mail) can send within its
 //!   next two runs. If that is 120 mails, and the *backlog* (admitted and unfinished) is 50, it may admit 70.
 //!
@@ -21,6 +22,8 @@ use crate::store::OutboxRow;
 pub(super) struct Tracker {
     /// The ids in the known backlog of each run of the relay, since the run began or last admitted mails.
     known_backlog: BTreeMap<u64, BTreeSet<String>>,
+    /// The ids of the mails that a pause has held.
+    pub(super) once_held: BTreeSet<String>,
 }
 
 impl Tracker {
@@ -47,7 +50,8 @@ impl Oracle {
         let Some(row) = row.filter(|row| row.bulk) else { return };
         state.report.checked(Invariant::PrioritiesRespected);
         // A single mail that an operator sends again is queued at once.
-        if ![Role::Relay, Role::OperatorOrRecipient].contains(&who.role) {
+        if ![Role::Relay, Role::OperatorOrRecipient].contains(&who.role) && !state.admission.once_held.contains(&row.id)
+        {
             let what = format!("{:?} hands {} over, a bulk mail", who.role, row.id);
             state.add_violation(Invariant::PrioritiesRespected, what);
         }

@@ -5,65 +5,42 @@
 //! sends no mail, and sometimes a real mail. The invariants are:
 //!
 //! - A refusal by the fallback does not fail the mail.
-//! - The fallback gets a mail only if the primary is paused, has already been tried, or has throttled three calls of
-//!   Workers that held the mail. While one provider works, a mail probes the other only if health checks cannot be
-//!   relied on.
+//! - The fallback gets a mail only if the primary is paused, has already been tried, or has throttled a Worker that
+//!   held the mail. While one provider works, only an untried mail may probe the other. `outage.rs` checks how many
+//!   mails those probes cost.
 //!
 //! A mail is *in doubt* if a provider may have accepted it, as after a timeout. It must then stay with that provider.
 //!
 //! A Worker reads the pauses when it *claims* a mail, that is, locks it with a token. They may change before its call,
 //! so a call is a violation only if it is wrong under every state of the pauses since the claim.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use sealpost::mail::providers::pause_scope;
 
 use super::{Call, Invocation, Oracle, State};
 use crate::deploys::has_two_reply_addresses;
 use crate::invariant::Invariant::{FallbackFailsNoMail, NoNeedlessSwitch};
-use crate::store::{OutboxRow, PauseRow};
-
-/// The shortest time for which health checks alone are trusted to probe a paused provider.
-const TRUSTED_MS: i64 = 45 * 60_000;
-/// After this many rate limits, a mail may avoid a provider that it has never been sent to.
-const RATE_LIMITS_BEFORE_SWITCH: u32 = 3;
+use crate::store::OutboxRow;
 
 #[derive(Default)]
 pub(super) struct Tracker {
-    /// The invocations that have a fallback.
-    pub(super) workers: BTreeSet<u64>,
-    /// The rows that abandoned a request in doubt to try the other provider, which the option `at_least_once` allows.
+    /// The rows that abandoned a request in doubt for a new one, which the option `at_least_once` allows.
     pub(super) second_copies: BTreeSet<String>,
     /// The rows that went to the fallback, by the token of their claim and their id.
     sent_to_fallback: BTreeSet<(String, String)>,
-    /// By provider and row id: how many rate limits a Worker got while it held the row's claim.
-    rate_limits: BTreeMap<(String, String), u32>,
-}
-
-/// Returns the time from which a real mail may probe this pause.
-///
-/// Health checks may keep failing although mails would succeed, so they are trusted only for a while, which grows with
-/// the outage. If a mail last failed two hours into the pause, the next may probe two hours after that. A pause for a
-/// fault that health checks may miss has its own time, `mail_probes_at`.
-fn mail_probe_allowed_at(pause: &PauseRow) -> i64 {
-    let trusted_ms = (pause.mail_failed_at - pause.created_at).clamp(TRUSTED_MS, 8 * TRUSTED_MS);
-    pause.mail_probes_at.unwrap_or(pause.mail_failed_at + trusted_ms)
+    /// The providers that have throttled a Worker, each with the id of a row that it had claimed.
+    throttled: BTreeSet<(String, String)>,
 }
 
 impl Oracle {
-    /// Records that an invocation runs with `FALLBACK_PROVIDER`.
-    pub fn record_fallback(&self, who: Invocation) {
-        self.inner.borrow_mut().fallback.workers.insert(who.invocation);
-    }
-
     /// Records that `provider` has throttled a call of this invocation, which holds back all rows that it has claimed.
     pub fn record_throttling(&self, who: Invocation, provider: &str) {
         let state = &mut *self.inner.borrow_mut();
         for row in state.rows.values() {
             let claim = row.claim_token.as_ref().and_then(|token| state.claims.get(token));
             if claim.is_some_and(|claim| claim.invocation == who.invocation) {
-                let key = (provider.to_owned(), row.id.clone());
-                *state.fallback.rate_limits.entry(key).or_default() += 1;
+                state.fallback.throttled.insert((provider.to_owned(), row.id.clone()));
             }
         }
     }
@@ -76,15 +53,7 @@ impl Oracle {
     /// - The fallback is called although the primary could be used, which is a violation.
     /// - The primary is called while the fallback could be used. If the primary is paused, the call must be a permitted
     ///   probe.
-    pub fn check_provider_choice(
-        &self,
-        who: Invocation,
-        now: i64,
-        key: &str,
-        body: &str,
-        provider: &'static str,
-        [primary, fallback]: [&str; 2],
-    ) {
+    pub fn check_provider_choice(&self, key: &str, body: &str, provider: &'static str, [primary, fallback]: [&str; 2]) {
         let state = &mut *self.inner.borrow_mut();
         let rows = state.rows_for_key(key);
         // `calls.rs` reports a call without a claim.
@@ -115,7 +84,7 @@ impl Oracle {
             let what = format!("{} goes to {provider} although its own provider works", rows[0].id);
             state.add_violation(NoNeedlessSwitch, what);
         }
-        state.check_no_needless_probe(provider, &rows, &token, who.clock_at(now));
+        state.check_no_needless_probe(provider, &rows, &token);
     }
 }
 
@@ -137,10 +106,9 @@ impl State {
             .iter()
             .any(Option::is_some);
         let was_tried = self.calls_with(rows).any(|call| call.provider == provider);
-        let was_throttled = rows.iter().any(|row| {
-            let rate_limits = self.fallback.rate_limits.get(&(provider.to_owned(), row.id.clone()));
-            rate_limits.is_some_and(|count| *count >= RATE_LIMITS_BEFORE_SWITCH)
-        });
+        let was_throttled = rows
+            .iter()
+            .any(|row| self.fallback.throttled.contains(&(provider.to_owned(), row.id.clone())));
         // After a crash, a mail can be in doubt and change its provider although the first one was never called.
         let was_abandoned = rows.iter().any(|row| self.fallback.second_copies.contains(&row.id));
         // Cloudflare cannot send a mail with two Reply-To addresses.
@@ -149,22 +117,17 @@ impl State {
     }
 
     /// Checks a call that could have used the other provider. If `provider` was paused throughout, the call is a probe.
-    /// Its mails must then be untried, and the pause must allow a real mail to probe.
-    fn check_no_needless_probe(&mut self, provider: &str, rows: &[OutboxRow], token: &str, worker_now: i64) {
+    /// Its mails must then be untried.
+    fn check_no_needless_probe(&mut self, provider: &str, rows: &[OutboxRow], token: &str) {
         let snapshots = self.pause_since_claim(token, &pause_scope(provider));
         let was_always_paused = snapshots.iter().all(Option::is_some);
         if !was_always_paused {
             return;
         }
-        // `strikes` is 0 if the pause was lifted and no call has failed since.
-        let allows_mail_probe = snapshots
-            .iter()
-            .flatten()
-            .any(|pause| pause.strikes == 0 || mail_probe_allowed_at(pause) <= worker_now);
         let was_tried = self.calls_with(rows).next().is_some();
         self.report
             .count_situation("fallback: a mail probed in a check's place");
-        if was_tried || !allows_mail_probe {
+        if was_tried {
             self.add_violation(
                 NoNeedlessSwitch,
                 format!(

@@ -117,7 +117,7 @@ impl std::fmt::Debug for Role {
 impl Role {
     /// Whether this kind of invocation may claim mails and call the provider.
     pub const fn sends(self) -> bool {
-        matches!(self, Self::Consumer | Self::Intake)
+        matches!(self, Self::Consumer | Self::Intake | Self::Relay)
     }
 
     /// Whether this kind of invocation delivers events to apps.
@@ -377,7 +377,14 @@ impl Oracle {
     pub fn due_since(&self, row: &OutboxRow) -> Option<i64> {
         let state = self.inner.borrow();
         let changed = state.changed_at.get(&row.id).copied().unwrap_or_default();
-        row.relay_at.map(|at| at.max(changed))
+        // A mail that a pause holds has no time of its own, and needs an excuse for as long as it waits.
+        row.relay_at.map(|at| {
+            if row.is_held_by_a_pause() {
+                changed
+            } else {
+                at.max(changed)
+            }
+        })
     }
 
     /// Whether this run of a handler has an attempt open.

@@ -1,8 +1,8 @@
 //! The part of the simulation's oracle (its checker of invariants) that checks the order of sending.
 //!
 //! Invariant `PrioritiesRespected` requires that the provider calls which a Worker prepared in one transaction are made
-//! in order of priority. This is not checked if a family (kind of mail) or domain has a rate limit, which may change
-//! the order.
+//! in order of priority, with bulk mail last. This is not checked if a family or domain has a rate limit, which may
+//! change the order.
 
 use std::collections::BTreeMap;
 
@@ -29,7 +29,8 @@ struct Sequence {
 struct OrderedCall {
     /// When the Worker requested the transaction that prepared the call.
     requested_at: i64,
-    priority: u8,
+    /// Whether the mail is bulk, and its priority.
+    rank: (bool, u8),
 }
 
 impl State {
@@ -52,13 +53,13 @@ impl State {
         let Some(priority) = find(&row.family).map(|family| if is_urgent { 0 } else { family.priority }) else {
             return;
         };
-        let id = row.id.clone();
+        let (id, rank) = (row.id.clone(), (row.bulk, priority));
         let requested_at = self.slots_requested_at(who);
         let sequence = Sequence {
             invocation: who.invocation,
             provider: (intervals.provider > 0).then_some(provider),
         };
-        let call = OrderedCall { requested_at, priority };
+        let call = OrderedCall { requested_at, rank };
         let Some(last) = self.order.last_calls.insert(sequence, call) else {
             return;
         };
@@ -67,13 +68,13 @@ impl State {
             return;
         }
         self.report.checked(Invariant::PrioritiesRespected);
-        if last.priority < priority {
+        if last.rank < rank {
             self.report.count_situation("priority: the urgent one went first");
         }
-        if last.priority > priority {
+        if last.rank > rank {
             let what = format!(
-                "{id} of priority {priority} goes out after one of priority {}",
-                last.priority
+                "{id} with (bulk, priority) = {rank:?} goes out after one with {:?}",
+                last.rank
             );
             self.add_violation(Invariant::PrioritiesRespected, what);
         }

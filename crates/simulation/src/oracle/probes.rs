@@ -10,7 +10,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use sealpost::mail::providers::pause_scope;
+use sealpost::mail::providers::{PAUSE_PREFIX, pause_scope};
 
 use super::pauses::{PauseChange, scopes_of};
 use super::{Commit, Invocation, Oracle, State};
@@ -52,11 +52,13 @@ impl Tracker {
 }
 
 impl Oracle {
-    /// Checks that an invocation holds the provider's probe when it starts a health check.
+    /// Checks that an invocation that starts a health check holds the probe of a pause that covers the provider.
     pub fn check_health_probe(&self, who: Invocation, provider: &str) {
         let mut state = self.inner.borrow_mut();
         state.report.count_situation("fallback: a health check");
-        if !state.probes.probers.contains(&(who.invocation, pause_scope(provider))) {
+        let covers_provider = |scope: &str| !scope.starts_with(PAUSE_PREFIX) || scope == pause_scope(provider);
+        let mut probers = state.probes.probers.iter();
+        if !probers.any(|(prober, scope)| *prober == who.invocation && covers_provider(scope)) {
             state.add_violation(
                 Invariant::PausesRespected,
                 format!("{provider} gets a health check that is not its probe"),

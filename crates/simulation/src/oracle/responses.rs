@@ -8,7 +8,7 @@
 //! - An SMTP mail is in doubt from the handover on, and not before. The handover is the moment when only the final dot
 //!   of the message remains to be written.
 //! - No mail goes out twice, except that a family with `at_least_once` may abandon one request in doubt (the "first
-//!   copy") and use the other provider.
+//!   copy") for a new one.
 //! - No mail counts as unsent while it may have been accepted.
 //! - No mail is sent after its consumer's claim (its lease on the mail) has expired.
 
@@ -169,10 +169,9 @@ impl State {
             .find(|attempt| !attempt.is_ruled_out && self.made_claim(who, &attempt.claim_token))
     }
 
-    /// Whether a row may abandon a request in doubt, which needs `at_least_once` and a fallback provider.
-    pub(super) fn may_abandon_request(&self, who: Invocation, row: &OutboxRow) -> bool {
+    /// Whether a row may abandon a request in doubt, which needs `at_least_once`.
+    pub(super) fn may_abandon_request(&self, row: &OutboxRow) -> bool {
         self.settings.at_least_once_families.contains(&row.family.as_str())
-            && self.fallback.workers.contains(&who.invocation)
     }
 
     /// Records that a row abandons its request in doubt, and checks that it has not done so before.

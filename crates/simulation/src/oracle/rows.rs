@@ -55,6 +55,9 @@ impl State {
                 }
                 None => self.check_new_row(row, before, store),
             }
+            if row.is_held_by_a_pause() {
+                self.admission.once_held.insert(id.clone());
+            }
             self.changed_at.insert(id.clone(), now);
         }
         self.check_links(before, after, store);
@@ -101,7 +104,7 @@ impl State {
         self.check_against_responses(who, old, row);
         self.check_status_is_true(old, row);
         if old.key != row.key {
-            self.check_key_change(who, old, row);
+            self.check_key_change(old, row);
         }
         self.check_batch_change(old, row);
         // A frozen request may change only by being discarded. A single mail then gets a new idempotency key, and a
@@ -141,12 +144,12 @@ impl State {
     ///
     /// - The request was certainly not accepted.
     /// - It is *in doubt*: it may have been accepted, as after a timeout. A mail with `at_least_once` may *abandon*
-    ///   such a request, once, to try the fallback provider.
-    fn check_key_change(&mut self, who: Invocation, old: &OutboxRow, row: &OutboxRow) {
+    ///   such a request, once.
+    fn check_key_change(&mut self, old: &OutboxRow, row: &OutboxRow) {
         self.report.count_situation("request: of one mail given up");
         let is_discarded = old.request_hash.is_some() && row.request_hash.is_none();
         let is_in_doubt = self.may_have_been_accepted(&old.key);
-        let is_allowed = is_discarded && (!is_in_doubt || self.may_abandon_request(who, old));
+        let is_allowed = is_discarded && (!is_in_doubt || self.may_abandon_request(old));
         if !is_allowed {
             self.add_violation(Invariant::SameBytesOnRetry, format!("{} has another key now", row.id));
         } else if is_in_doubt {

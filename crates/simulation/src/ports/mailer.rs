@@ -127,13 +127,6 @@ impl SimMailer {
         let scripted = sim.script.next(self.who, Io::Provider);
         let fault = self.choose_fault(scripted, request.provider, body);
         let kind = fault.as_ref().map(|(fault, _)| fault.kind);
-        // A Worker sleeps through a rate limit of up to 2 s, and pauses the provider from 10 s on. Between those, it
-        // gives up the other mails that it has claimed. Cloudflare names no wait, so the Worker assumes 5 s.
-        let holds_back_other_mails = fault.as_ref().is_some_and(|(fault, _)| {
-            let has_medium_wait = matches!(fault.retry_after, Some(RetryAfter::Seconds(3..=9)));
-            fault.kind == FaultKind::RateLimit
-                && (request.provider == "cloudflare" || (request.provider == "resend" && has_medium_wait))
-        });
         // The oracle must know if the provider rejects this one mail rather than the whole account. An unverified
         // domain counts if it is that of the mail's own sender, and the error names it so that the Worker can tell.
         let names_domain = ["resend", "cloudflare"].contains(&request.provider);
@@ -158,7 +151,7 @@ impl SimMailer {
             CallResult::Disconnected => format!("#{} is cut off", self.who.invocation),
         });
         sim.oracle.record_call_end(call, &response);
-        if holds_back_other_mails {
+        if kind == Some(FaultKind::RateLimit) {
             sim.oracle.record_throttling(self.who, request.provider);
         }
         response
@@ -173,7 +166,7 @@ impl SimMailer {
         }
         if let Some(primary_and_fallback) = self.primary_and_fallback {
             sim.oracle
-                .check_provider_choice(self.who, sim.now(), key, body, request.provider, primary_and_fallback);
+                .check_provider_choice(key, body, request.provider, primary_and_fallback);
             sim.note(|| format!("#{} chooses {}", self.who.invocation, request.provider));
         }
         let call = sim

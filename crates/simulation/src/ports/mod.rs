@@ -83,7 +83,7 @@ impl Worker {
         let deployed = sim.plan.deployed_at(sim.now());
         let limits = sim.plan.limits_at(sim.now());
         let features = Features::of(sim, instance.version, deployed);
-        record_invocation(sim, who, config, features.policy, limits);
+        record_invocation(sim, who, features.policy, limits);
         let connection = SimDatabase {
             sim: Rc::clone(sim),
             who,
@@ -164,17 +164,8 @@ impl Features {
     }
 }
 
-/// Tells the oracle which fallback provider, families and limits an invocation has.
-fn record_invocation(
-    sim: &Sim,
-    who: Invocation,
-    config: &Config,
-    policy: &'static Policy,
-    limits: Option<&DeployedLimits>,
-) {
-    if config.providers.fallback.is_some() {
-        sim.oracle.record_fallback(who);
-    }
+/// Tells the oracle which families and limits an invocation has.
+fn record_invocation(sim: &Sim, who: Invocation, policy: &'static Policy, limits: Option<&DeployedLimits>) {
     sim.oracle.record_missing_families(who, policy);
     if let Some(limits) = limits {
         sim.oracle.record_limits(who, sim.now(), limits);

@@ -93,17 +93,14 @@ impl Store {
     }
 
     fn read_pauses(&self) -> BTreeMap<String, PauseRow> {
-        let sql = "SELECT scope, until, probe_token, reason, strikes, mail_probes_at, created_at,
-                   coalesce(mail_failed_at, created_at) FROM pauses";
+        let sql = "SELECT scope, until, probe_token, reason, strikes, created_at FROM pauses";
         self.query(sql, [], |row| {
             let pause = PauseRow {
                 reason: row.get(3)?,
                 until: row.get(1)?,
                 probe: row.get(2)?,
                 strikes: row.get(4)?,
-                mail_probes_at: row.get(5)?,
-                created_at: row.get(6)?,
-                mail_failed_at: row.get(7)?,
+                created_at: row.get(5)?,
             };
             Ok((row.get(0)?, pause))
         })

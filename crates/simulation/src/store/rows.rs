@@ -51,6 +51,12 @@ pub struct OutboxRow {
     pub created_at: i64,
 }
 
+impl OutboxRow {
+    pub fn is_held_by_a_pause(&self) -> bool {
+        self.status == "retry" && ["paused", "provider_down", "provider_refuses"].contains(&self.cause.as_str())
+    }
+}
+
 /// A row of `pauses`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PauseRow {
@@ -58,13 +64,9 @@ pub struct PauseRow {
     pub until: i64,
     /// The token of the invocation that is testing whether the pause can end.
     pub probe: Option<String>,
-    /// How often in a row the pause was renewed. Each renewal makes the next one longer.
+    /// How often in a row the pause was renewed.
     pub strikes: i64,
-    /// From when a real mail may be used for that test.
-    pub mail_probes_at: Option<i64>,
     pub created_at: i64,
-    /// When a mail last failed for the pause's reason.
-    pub mail_failed_at: i64,
 }
 
 impl PauseRow {
