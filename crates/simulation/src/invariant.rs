@@ -41,7 +41,7 @@ pub enum Invariant {
     PrioritiesRespected,
     /// No call is made during a pause. A single probe goes first, and lifting the pause wakes the waiting mails.
     PausesRespected,
-    /// Once a pause is lifted, its mails go out within seconds of the last fault, without a tick of the relay.
+    /// Once a pause is lifted, its mails go out within seconds, or with a tick of the relay if a probe fails.
     PromptAfterPause,
     /// Without faults, an urgent mail is sent at once despite a backlog, and a flood of urgent mails does not starve
     /// others.

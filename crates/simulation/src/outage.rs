@@ -301,7 +301,7 @@ impl Scene<'_> {
     }
 
     /// Checks that the waiting mails go out once the outage is over. Where each test has a price, such as a mail in
-    /// doubt or a locked account, that may take as long again as the outage did.
+    /// doubt or a locked account, that may take longer, in proportion to the outage.
     fn check_recovery(&self, outage_ticks: i64) {
         let oracle = &self.sim.oracle;
         // Greylisting concerns the recipient, so it uses up the mail's attempts.
@@ -314,7 +314,12 @@ impl Scene<'_> {
             has_copy_left && !is_given_up
         };
         let has_gone = |fact: &String| oracle.calls_for(fact).iter().any(|call| call.accepted);
-        let ticks = RECOVERED_TICKS + if self.is_plain_outage() { 0 } else { outage_ticks };
+        let longest_wait_ms = match (self.is_plain_outage(), is_greylisting) {
+            (true, _) => 0,
+            (false, false) => HOUR_MS / 4,
+            (false, true) => HOUR_MS,
+        };
+        let ticks = RECOVERED_TICKS + (3 * outage_ticks).min(longest_wait_ms / TICK_MS);
         self.ticks(ticks, || self.facts.iter().filter(is_owed).all(has_gone));
         for fact in self.facts.iter().filter(is_owed) {
             oracle.check_sent(fact, SentWhileProviderWorks, "long after the outage");

@@ -3,7 +3,8 @@
 //! A wrong API key makes the Worker pause sending, so some new mails (*facts*) wait. The key is fixed, and an operator
 //! lifts the pause. The next probes, the calls that test whether the pause can end, may still fail. The oracle, the
 //! invariant checker, then verifies `PromptAfterPause`: every mail that met no fault itself is sent within seconds of
-//! the last fault. The cron job does not run meanwhile, because in production its next run may be a minute away.
+//! the lift, without the cron job, whose next run may be a minute away. A failed probe is a new outage, after which the
+//! backlog may wait for that run.
 
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
@@ -18,6 +19,7 @@ use super::plan::{Fact, WorkerVersion};
 use super::ports::ms;
 use super::rate_limited::RateLimitPreset;
 use super::run::run_until;
+use super::schedule::{TICK_MS, start_tick};
 use super::sim::Sim;
 use super::{callers, pausing};
 
@@ -29,8 +31,7 @@ const FACTS: std::ops::Range<u32> = 900..904;
 /// How long the key is wrong, in ms. The two values cover mails with and without a message left in the queue.
 const WRONG_KEY_MS: [i64; 2] = [90_000, 15_000];
 
-/// The time allowed from the end of the last fault until the last mail is sent, in ms. An operator who has lifted a
-/// pause watches for about this long.
+/// The time allowed from the lift, or from the tick after a fault, until the last mail is sent, in ms.
 const SOON_MS: i64 = 20_000;
 /// The longest time until a crashed consumer's batch is redelivered, in ms. The batch's other mails must wait for that.
 const REDELIVERY_MS: i64 = 70_000;
@@ -100,8 +101,14 @@ impl Recovery {
         };
         sim.oracle.report().count_situation(event);
         self.failed_bodies.borrow_mut().push(body.to_owned());
+        // Each further failure may double the time, where a probe can cost a mail.
+        let ticks = if failure == ProbeFailure::Provider(FaultKind::Refuse) {
+            0
+        } else {
+            self.failed_bodies.borrow().len() as i64
+        };
         self.deadline
-            .set(self.deadline.get().max(sim.now() + cost_ms + SOON_MS));
+            .set(self.deadline.get().max(sim.now() + cost_ms + ticks * TICK_MS + SOON_MS));
         Some(failure)
     }
 }
@@ -142,10 +149,14 @@ pub fn play(sim: &Rc<Sim>) -> bool {
     sim.kernel.spawn(async move { pausing::lift(&operator, "*").await });
     scene.deadline.set(sim.now() + SOON_MS);
     // Each fault moves the deadline.
-    let mut end = 0;
+    let (mut end, mut tick_at) = (0, sim.now() + TICK_MS);
     while end < scene.deadline.get() {
-        end = scene.deadline.get();
+        end = scene.deadline.get().min(tick_at);
         run_until(sim, end);
+        if end == tick_at {
+            start_tick(sim);
+            tick_at += TICK_MS;
+        }
     }
 
     let failed_bodies = scene.failed_bodies.take();

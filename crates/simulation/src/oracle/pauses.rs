@@ -117,6 +117,16 @@ impl State {
         snapshots.map(|(_, pauses)| pauses.get(scope)).collect()
     }
 
+    /// Whether a claimed row's family, or all mail, has had a pause at some time since the claim.
+    pub(super) fn was_paused_since_claim(&self, row: &OutboxRow) -> bool {
+        row.claim_token.as_ref().is_some_and(|token| {
+            ["*", &row.family]
+                .iter()
+                .flat_map(|scope| self.pause_since_claim(token, scope))
+                .any(|pause| pause.is_some())
+        })
+    }
+
     /// Counts postponed mails for coverage (`paced` is the rate limit).
     fn count_postponed_mails(&mut self, commit: Commit<'_>) {
         for (id, row) in commit.after {

@@ -182,6 +182,8 @@ impl State {
             return;
         }
         let is_justified = match row.cause.as_str() {
+            // The pause may have ended since the claim read it. `overdue.rs` checks that the mail then leaves.
+            "paused" if self.was_paused_since_claim(old) => true,
             "paused" => store.one_number("SELECT count(*) FROM pauses WHERE scope IN ('*', ?1)", &row.family) > 0,
             "held" if self.settings.removed_families.contains(&row.family.as_str()) => true,
             // The simulation deploys several versions of the Worker. Some are configured not to send `HELD_FAMILY` or
