@@ -159,7 +159,7 @@ pub struct RateLimits {
 
 impl RateLimits {
     pub fn is_urgent(&self, row: &OutboxRow) -> bool {
-        self.urgent_families.contains(&row.family.as_str())
+        !row.bulk && self.urgent_families.contains(&row.family.as_str())
     }
 
     /// Computes the intervals from the settings, independently of the Worker's own calculation.

@@ -28,8 +28,8 @@ const MAILING_SIZE: usize = 12;
 const PROBES_PER_TICK: i64 = 1;
 /// The minutes allowed for sending all mails once the quota is back.
 const RECOVERED_TICKS: i64 = 4;
-/// How much longer than a code an ordinary mail may take beside a mailing, in ms.
-const BESIDE_MAILING_MS: i64 = 20_000;
+/// How long an ordinary mail may take beside a mailing, in ms.
+const BESIDE_MAILING_MS: i64 = 30_000;
 
 /// Runs the scenario that `run` names, and then the final checks.
 pub fn play(sim: &Rc<Sim>, run: &Bystander) {
@@ -153,14 +153,16 @@ fn mailing(app: &mut App) {
     // The short delays make the code race the mails that the first tick queues.
     let draw_delay = || sim.choices.one(STREAM, &[5_000, 0, 60, 120, TICK_MS + 60, 2 * TICK_MS]);
     let until_next_tick = TICK_MS - sim.now() % TICK_MS;
-    app.advance(until_next_tick + draw_delay());
-    let ordinary = (families == [BULK_FAMILY]).then(|| app.submit(1, PLAIN_FAMILY, GOOD).remove(0));
-    app.expect_prompt_code(GOOD, "behind a mailing");
-    if let Some(mail) = ordinary.filter(|_| app.is_calm) {
+    let delay_ms = draw_delay();
+    app.advance(until_next_tick + delay_ms);
+    // Only one place is left for an ordinary mail, so it must not race the code.
+    if families == [BULK_FAMILY] && app.is_calm && delay_ms > 1_000 {
+        let ordinary = app.submit(1, PLAIN_FAMILY, GOOD).remove(0);
         app.advance(BESIDE_MAILING_MS);
         sim.oracle
-            .check_sent(&mail.name, PrioritiesRespected, "behind a mailing");
+            .check_sent(&ordinary.name, PrioritiesRespected, "behind a mailing");
     }
+    app.expect_prompt_code(GOOD, "behind a mailing");
     // Wait until it is past midnight for both Worker instances. The first one's clock is exact, and the second one's
     // may be off in either direction.
     let until_midnight = DAY_MS - sim.now() % DAY_MS;

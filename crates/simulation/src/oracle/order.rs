@@ -50,7 +50,13 @@ impl State {
         if is_urgent && intervals.urgent > 0 {
             return;
         }
-        let Some(priority) = find(&row.family).map(|family| if is_urgent { 0 } else { family.priority }) else {
+        let Some(priority) = find(&row.family).map(|family| {
+            if intervals.urgent_families.contains(&family.name) {
+                0
+            } else {
+                family.priority
+            }
+        }) else {
             return;
         };
         let (id, rank) = (row.id.clone(), (row.bulk, priority));

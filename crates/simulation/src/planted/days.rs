@@ -29,7 +29,10 @@ pub static ALL: [DayBug; 7] = [
         name: "day: no message is queued for woken mails",
         day: "outage-resend-30m-no-codes",
         breaks: "R8",
-        sql: &[("AND relay_at > :now LIMIT 1", "AND relay_at > :now LIMIT 0")],
+        sql: &[(
+            "publish_count, claim_count LIMIT 1",
+            "publish_count, claim_count LIMIT 0",
+        )],
     },
     DayBug {
         name: "day: a claim does not put bulk mail last",
@@ -53,6 +56,6 @@ pub static ALL: [DayBug; 7] = [
         name: "day: no connection gives way to a throttled code",
         day: "limit-microsoft-3-connections",
         breaks: "R1",
-        sql: &[("AND provider = 'smtp' AND family IN", "AND false AND family IN")],
+        sql: &[("SELECT name FROM pace WHERE", "SELECT name FROM pace WHERE false AND")],
     },
 ];

@@ -54,8 +54,19 @@ fn remembered_seed(bug: &Planted) -> Option<u64> {
         .and_then(|(seed, _)| seed.parse().ok())
 }
 
-/// Searches for every bug whose name contains `named`. Tries its remembered seed first, and then the seeds below
-/// `seeds_max`. The results and their order are deterministic.
+/// The seeds to try for a bug: its own remembered one, those of its neighbours in the list, whose runs tend to have the
+/// features that it needs, and then all from 0.
+fn seeds_for(bug: &Planted) -> impl Iterator<Item = u64> {
+    let mut bugs = Vec::from_iter(all().into_iter().enumerate());
+    let own_place = bugs.iter().position(|(_, other)| other.name == bug.name).unwrap_or(0);
+    bugs.sort_by_key(|(place, _)| place.abs_diff(own_place));
+    let mut tried = BTreeSet::new();
+    let remembered = bugs.into_iter().filter_map(|(_, other)| remembered_seed(other));
+    remembered.chain(0..).filter(move |seed| tried.insert(*seed))
+}
+
+/// Searches for every bug whose name contains `named`, with up to `seeds_max` seeds for each.
+/// The results and their order are deterministic.
 pub fn run_all(seeds_max: u64, named: &str) -> Vec<SearchResult> {
     let bugs: Vec<&'static Planted> = all().into_iter().filter(|bug| bug.name.contains(named)).collect();
     // `parallel_map` takes a job count, a constructor of per-thread state (none here), and the job.
@@ -113,7 +124,7 @@ fn hunt(bug: &'static Planted, seeds_max: u64) -> SearchResult {
         caught: false,
         what: String::new(),
     };
-    for seed in remembered_seed(bug).into_iter().chain(0..seeds_max) {
+    for seed in seeds_for(bug).take(seeds_max as usize) {
         let violations = violations(seed, &store, bug);
         // A run that never ends is reported as a violation too, but is no evidence of this bug.
         let expected_violation = violations
