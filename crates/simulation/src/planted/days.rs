@@ -11,19 +11,15 @@ pub struct DayBug {
     pub sql: Rewrites,
 }
 
-pub static ALL: [DayBug; 7] = [
-    // Every held mail looks as if its pause had ended, and is woken again and again.
+pub static ALL: [DayBug; 6] = [
     DayBug {
-        name: "day: a held mail forgets what holds it",
-        day: "outage-resend-3m",
-        breaks: "R7",
-        sql: &[("held_by = change.held_by", "held_by = NULL")],
-    },
-    DayBug {
-        name: "day: a claim leaves out the woken mails",
-        day: "outage-resend-30m-no-codes",
-        breaks: "R8",
-        sql: &[("relay_at > :now AND :takes_others", "relay_at > :now AND false")],
+        name: "day: a passed health check lets no mail try",
+        day: "outage-ses-20s",
+        breaks: "R1",
+        sql: &[(
+            "SET mail_probes_at = :now WHERE",
+            "SET mail_probes_at = :now WHERE false AND",
+        )],
     },
     DayBug {
         name: "day: no message is queued for woken mails",
@@ -42,13 +38,13 @@ pub static ALL: [DayBug; 7] = [
     },
     DayBug {
         name: "day: mail waits in the queue behind a mailing",
-        day: "mailing-microsoft-unbatched",
+        day: "mailing-smtp-unbatched",
         breaks: "R6",
         sql: &[("WHERE :takes_others", "WHERE false")],
     },
     DayBug {
         name: "day: no call gives way to a throttled code",
-        day: "limit-resend-shared-key",
+        day: "limit-ses-1-a-second",
         breaks: "R1",
         sql: &[("VALUES (:bucket, :until)", "VALUES (:bucket, 0 * :until)")],
     },

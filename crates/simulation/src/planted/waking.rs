@@ -1,9 +1,9 @@
 //! Planted bugs in waking held mails, and in the health checks that they wait for.
 
 use super::{Planted, in_sql};
-use crate::invariant::Invariant::{NoMailOverdue, PausesRespected, SentWhileProviderWorks};
+use crate::invariant::Invariant::{NoMailOverdue, PausesRespected};
 
-pub static ALL: [Planted; 3] = [
+pub static ALL: [Planted; 2] = [
     // Without new mail, nothing finds out that the fault is over.
     in_sql(
         "waking: no held mail tests a pause",
@@ -17,14 +17,6 @@ pub static ALL: [Planted; 3] = [
         &[(
             "SET probe_token = :token, until = :probe_ends WHERE scope = :scope",
             "SET until = min(until, :probe_ends) WHERE scope = :scope",
-        )],
-    ),
-    in_sql(
-        "waking: a passed health check lets no mail try",
-        SentWhileProviderWorks,
-        &[(
-            "SET mail_probes_at = :now WHERE",
-            "SET mail_probes_at = :now WHERE false AND",
         )],
     ),
 ];
