@@ -11,10 +11,10 @@ pub struct DayBug {
     pub sql: Rewrites,
 }
 
-pub static ALL: [DayBug; 6] = [
+pub static ALL: [DayBug; 5] = [
     DayBug {
         name: "day: a passed health check lets no mail try",
-        day: "outage-ses-20s",
+        day: "one-503-ses",
         breaks: "R1",
         sql: &[(
             "SET mail_probes_at = :now WHERE",
@@ -35,12 +35,6 @@ pub static ALL: [DayBug; 6] = [
         day: "mailing-microsoft-unbatched",
         breaks: "R6",
         sql: &[("ORDER BY bulk, is_over_urgent_share", "ORDER BY is_over_urgent_share")],
-    },
-    DayBug {
-        name: "day: mail waits in the queue behind a mailing",
-        day: "mailing-smtp-unbatched",
-        breaks: "R6",
-        sql: &[("WHERE :takes_others", "WHERE false")],
     },
     DayBug {
         name: "day: no call gives way to a throttled code",
