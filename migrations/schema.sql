@@ -110,7 +110,8 @@ CREATE TABLE outbox (
   refusals TEXT,
   first_copy_provider TEXT,
   standalone_request TEXT,
-  first_id TEXT, id_status TEXT,
+  first_id TEXT,
+  id_status TEXT, held_by TEXT,
 
   CONSTRAINT claim_belongs_to_processing CHECK ((status = 'processing') = (claim_token IS NOT NULL)),
   CONSTRAINT claim_has_an_end CHECK ((claim_token IS NULL) = (claim_expires_at IS NULL)),
@@ -191,6 +192,9 @@ BEGIN
   INSERT INTO tallies (name, family, value, request) VALUES (NEW.status, NEW.family, 1, NEW.id)
   ON CONFLICT (name, family) DO UPDATE SET value = value + 1, request = excluded.request;
 END;
+
+CREATE INDEX outbox_lines ON outbox (family || coalesce(held_by, ''), last_error IS NOT NULL, updated_at)
+  WHERE status = 'retry' AND cause IN ('paused', 'provider_down', 'provider_refuses');
 
 CREATE INDEX outbox_look_up ON outbox (look_up_at, seq) WHERE status = 'unknown' AND resolved_at IS NULL;
 
@@ -1137,3 +1141,7 @@ CREATE VIEW outbox_weights AS
     + iif(settled_at IS NULL OR status = 'sent', seq,
       coalesce((SELECT max(e.seq) FROM events e WHERE e.outbox_id = outbox.id AND e.news IS NULL), 0)) AS weight
   FROM outbox;
+
+CREATE VIEW outbox_in_line AS SELECT family || coalesce(held_by, '') AS line, last_error IS NOT NULL AS has_failed,
+    updated_at, seq, family, held_by, bulk, priority, request_id
+  FROM outbox WHERE status = 'retry' AND cause IN ('paused', 'provider_down', 'provider_refuses');
