@@ -56,7 +56,7 @@ function copyAndPatchSources(folder: string): void {
   for (const name of DECISIONS) copy(`src/pipeline/consume/${name}`, `decisions/${name}`);
   // The tests of `route` use the fixtures of `next_step`.
   for (const name of ['route', 'next_step']) copy(`src/mail/${name}`, `decisions/${name}`);
-  replaceInFiles('decisions/route/tests.rs', /mail::next_step/, 'next_step');
+  replaceInFiles('decisions/route/tests/mod.rs', /mail::next_step/, 'next_step');
   for (const name of ['smtp', 'tests.rs']) copy(`src/provider/${name}`, `smtp/provider/${name}`);
   // Make items public that are used across the new crate boundaries. A macro's `use` cannot be public.
   replaceInFiles('src/**/*.rs', /pub\(crate\)(?! use )/g, 'pub');

@@ -22,7 +22,7 @@
 //! The signals are:
 //!
 //! - `MailRefused` or `Accepted`: the provider is healthy. `NoEvidence` is no evidence either way.
-//! - `Fails 5s..300s`: sending pauses for 5 s, growing to 300 s. With `mail_probe=180s`, health checks might miss the
+//! - `Fails 60s..900s`: sending pauses for 60 s, growing to 900 s. With `mail_probe=180s`, health checks might miss the
 //!   fault, so a real mail tests the provider after 180 s.
 //! - `StillFails` only renews a pause, and `SlowDown` is a short rate limit.
 //! - `Unexplained`: a single mail's first refusal with no clear cause. A series of these pauses sending.
@@ -56,8 +56,7 @@ fn decide_in(words: &str, response: &ProviderResponse) -> (Decision, Signal) {
             // The mail has several `to` recipients, or some in `cc` or `bcc`.
             "several" => case.recipients = Recipients::Several,
             "copies" => case.recipients = Recipients::WithCcOrBcc,
-            // The call tested whether a pause can end.
-            "probe" => case.is_probe = true,
+            "urgent" => case.history.is_urgent = true,
             // This is the last attempt that the retry limit allows.
             "last_attempt" => case.is_last_attempt = true,
             // The provider has refused this mail before. With `others_accepted`, it has accepted other mail since.
@@ -74,10 +73,14 @@ fn decide_in(words: &str, response: &ProviderResponse) -> (Decision, Signal) {
             "shows_acceptance" => case.history.shows_acceptance = true,
             "batch" => case.history.is_a_batch = true,
             // Earlier attempts lengthen the back-off, whether or not they counted towards the retry limit.
+            "1_counted" => case.history.attempt_count = 1,
+            "2_counted" => case.history.attempt_count = 2,
+            "2_uncounted" => case.history.uncounted_attempts = 2,
             "8_counted" => case.history.attempt_count = 8,
             "8_uncounted" => case.history.uncounted_attempts = 8,
             // Short rate limits of this provider have held the mail back before.
             "3_rate_limits" => case.history.rate_limits = 3,
+            "10_rate_limits" => case.history.rate_limits = 10,
             "8_rate_limits" => case.history.rate_limits = 8,
             // The mail expires in 40 s.
             "expiring" => case.history.not_after = Some(Millis::new(40_000)),
@@ -197,6 +200,10 @@ fn each_response_has_one_decision() {
             ("", "refused: Waits(5s) security_error counted refusal=ForNow; MailRefused"),
             ("8_counted", "refused: Waits(1280s) security_error counted refusal=ForNow; MailRefused"),
             ("last_attempt", "refused: Ends(DeadLetter) security_error counted refusal=ForNow; MailRefused"),
+            // An urgent mail's retries count only once their wait has grown to the usual one.
+            ("urgent last_attempt", "refused: Waits(1s) security_error refusal=ForNow; MailRefused"),
+            ("urgent 2_uncounted", "refused: Waits(4s) security_error refusal=ForNow; MailRefused"),
+            ("urgent 8_uncounted", "refused: Waits(5s) security_error counted refusal=ForNow; MailRefused"),
             // The retry limit ends no mail that is in doubt, or that its other provider may still accept.
             ("last_attempt in_doubt", "refused: Waits(5s) security_error counted; MailRefused"),
             ("last_attempt primary other_free",
@@ -269,28 +276,35 @@ fn each_response_has_one_decision() {
              "refused: Waits(3s) testing_recipient discard=Outdated refusal=ForNow; Unexplained 60s..60s mail_probe=180s"),
         ]),
         (ProviderResponse::Unavailable { code: Code::Unreachable }, &[
-            ("", "not_sent: Waits(5s) paused; Fails 5s..300s"),
-            ("fallback", "not_sent: Waits(1s) provider_down discard=Outdated; Fails 5s..300s"),
+            ("", "not_sent: Waits(2s) paused; Fails 2s..2s"),
+            ("fallback", "not_sent: Waits(1s) provider_down discard=Outdated; Fails 2s..2s"),
         ]),
         (throttled(ThrottleKind::Rate, 9), &[
-            // A rate limit under 10 s starts no pause.
-            ("primary", "throttled: Waits(9s) provider_rate_limited refusal=RateLimit; SlowDown 9s..300s"),
+            // With a fallback, a rate limit under 10 s starts no pause.
+            ("primary", "throttled: Waits(9s) provider_rate_limited refusal=RateLimit; SlowDown 9s..9s"),
             // Only this provider's rate limits lengthen the wait.
-            ("8_uncounted", "throttled: Waits(9s) provider_rate_limited refusal=RateLimit; SlowDown 9s..300s"),
-            ("8_rate_limits", "throttled: Waits(120s) provider_rate_limited refusal=RateLimit; SlowDown 9s..300s"),
-            ("8_rate_limits expiring",
-             "throttled: Waits(20s) provider_rate_limited refusal=RateLimit; SlowDown 9s..300s"),
+            ("primary 8_uncounted", "throttled: Waits(9s) provider_rate_limited refusal=RateLimit; SlowDown 9s..9s"),
+            ("primary 8_rate_limits", "throttled: Waits(120s) provider_rate_limited refusal=RateLimit; SlowDown 9s..9s"),
+            ("primary 8_rate_limits expiring",
+             "throttled: Waits(20s) provider_rate_limited refusal=RateLimit; SlowDown 9s..9s"),
         ]),
         (throttled(ThrottleKind::Rate, 2), &[
+            // An urgent mail waits as asked. From its fifth rate limit on, one second doubles up to half a tick.
+            ("urgent 3_rate_limits", "throttled: Waits(2s) provider_rate_limited refusal=RateLimit; SlowDown 2s..2s"),
+            ("urgent 8_rate_limits", "throttled: Waits(16s) provider_rate_limited refusal=RateLimit; SlowDown 2s..2s"),
+            ("urgent 10_rate_limits", "throttled: Waits(30s) provider_rate_limited refusal=RateLimit; SlowDown 2s..2s"),
             // A mail that will soon switch providers needs no back-off.
-            ("primary other_free", "throttled: Waits(2s) provider_rate_limited refusal=RateLimit; SlowDown 2s..300s"),
-            ("primary other_paused", "throttled: Waits(5s) provider_rate_limited refusal=RateLimit; SlowDown 2s..300s"),
+            ("primary other_free", "throttled: Waits(2s) provider_rate_limited refusal=RateLimit; SlowDown 2s..2s"),
+            ("primary other_paused", "throttled: Waits(5s) provider_rate_limited refusal=RateLimit; SlowDown 2s..2s"),
             ("primary other_free 8_uncounted",
-             "throttled: Waits(2s) provider_rate_limited refusal=RateLimit; SlowDown 2s..300s"),
+             "throttled: Waits(2s) provider_rate_limited refusal=RateLimit; SlowDown 2s..2s"),
             ("primary other_free 3_rate_limits",
-             "throttled: Waits(40s) provider_rate_limited refusal=RateLimit; SlowDown 2s..300s"),
+             "throttled: Waits(40s) provider_rate_limited refusal=RateLimit; SlowDown 2s..2s"),
         ]),
-        (throttled(ThrottleKind::Rate, 10), &[("", "throttled: Waits(10s) paused; Fails 10s..10s mail_probe=130s")]),
+        (throttled(ThrottleKind::Rate, 3), &[("", "throttled: Waits(3s) paused; Fails 3s..3s mail_probe=123s")]),
+        (throttled(ThrottleKind::Rate, 10), &[
+            ("primary", "throttled: Waits(1s) provider_down discard=Outdated; Fails 10s..10s mail_probe=130s"),
+        ]),
         (throttled(ThrottleKind::Rate, 7_200), &[
             ("", "throttled: Waits(7200s) paused; Fails 7200s..7200s mail_probe=7320s"),
             // With a fallback, probes delay no mail, so the pause is capped.
@@ -302,29 +316,32 @@ fn each_response_has_one_decision() {
         // `Ambiguous` leaves open whether the provider has accepted the mail.
         (ProviderResponse::Ambiguous { code: Code::UnclearDelivery, wait: None }, &[
             // One recipient may be the cause, so only a series of these starts a pause.
-            ("no_idempotency", "ambiguous: Ends(Unknown) unclear_delivery counted; Unexplained 60s..60s"),
-            ("no_idempotency primary",
-             "ambiguous: Ends(Unknown) unclear_delivery counted; Unexplained 60s..60s mail_probe=1800s"),
+            ("no_idempotency", "ambiguous: Ends(Unknown) unclear_delivery counted; Unexplained 60s..60s mail_probe=1800s"),
         ]),
         (ProviderResponse::PayloadConflict, &[
             ("", "payload_conflict: Ends(Unknown) payload_conflict counted; MailRefused"),
         ]),
         (ProviderResponse::Ambiguous { code: Code::TimedOut, wait: None }, &[
             // The idempotency key makes a retry safe, so no pause starts.
-            ("last_attempt", "ambiguous: Waits(5s) timed_out counted; StillFails 2s..45s"),
-            ("probe", "ambiguous: Waits(2s) timed_out counted; StillFails 2s..45s"),
-            ("key_ending", "ambiguous: Waits(3s) timed_out counted; StillFails 2s..45s"),
+            ("last_attempt", "ambiguous: Waits(5s) timed_out counted; StillFails 2s..2s"),
+            ("urgent", "ambiguous: Waits(1s) timed_out counted; StillFails 2s..2s"),
+            ("key_ending", "ambiguous: Waits(3s) timed_out counted; StillFails 2s..2s"),
+            // Without a fallback, the failure of the first retry starts one, and no other.
+            ("urgent in_doubt 1_counted", "ambiguous: Waits(2s) timed_out counted; Fails 2s..2s"),
+            ("urgent in_doubt 2_counted", "ambiguous: Waits(4s) timed_out counted; StillFails 2s..2s"),
+            ("1_counted", "ambiguous: Waits(10s) timed_out counted; StillFails 2s..2s"),
+            ("primary in_doubt 1_counted", "ambiguous: Waits(10s) timed_out counted; StillFails 2s..2s"),
             // A pause starts if further mails would become unknown, or lose their fallback.
-            ("no_idempotency", "ambiguous: Ends(Unknown) timed_out counted; Fails 5s..900s"),
-            ("primary other_free", "ambiguous: Waits(5s) timed_out counted; Fails 5s..300s mail_probe=1800s"),
-            ("primary in_doubt", "ambiguous: Waits(5s) timed_out counted; StillFails 2s..45s"),
+            ("no_idempotency", "ambiguous: Ends(Unknown) timed_out counted; Fails 2s..2s mail_probe=1800s"),
+            ("primary other_free", "ambiguous: Waits(5s) timed_out counted; Fails 2s..2s mail_probe=1800s"),
+            ("primary in_doubt", "ambiguous: Waits(5s) timed_out counted; StillFails 2s..2s"),
             // A second copy goes out if the other provider is free, or if no safe retry is possible.
             ("primary at_least_once other_free",
-             "ambiguous: Waits(1s) second_copy counted discard=FirstCopy; Fails 5s..300s mail_probe=1800s"),
+             "ambiguous: Waits(1s) second_copy counted discard=FirstCopy; Fails 2s..2s mail_probe=1800s"),
             ("primary at_least_once other_paused",
-             "ambiguous: Waits(5s) timed_out counted; Fails 5s..300s mail_probe=1800s"),
+             "ambiguous: Waits(5s) timed_out counted; Fails 2s..2s mail_probe=1800s"),
             ("primary at_least_once other_paused no_idempotency",
-             "ambiguous: Waits(1s) second_copy counted discard=FirstCopy; Fails 5s..300s mail_probe=1800s"),
+             "ambiguous: Waits(1s) second_copy counted discard=FirstCopy; Fails 2s..2s mail_probe=1800s"),
         ]),
     ];
     for (response, rows) in table {

@@ -4,6 +4,9 @@
 //! it starts a *partial* pause, which blocks retries but no first attempts. A *probe* is a mail that tests whether a
 //! pause can end. All mails here belong to the family (kind of mail) `notice`.
 
+mod check;
+mod holds;
+
 use self::Response::*;
 use super::*;
 use crate::config::policy::Policy;

@@ -9,8 +9,10 @@
 //! `paused` for a pause of the mail's family (its kind). The lengths come from:
 //!
 //! - 9 s and 7 s: the rest of Resend's and of SMTP's pause.
-//! - 2 s and 15 s: the intervals of polling for the result of a probe and of a health check.
-//! - 60 s and 120 s: the time for which a mail that was refused once, or more often, lets others probe first.
+//! - 1 s: the interval of polling for the result of a probe or a health check.
+
+mod held;
+mod probe;
 
 use self::Fact::*;
 use super::*;
@@ -42,6 +44,8 @@ enum Fact {
     Partial(Provider),
     /// Only health checks have tested its pause for 45 minutes.
     DownForLong(Provider),
+    /// A mail has last failed there this many ms ago.
+    FailedAgo(Provider, i64),
     /// Its expired pause is in force again, for 7 s.
     Renewed(Provider),
     /// An operator has ended its pause, which calls for a real mail as the probe at once.
@@ -60,19 +64,22 @@ enum Fact {
     FirstCopy(Provider),
     /// Resend may have accepted the mail, and it must not be sent twice.
     MaybeAccepted,
-    /// The mail was refused without a reason, so its address may be bad.
-    SuspectAddress,
     Urgent,
     Bulk,
     /// A queue consumer has picked the mail up this often, instead of once.
     Claimed(u32),
 }
 
-/// The provider's pause. If it has none, one is added that has just expired.
+/// The provider's pause. If it has none, one is added that began a minute ago and has just expired.
 fn pause_of(pauses: &mut Vec<Pause>, provider: Provider) -> &mut Pause {
     let scope = pause_scope(provider);
     if pauses.iter().all(|pause| pause.scope != scope) {
-        pauses.push(facts::pause(&scope, NOW.get()));
+        let began_at = NOW.get() - 60_000;
+        pauses.push(Pause {
+            created_at: began_at,
+            mail_failed_at: began_at,
+            ..facts::pause(&scope, NOW.get())
+        });
     }
     pauses.iter_mut().find(|pause| pause.scope == scope).unwrap()
 }
@@ -100,6 +107,7 @@ fn route_case(case: &[Fact]) -> Routed {
             TimedOut(provider) => pause_of(&mut pauses, provider).reason = "timed_out".into(),
             Partial(provider) => pause_of(&mut pauses, provider).reason = "refusal_unexplained".into(),
             DownForLong(provider) => pause_of(&mut pauses, provider).mail_failed_at = NOW.get() - 45 * 60_000,
+            FailedAgo(provider, ms) => pause_of(&mut pauses, provider).mail_failed_at = NOW.get() - ms,
             Renewed(provider) => pause_of(&mut pauses, provider).until += 7_000,
             Lifted(provider) => pause_of(&mut pauses, provider).mail_probes_at = Some(0),
             FamilyPauseExpired => pauses.push(facts::pause("news", NOW.get())),
@@ -110,7 +118,6 @@ fn route_case(case: &[Fact]) -> Routed {
             Deferred(provider) => mail.refusals = mail.refusals_with(Refusal::Deferral, provider, NOW),
             FirstCopy(provider) => mail.first_copy_provider = Some(provider.to_owned()),
             MaybeAccepted => mail = facts::maybe_accepted(mail),
-            SuspectAddress => mail.last_error = Some("refusal_unexplained".to_owned()),
             // In the fixtures, `code` is the urgent kind of mail.
             Urgent => mail.family = "code".into(),
             Bulk => mail.bulk = true,
@@ -184,7 +191,7 @@ fn a_mail_takes_the_provider_that_is_not_paused_and_whose_turn_it_is() {
     assert_route(&[RefusedForGood(RESEND), Paused(SMTP)], "resend");
     // If both are paused, the shorter wait applies.
     assert_route(&[Paused(RESEND), Paused(SMTP)], "provider_down 7s");
-    assert_route(&[Probing(RESEND), Paused(SMTP)], "provider_down 2s");
+    assert_route(&[Probing(RESEND), Paused(SMTP)], "provider_down 1s");
 }
 
 #[test]
@@ -217,7 +224,7 @@ fn without_a_healthy_provider_a_mail_takes_the_less_risky_one() {
     assert_route(&[PauseExpired(RESEND), NeedsProbeSoon(SMTP)], "smtp");
     assert_route(&[NeedsProbeSoon(RESEND), NeedsProbe(SMTP)], "smtp");
     // With SMTP paused and another mail probing Resend, this one waits for that probe's result.
-    assert_route(&[PauseExpired(RESEND), Paused(SMTP), ProbeTaken], "provider_down 2s");
+    assert_route(&[PauseExpired(RESEND), Paused(SMTP), ProbeTaken], "provider_down 1s");
 }
 
 #[test]
@@ -233,20 +240,11 @@ fn after_a_timeout_a_mail_with_another_provider_leaves_probing_to_health_checks(
             PauseExpired(SMTP),
             TimedOut(SMTP),
         ],
-        "provider_down 15s",
+        "provider_down 1s",
     );
     // This mail has no other provider.
     assert_route(
         &[PauseExpired(RESEND), TimedOut(RESEND), RefusedForGood(SMTP)],
-        "resend",
-    );
-    // If health checks cannot detect the fault, it avoids probing only for its first three pick-ups.
-    assert_route(
-        &[NeedsProbeSoon(RESEND), TimedOut(RESEND), Paused(SMTP)],
-        "provider_down 7s",
-    );
-    assert_route(
-        &[NeedsProbeSoon(RESEND), TimedOut(RESEND), Paused(SMTP), Claimed(5)],
         "resend",
     );
     // Once a real mail is needed, it probes at once.
@@ -262,21 +260,12 @@ fn after_a_timeout_a_mail_with_another_provider_leaves_probing_to_health_checks(
 }
 
 #[test]
-fn one_mail_probes_an_expired_pause_unless_its_address_is_suspect() {
+fn one_mail_probes_an_expired_pause() {
     assert_route(&[FamilyPauseExpired], "resend");
-    assert_route(&[FamilyPauseExpired, ProbeTaken], "paused 2s");
+    assert_route(&[FamilyPauseExpired, ProbeTaken], "paused 1s");
     assert_route(
         &[NeedsProbeSoon(RESEND), RefusedForGood(SMTP), Refused(RESEND)],
         "resend",
-    );
-    assert_route(
-        &[
-            FamilyPauseExpired,
-            Refused(RESEND),
-            RefusedForGood(SMTP),
-            SuspectAddress,
-        ],
-        "provider_refuses 60s",
     );
 }
 
@@ -316,9 +305,8 @@ fn a_partial_pause_holds_only_bulk_mail_and_retries_that_are_not_urgent() {
 }
 
 #[test]
-fn a_refused_mail_lets_others_probe_a_partial_pause_first() {
-    // A refused mail may have a bad address, and would then renew the pause although the provider works. A bulk mail
-    // that Resend has not refused probes at once. `RefusedForGood(SMTP)` leaves Resend as the only choice.
+fn any_mail_that_a_partial_pause_has_held_may_probe_it() {
+    // `RefusedForGood(SMTP)` leaves Resend as the only choice.
     assert_route(
         &[PauseExpired(RESEND), Partial(RESEND), RefusedForGood(SMTP), Bulk],
         "resend",
@@ -331,23 +319,12 @@ fn a_refused_mail_lets_others_probe_a_partial_pause_first() {
             Bulk,
             ProbeTaken,
         ],
-        "provider_refuses 2s",
+        "provider_refuses 1s",
     );
     assert_route(
         &[
             PauseExpired(RESEND),
             Partial(RESEND),
-            RefusedForGood(SMTP),
-            Refused(RESEND),
-        ],
-        "provider_refuses 60s",
-    );
-    // It need not if an operator has lifted the pause.
-    assert_route(
-        &[
-            PauseExpired(RESEND),
-            Partial(RESEND),
-            Lifted(RESEND),
             RefusedForGood(SMTP),
             Refused(RESEND),
         ],
@@ -358,10 +335,6 @@ fn a_refused_mail_lets_others_probe_a_partial_pause_first() {
         &[Paused(RESEND), Partial(RESEND), PauseExpired(SMTP), Lifted(SMTP)],
         "resend",
     );
-    // The wait stops growing at two refusals.
-    let mut refused_nine_times = vec![PauseExpired(RESEND), Partial(RESEND), RefusedForGood(SMTP)];
-    refused_nine_times.extend([Refused(RESEND); 9]);
-    assert_route(&refused_nine_times, "provider_refuses 120s");
 }
 
 #[test]

@@ -1,0 +1,160 @@
+//! Tests what the breaker says about the mails that have to wait.
+
+use super::*;
+
+const PARTIAL: &str = "refusal_unexplained";
+
+fn pause_for(scope: &str, reason: &str) -> Pause {
+    Pause {
+        reason: reason.to_owned(),
+        ..pause(scope, 0)
+    }
+}
+
+fn fails(reason: &'static str) -> Signal {
+    Signal::Fails(PausePlan { reason, ..PLAN })
+}
+
+#[test]
+fn a_mail_is_held_by_the_stored_and_new_pauses_of_its_family_and_providers() {
+    let config = config("smtp");
+    let conditions = conditions(
+        &config,
+        &[
+            pause("notice", 0),
+            pause("report", 0),
+            pause_for("provider:smtp", PARTIAL),
+        ],
+    );
+    for (reason, is_partial) in [("timed_out", false), (PARTIAL, true)] {
+        let mut breaker = Breaker::new(&config, &conditions, Vec::new());
+        assert_eq!((breaker.has_probed(), breaker.has_paused()), (false, false));
+        breaker.register_call(&mail("a"), "resend");
+        breaker.observe(fails(reason), &mail("a"), "resend", NOW);
+        assert_eq!((breaker.has_probed(), breaker.has_paused()), (true, true));
+        let expected = [
+            ("notice", false),
+            ("provider:resend", is_partial),
+            ("provider:smtp", true),
+        ];
+        assert_eq!(
+            Vec::from_iter(breaker.pauses_holding(&mail("b"), "resend")),
+            expected.map(|(scope, is_partial)| (scope.to_owned(), is_partial))
+        );
+    }
+}
+
+#[test]
+fn a_mail_has_another_provider_if_that_is_open_and_can_carry_it() {
+    let config = config("smtp");
+    for (words, expected) in [
+        ("", true),
+        ("smtp_paused", false),
+        ("smtp_partly_paused", true),
+        ("smtp_partly_paused bulk", false),
+        ("probe", true),
+        ("second_claim", true),
+        // It would have gone by SMTP if it could, unless that has had its turn.
+        ("probe second_claim", false),
+        ("probe second_claim refused_by_smtp", true),
+        ("probe second_claim first_copy_by_smtp", true),
+    ] {
+        let (mut mail, mut pauses) = (mail("a"), Vec::new());
+        for word in words.split_whitespace() {
+            match word {
+                "smtp_paused" => pauses.push(pause("provider:smtp", 0)),
+                "smtp_partly_paused" => pauses.push(pause_for("provider:smtp", PARTIAL)),
+                "probe" => pauses.push(pause("provider:resend", 0)),
+                "bulk" => mail.bulk = true,
+                "second_claim" => mail.claim_count = 2,
+                "refused_by_smtp" => mail.refusals = mail.refusals_with(Refusal::ForNow, "smtp", NOW),
+                "first_copy_by_smtp" => mail.first_copy_provider = Some("smtp".to_owned()),
+                _ => panic!("{word}"),
+            }
+        }
+        let conditions = conditions(&config, &pauses);
+        let breaker = Breaker::new(&config, &conditions, Vec::new());
+        assert_eq!(breaker.has_other_provider(&mail, "resend"), expected, "{words}");
+    }
+}
+
+#[test]
+fn a_wait_tells_who_has_met_the_fault_and_when_it_began() {
+    let (config, outage) = (config(""), pause_for("*", "timed_out"));
+    let lifted = Pause {
+        mail_probes_at: Some(0),
+        ..outage.clone()
+    };
+    let (earlier, no_call) = (Some(Millis::new(0)), Signal::NoEvidence);
+    // The last column has `was_tested`, `met_the_fault` and `fault_began_at`.
+    for (stored, signal, expected) in [
+        (None, fails("timed_out"), (false, true, Some(NOW))),
+        (None, fails("unauthorized"), (false, true, None)),
+        (Some(pause("*", 0)), no_call, (false, false, None)),
+        (Some(outage.clone()), no_call, (false, false, earlier)),
+        (Some(outage), Signal::StillFails(PLAN), (true, true, earlier)),
+        (Some(lifted), fails("timed_out"), (true, true, Some(NOW))),
+    ] {
+        let conditions = conditions(&config, stored.as_slice());
+        let mut breaker = Breaker::new(&config, &conditions, Vec::new());
+        breaker.observe(signal, &mail("a"), "resend", NOW);
+        let held = breaker.held(&mail("a"), "resend", NOW, NOW);
+        assert_eq!(
+            (held.was_tested, held.met_the_fault, held.fault_began_at),
+            expected,
+            "{stored:?} {signal:?}"
+        );
+        assert!(!held.is_represented);
+
+        breaker.has_checked = true;
+        breaker.watched.push(breaker.pauses_holding(&mail("a"), "resend"));
+        let other = Mail {
+            id: "other".to_owned(),
+            ..mail("b")
+        };
+        let held = breaker.held(&other, "resend", NOW, NOW);
+        assert_eq!(
+            [held.was_tested, held.met_the_fault, held.is_represented],
+            [true, false, true]
+        );
+    }
+}
+
+#[test]
+fn a_mail_waits_out_a_new_partial_pause_only_without_a_fallback() {
+    for (fallback, until) in [("", NOW.plus(PLAN.initial_length)), ("smtp", NOW)] {
+        let config = config(fallback);
+        let conditions = conditions(&config, &[]);
+        let mut breaker = Breaker::new(&config, &conditions, Vec::new());
+        breaker.observe(fails(PARTIAL), &mail("a"), "resend", NOW);
+        assert_eq!(
+            breaker.new_pause_for(&mail_refused_at(NOW), "resend"),
+            Some((Wait::ProviderRefuses, until))
+        );
+    }
+}
+
+#[test]
+fn ordinary_mail_gives_way_to_a_throttled_urgent_mail_that_has_its_own_lane() {
+    // The lane is closed for the 5 s of `PLAN`, and 3 more.
+    for (is_urgent, urgent_per_second, closed_for) in [(true, 1, Some(8_000)), (true, 0, None), (false, 1, None)] {
+        let (mut config, mut kinds) = (config(""), Policy::installed_families());
+        kinds.iter_mut().for_each(|kind| kind.family.urgent = is_urgent);
+        config.policy = Box::leak(Box::new(Policy::of(kinds)));
+        config.timing.urgent_per_second = urgent_per_second;
+        let conditions = conditions(&config, &[]);
+        let mut breaker = Breaker::new(&config, &conditions, Vec::new());
+        breaker.observe(Signal::SlowDown(PLAN), &mail("a"), "resend", NOW);
+        assert_eq!(
+            breaker
+                .pause_changes
+                .gives_way
+                .get("resend")
+                .map(|until| until - NOW.get()),
+            closed_for
+        );
+        // A shorter wait does not end the cooldown early.
+        breaker.cool_down("resend", NOW);
+        assert_eq!(breaker.cooldowns["resend"], NOW.plus(PLAN.initial_length));
+    }
+}
