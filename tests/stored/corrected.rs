@@ -1,7 +1,7 @@
 //! Adjusts the recorded responses of earlier releases before the upgrade tests compare against them: `correct` removes
-//! a known bug, and `reworded` updates the texts of alarms.
+//! known bugs, and `reworded` updates the texts of alarms.
 //!
-//! The bug concerns mails that an operator sent again. If mail A could not go out and its replacement B was sent, a
+//! One bug concerns mails that an operator sent again. If mail A could not go out and its replacement B was sent, a
 //! request for A's id must report `sent`, because the app knows only that id. Earlier releases reported a wrong state,
 //! so B's recorded state is copied over A's.
 //!
@@ -26,6 +26,12 @@ const STATE_FIELDS: &str = "status cause deadLetterClass delivery deliveryAt del
 
 /// Corrects each original's status response (`answer`), its entries in lists, and the ids in the event feed.
 pub fn correct(record: &mut Json) {
+    // A mail on hold has no next attempt. Releases up to 0.6.0 showed when they would read the setting again.
+    for mail in record["mails"].as_object_mut().expect("mails").values_mut() {
+        if mail["answer"]["cause"] == "held" {
+            mail["answer"]["nextAttemptAt"] = Json::Null;
+        }
+    }
     // From 0.6.0 on, a release reports the replacement's state itself, and names that mail in `stateOf`.
     if record["mails"]["unknown_then_sent_again"]["answer"]["stateOf"].is_string() {
         return;
