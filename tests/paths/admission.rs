@@ -136,3 +136,41 @@ async fn a_tick_waits_for_capacity_when_too_many_bulk_mails_are_queued() {
     let (tick, ()) = tokio::join!(world.tick(), free_capacity);
     assert_eq!(tick.published, 1);
 }
+
+#[tokio::test]
+async fn the_admission_the_claim_and_the_consumer_agree_on_what_is_batched() {
+    // The columns are the provider, its fallback, `at_least_once`, how many of 150 mails are admitted, how many of the
+    // first 100 a claim takes, and the path of their calls. Cloudflare is over its quota.
+    for (provider, fallback, at_least_once, admitted, claimed, path) in [
+        ("resend", "", false, 150, 100, "/emails/batch"),
+        ("resend", "", true, CALLS_IN_TWO_MINUTES, 42, "/emails"),
+        ("cloudflare", "resend", false, CALLS_IN_TWO_MINUTES, 42, "/emails"),
+    ] {
+        let settings = [
+            ("PROVIDER", provider),
+            ("FALLBACK_PROVIDER", fallback),
+            ("EMAIL", "a binding"),
+            ("PACE_PER_SECOND", "1"),
+            ("SUBREQUEST_BUDGET", "50"),
+        ];
+        let mut world = TestWorld::with(config_with(&settings)).await;
+        world.config.policy = policy_with(|family| (family.quiet_hours, family.at_least_once) = (None, at_least_once));
+        world.mailer.outages.borrow_mut().insert("cloudflare", "daily_quota");
+        world.record_notice().await;
+        world.run_without_ticks(5 * SECOND).await;
+
+        let ids = record_bulk_mails(&world, "campaign", "c", 150).await;
+        let published = world.tick().await.published;
+        world
+            .deliver_ids(&Vec::from_iter(ids[..100].iter().map(String::as_str)))
+            .await;
+        let taken = world
+            .sql("SELECT id FROM outbox WHERE bulk AND claim_count > 0", vec![])
+            .await;
+        assert_eq!(
+            (published, taken.len(), world.mailer.paths().pop().unwrap().as_str()),
+            (admitted, claimed, path),
+            "{provider} {at_least_once}"
+        );
+    }
+}

@@ -319,8 +319,7 @@ async fn a_batch_is_retried_unchanged_after_a_rate_limit_a_bad_api_key_or_an_acc
         world.consume_all_once().await;
         let first = world.config.clone();
         world.config.provider_scope = config_with(&[("PROVIDER_SCOPE", scope)]).provider_scope;
-        world.clock.advance(5 * MINUTE);
-        deliver(&world, &ids).await;
+        world.run_without_redelivery_for(5 * MINUTE, 5 * MINUTE).await;
         if scope == "other" {
             assert_eq!(world.cause(&ids[0]).await, "provider_scope_changed");
             assert_eq!(world.mailer.call_count(), 1);

@@ -49,10 +49,10 @@ async fn an_outage_is_listed_as_one_cause_until_the_provider_recovers() {
     let sent = operator_get(&world, "/v1/mails?which=sent&cause=paused").await;
     assert_eq!(status_and_code(&sent), (422, "query_invalid"));
 
-    // The three mails fail once more. A second later a new mail succeeds, which shows that the provider has recovered.
+    // The three mails fail once more, which pauses sending for two seconds. Then a new mail succeeds.
     world.consume_all_once().await;
     world.mailer.clear_faults();
-    world.clock.advance(SECOND);
+    world.clock.advance(2 * SECOND);
     world.record(&[notice_with_key("well")]).await;
     world.consume_all_once().await;
     assert_eq!(causes(&world).await, [cause("recovering", "service_unavailable", 3)]);

@@ -352,3 +352,18 @@ async fn no_attempt_is_opened_for_a_slot_whose_call_would_end_after_the_claim() 
         (5, 3)
     );
 }
+
+#[tokio::test]
+async fn a_mail_is_not_sent_early_if_the_clock_goes_back_after_its_claim() {
+    let world = TestWorld::new().await;
+    let mut mail = notice_with_key("scheduled");
+    mail["notBefore"] = world.clock.now().plus(10 * SECOND).to_string().into();
+    let id = world.record_one(mail).await;
+    world.clock.advance(10 * SECOND);
+    // The consumer has read the clock for its claim when it first yields.
+    tokio::join!(biased; world.deliver_due(), async { world.clock.set_back(SECOND) });
+    assert_eq!(world.state(&id).await, state("retry", "clock_behind"));
+    assert_eq!(world.mailer.call_count(), 0);
+    world.run_without_ticks(SECOND).await;
+    assert_eq!(world.status(&id).await, "sent");
+}

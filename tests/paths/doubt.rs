@@ -102,7 +102,7 @@ async fn without_idempotency_keys_a_mail_in_doubt_is_not_retried() {
     assert_eq!(world.consume_all_once().await, [AckOrRetry::Acknowledge]);
     assert_eq!(world.status(&lost).await, "unknown");
     assert_eq!(world.logs.count("outcome_unknown"), 1);
-    // The lost response paused sending. After 10 s, one mail may test whether the provider responds again.
+    // The lost response paused sending. After three health checks, one mail may test the provider.
     world.clock.advance(10 * SECOND);
     let crashed = world.record_one(notice_with_key("dead")).await;
     assert_eq!(
@@ -111,7 +111,8 @@ async fn without_idempotency_keys_a_mail_in_doubt_is_not_retried() {
     );
     world.run_without_redelivery_for(HOUR, 5 * MINUTE).await;
     assert_eq!(world.state(&crashed).await, window_closed());
-    assert_eq!(world.mailer.call_count(), 2);
+    let recipients = Vec::from_iter(world.mailer.send_requests().iter().map(|call| call.to.len()));
+    assert_eq!(recipients, [1, 0, 0, 0, 1]);
 }
 
 #[tokio::test]

@@ -89,8 +89,7 @@ async fn a_declined_mail_goes_through_the_fallback_within_seconds() {
         let world = world_with_fallback(&[]).await;
         start_outage(&world, "resend", fault);
         let id = send_urgent(&world, "a").await;
-        assert_eq!(world.state(&id).await, state("retry", "provider_down"), "{fault}");
-        world.run_without_ticks(2 * SECOND).await;
+        assert_eq!(urgent_mail_delays(&world).await, [1_040], "{fault}");
         assert_eq!(status_and_provider(&world, &id).await, sent_by("cloudflare"), "{fault}");
         assert_eq!(listed_field(&world, "/v1/pauses", "scope").await, ["provider:resend"]);
         // The alarm is raised once the pause has lasted 30 s.
@@ -204,6 +203,12 @@ async fn only_a_probe_ends_a_pause_during_which_no_health_check_failed() {
         let world = world_with_at_least_once(&[]).await;
         world.mailer.fault_once(fault);
         send_urgent(&world, "a").await;
+        if fault == "accept_then_drop" {
+            // After a single error, checks let a mail return early. That one fails too.
+            world.run_with_redelivery_for(MINUTE, MINUTE).await;
+            world.mailer.fault_once(fault);
+            send_urgent(&world, "early").await;
+        }
         world.run_with_redelivery_for(until_shortly_before_probe, MINUTE).await;
         assert_eq!(
             status_and_provider(&world, &send_urgent(&world, "b").await).await,
@@ -251,6 +256,9 @@ async fn a_lift_wakes_the_mails_that_have_no_provider_and_three_consumers_make_o
     let [a, b, c] = [0, 1, 2].map(|at| [ids[at].as_str()]);
     tokio::join!(world.deliver_ids(&a), world.deliver_ids(&b), world.deliver_ids(&c));
     assert_eq!(world.mailer.call_count(), before + 1);
+    for id in &ids[1..] {
+        assert_eq!(world.state(id).await, state("retry", "turn_taken"));
+    }
 }
 
 /// The first copy may have arrived, so the mail ends as `unknown` even if the fallback refuses the second.
@@ -260,9 +268,8 @@ async fn a_failed_second_copy_leaves_the_mail_unknown_and_causes_no_third() {
     for (fault, copies) in [("accept_then_drop", 2), ("refuse", 1)] {
         let world = world_with_at_least_once(&[]).await;
         world.mailer.fault_once("accept_then_drop");
-        let id = send_urgent(&world, "a").await;
-        assert_eq!(world.state(&id).await, state("retry", "second_copy"));
         world.mailer.fault_always(fault);
+        let id = send_urgent(&world, "a").await;
         world.run_with_redelivery_for(2 * MINUTE, 10 * SECOND).await;
         assert_eq!(
             (world.status(&id).await.as_str(), world.mailer.accepted_count()),
@@ -423,8 +430,7 @@ async fn a_probe_delayed_by_the_rate_limit_gets_the_next_slot() {
     assert_eq!(world.statuses(&ids).await, ["sent", "sent", "retry"]);
 }
 
-/// Resend fails for ten minutes, during which 1,000 ordinary and 100 urgent mails (sign-in codes) arrive. `--nocapture`
-/// prints the delays of the codes.
+/// Resend fails for ten minutes, during which 1,000 ordinary and 100 urgent mails (sign-in codes) arrive.
 #[tokio::test]
 async fn every_mail_is_sent_once_despite_a_ten_minute_outage_under_load() {
     // After a 503, Resend may have accepted the first code, so that code must wait for Resend.
@@ -463,7 +469,6 @@ async fn every_mail_is_sent_once_despite_a_ten_minute_outage_under_load() {
             (1_100, 1_100, 1_100)
         );
         let waits = urgent_mail_delays(&world).await;
-        println!("{fault}: {sent_during_outage} mails went out during the outage; the codes after {waits:?} ms");
         assert_eq!(
             waits.iter().filter(|ms| **ms > 10_000).count(),
             delayed_codes,

@@ -43,10 +43,10 @@ async fn send_code(world: &TestWorld, key: &str) -> String {
     world.record_one(notice_with_key(key)).await
 }
 
-/// Sends a code to each of `people` addresses, all of which the SMTP server refuses.
+/// Sends a code to each of `people` addresses, all of which the SMTP server refuses at each of four quick attempts.
 async fn send_undeliverable_codes(world: &TestWorld, people: usize) {
     for number in 0..people {
-        script_unexplained_refusals(world, 1);
+        script_unexplained_refusals(world, 4);
         send_code(world, &format!("junk{number}")).await;
     }
 }
@@ -104,10 +104,11 @@ async fn failed_deliveries_at_cloudflare_pause_bulk_mail_but_not_sign_in_codes()
 
 #[tokio::test]
 async fn twenty_failed_deliveries_in_a_row_are_an_outage() {
-    let world = world_with_urgent_notices(CLOUDFLARE).await;
+    let world = TestWorld::with(config_with(CLOUDFLARE)).await;
     for number in 0..25 {
         world.mailer.fail_binding_once("E_DELIVERY_FAILED");
-        send_code(&world, &format!("k{number}")).await;
+        world.record_one(notice_with_key(&format!("k{number}"))).await;
+        world.deliver_all_due().await;
     }
     assert_eq!(
         [
@@ -135,7 +136,7 @@ async fn a_refused_code_is_not_reported_as_overdue_just_after_its_deadline() {
     let world = world_with_urgent_notices(smtp::SETTINGS).await;
     let mut mail = notice_with_key("junk");
     mail["notAfter"] = json!(world.clock.now().plus(10 * MINUTE).to_string());
-    script_unexplained_refusals(&world, 1);
+    script_unexplained_refusals(&world, 4);
     world.record(&[mail]).await;
     // Just after its deadline the mail does not count as late. It does two minutes later, if no consumer has expired
     // it.
@@ -295,8 +296,8 @@ async fn a_code_does_not_wait_for_a_tick_when_another_claim_has_reserved_the_quo
         .claim(&[&submit(&world, &[report_intent("a", Json::Null)]).await], "another")
         .await;
     let id = submit(&world, &[notice_with_key("code")]).await;
-    // `paced` is a short wait, as for the rate limit. A mail held with `app_limit` would wait for a tick.
-    assert_eq!(world.state(&id).await, state("retry", "paced"));
+    // This is a short wait. A mail held with `app_limit` would wait for a tick.
+    assert_eq!(world.state(&id).await, state("retry", "quota_recounted"));
 }
 
 /// Admission is the step in which a tick queues bulk mails. Here both providers are paused for their daily quota.

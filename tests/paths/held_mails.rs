@@ -40,8 +40,7 @@ async fn the_end_of_a_pause_wakes_the_mail_that_met_the_fault_and_those_behind_i
             world.consume_all_once().await;
             assert_eq!(world.status(&proof).await, "sent");
         }
-        // An operator's lift queues the mails at once. Otherwise they wait for the relay, the cron job that queues due
-        // mails.
+        // An operator's lift queues the mails at once. Otherwise one message brings a consumer for all of them.
         let woken = if by_operator {
             state("enqueued", "published")
         } else {
@@ -93,7 +92,7 @@ async fn a_held_mail_ends_at_its_deadline_even_if_the_pause_lasts_longer() {
 }
 
 #[tokio::test]
-async fn a_lift_wakes_1000_mails_and_the_relay_wakes_the_rest() {
+async fn a_lift_wakes_1000_mails_and_their_consumers_wake_the_rest() {
     let world = TestWorld::new().await;
     for hundred in 0..11 {
         let intents: Vec<_> = (0..100).map(|n| notice_with_key(&format!("n{hundred}-{n}"))).collect();
@@ -112,7 +111,7 @@ async fn a_lift_wakes_1000_mails_and_the_relay_wakes_the_rest() {
             remaining: 100
         }
     );
-    world.run_with_redelivery_for(3 * MINUTE, MINUTE).await;
+    world.run_without_ticks(5 * SECOND).await;
     assert_eq!(
         (world.count_in_state("sent").await, world.mailer.call_count()),
         (1_100, 1_100)

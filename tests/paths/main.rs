@@ -89,6 +89,7 @@ mod search;
 mod send_again;
 mod sensitive;
 mod shared_calls;
+mod sleeping;
 mod smtp;
 mod staging;
 mod support;

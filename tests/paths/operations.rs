@@ -176,9 +176,9 @@ async fn a_misspelt_family_is_refused_instead_of_matching_nothing() {
 }
 
 #[tokio::test]
-async fn try_now_skips_the_backoff_after_an_outage() {
+async fn try_now_skips_the_backoff_of_declined_mails() {
     let world = TestWorld::new().await;
-    world.mailer.fault_always("service_unavailable");
+    world.mailer.fault_always("security_error");
     let ids = world.record_notices(2).await;
     let mut scheduled = notice_with_key("late");
     scheduled["notBefore"] = json!(in_an_hour(&world));

@@ -351,14 +351,15 @@ async fn after_a_lift_mails_go_within_seconds_whatever_becomes_of_the_first_prob
 /// Without idempotency keys (a window of 0), a probe with an unclear outcome cannot be retried, and its mail ends as
 /// `unknown`.
 ///
-/// The wait between probes therefore grows faster. The earlier failures of the API key must not lengthen that wait.
+/// The earlier failures of the API key must not delay the next probe.
 #[tokio::test]
-async fn a_provider_without_keys_is_probed_again_within_seconds_too() {
+async fn a_provider_without_keys_is_probed_again_by_the_next_tick() {
     let world = TestWorld::with(config_with(&[("PROVIDER_WINDOW_MS", "0")])).await;
     pause_by_wrong_key(&world, 5).await;
     world.mailer.fault_once("service_unavailable");
     world.lift_pause("*").await;
     world.run_without_ticks(8 * SECOND).await;
+    world.run_with_redelivery_for(SECOND, SECOND).await;
     assert_eq!(
         (
             world.count_in_state("sent").await,
@@ -369,27 +370,22 @@ async fn a_provider_without_keys_is_probed_again_within_seconds_too() {
 }
 
 #[tokio::test]
-async fn an_outage_after_a_lift_is_probed_with_backoff_and_updates_the_pause_reason() {
+async fn an_outage_after_a_lift_gets_few_probes_and_updates_the_pause_reason() {
     let world = TestWorld::new().await;
     pause_by_wrong_key(&world, 30).await;
     let before = world.mailer.call_count();
     world.mailer.fault_always("service_unavailable");
     world.lift_pause("*").await;
-    world.run_without_ticks(MINUTE).await;
-    assert_eq!(
-        world.mailer.call_count() - before,
-        5,
-        "after 0, 2, 6, 14 and 30 seconds"
-    );
+    world.run_without_ticks(50 * SECOND).await;
+    assert_eq!(world.mailer.call_count() - before, 3, "then all 30 mails sleep");
+    world.tick().await;
+    assert_eq!(world.mailer.call_count() - before, 4, "the tick's probe");
     assert_eq!(pauses(&world).await, ["service_unavailable in_force"]);
     world.mailer.clear_faults();
     world.lift_pause("*").await;
     world.run_without_ticks(2 * SECOND).await;
     assert_eq!(pauses(&world).await, Vec::<String>::new());
-    assert!(
-        world.count_in_state("sent").await >= 25,
-        "all but the five failed probes, which wait for their own retry"
-    );
+    assert_eq!(world.count_in_state("sent").await, 30);
 }
 
 #[tokio::test]
@@ -416,7 +412,7 @@ async fn a_probe_that_is_canceled_leaves_its_turn_to_the_next_mail() {
 
 /// The probe's own mail waits until its claim expires, as after any crash, so only three of the four are sent.
 #[tokio::test]
-async fn a_crashed_probe_holds_the_others_until_its_response_is_overdue_or_an_operator_lifts() {
+async fn a_crashed_probe_holds_the_others_until_a_tick_finds_it_overdue_or_an_operator_lifts() {
     for operator_lifts in [false, true] {
         let world = TestWorld::new().await;
         pause_by_wrong_key(&world, 4).await;
@@ -433,15 +429,15 @@ async fn a_crashed_probe_holds_the_others_until_its_response_is_overdue_or_an_op
         if operator_lifts {
             assert_eq!(world.lift_pause("*").await, Lifted { woken: 3, remaining: 0 });
         } else {
-            world.run_without_ticks(10 * SECOND).await;
+            world.run_with_redelivery_for(10 * SECOND, SECOND).await;
             assert_eq!(
                 world.mailer.call_count(),
                 before + 1,
                 "the probe's response may still come"
             );
+            world.run_with_redelivery_for(4 * SECOND, 4 * SECOND).await;
         }
-        let remaining = if operator_lifts { 2 } else { 6 };
-        world.run_without_ticks(remaining * SECOND).await;
+        world.run_without_ticks(2 * SECOND).await;
         assert_eq!(world.count_in_state("sent").await, 3, "lifted: {operator_lifts}");
     }
 }

@@ -4,7 +4,7 @@
 //! an unsubscribe link. A tick is one run of the cron job, which publishes due mails to the queue and prunes the
 //! content of old ones.
 
-use sealpost_testkit::{SECOND, TestWorld, click_unsubscribe_link, config_with, notice_with_key};
+use sealpost_testkit::{MINUTE, SECOND, TestWorld, click_unsubscribe_link, config_with, copy_rows, notice_with_key};
 
 /// Returns the rows that each operation reads in a database with `stored_mails` other mails.
 async fn rows_read_by_operation(stored_mails: i64) -> [(&'static str, u64); 4] {
@@ -73,4 +73,56 @@ async fn the_rows_read_do_not_grow_with_the_number_of_stored_mails() {
         // Ten times the mails may cost at most 10% more.
         assert!(few > 0 && many * 10 <= few * 11, "{label}: {few} became {many}");
     }
+}
+
+/// Returns the rows that each step reads while a pause holds this many mails, and after it has ended.
+async fn rows_read_beside_sleeping_mails(mails: usize) -> Vec<(&'static str, u64)> {
+    let world = TestWorld::with(config_with(&[("SUBREQUEST_BUDGET", "50")])).await;
+    world.pause("*", 2 * MINUTE).await;
+    world.record_notices(100).await;
+    world.run_without_ticks(10 * SECOND).await;
+    // The copies have no content, so they stand behind the real mails.
+    copy_rows(&world, "outbox", "'id', 'idempotency_key'", mails / 100 - 1).await;
+    world
+        .sql(
+            "UPDATE outbox SET updated_at = updated_at + 10000 WHERE seq > 100",
+            vec![],
+        )
+        .await;
+    world
+        .sql(
+            "UPDATE outbox_rates_position SET counted = (SELECT max(seq) FROM events)",
+            vec![],
+        )
+        .await;
+    world.tick().await;
+
+    let (mut steps, mut before) = (Vec::new(), world.transport.rows_read());
+    let mut note = |step| {
+        let now = world.transport.rows_read();
+        steps.push((step, now - std::mem::replace(&mut before, now)));
+    };
+    world.record_one(notice_with_key("new")).await;
+    world.deliver_due().await;
+    note("a claim that holds its mail");
+    world.tick().await;
+    note("a tick under the pause");
+    world.clock.advance(2 * MINUTE);
+    world.mailer.fault_once("invalid_key");
+    world.tick().await;
+    note("a tick whose probe fails");
+    world.clock.advance(2 * MINUTE);
+    world.tick().await;
+    note("a tick that ends the pause");
+    world.deliver_due().await;
+    note("a claim of woken mails, and the next waking");
+    assert_eq!(world.mailer.accepted_count(), 1 + 42);
+    steps
+}
+
+#[tokio::test]
+async fn the_rows_read_do_not_grow_with_the_number_of_sleeping_mails() {
+    let few = rows_read_beside_sleeping_mails(2_000).await;
+    let many = rows_read_beside_sleeping_mails(8_000).await;
+    assert_eq!(few, many);
 }

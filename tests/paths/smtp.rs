@@ -214,9 +214,8 @@ async fn a_sender_that_is_refused_at_each_recipient_keeps_sending_paused() {
         let reply = json!({ "code": 553, "text": "5.7.1 Sender address rejected: not owned by user" });
         let report = json!({ "id": "m", "step": "Recipient", "reply": reply, "refused": [] });
         world.mailer.script_response(553, &report);
-        world.deliver_ids(&[&id]).await;
+        world.run_with_redelivery_for(HOUR, HOUR).await;
         assert_eq!(world.state(&id).await, state("retry", "paused"));
-        world.clock.advance(HOUR);
     }
     assert_eq!(world.mailer.call_count(), 3);
 }

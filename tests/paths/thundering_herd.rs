@@ -1,17 +1,19 @@
-//! Tests that a provider outage causes no thundering herd: the retries of many mails back off, are spread out and keep
-//! the rate limit, and every mail is sent afterwards.
+//! Tests that a provider outage causes no thundering herd: the mails wait for a few probes, and are all sent
+//! afterwards within the rate limit.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
 
 use serde_json::Value as Json;
 
-use sealpost_testkit::{Millis, ONE_CALL_AT_A_TIME, TestWorld, all_pages, config_with, most_within, notice_to};
+use sealpost_testkit::{ONE_CALL_AT_A_TIME, TestWorld, all_pages, config_with, most_within, notice_to};
 
 const MAILS: usize = 500;
 const PER_SECOND: usize = 5;
 const STEP: Duration = Duration::from_secs(10);
 const OUTAGE: Duration = Duration::from_secs(600);
+/// The rate limit alone needs 102 seconds.
+const DRAINS_WITHIN: Duration = Duration::from_secs(120);
 
 #[tokio::test]
 async fn five_hundred_mails_outlast_ten_minutes_of_503_without_a_burst() {
@@ -30,22 +32,16 @@ async fn five_hundred_mails_outlast_ten_minutes_of_503_without_a_burst() {
     world.run_with_redelivery_for(OUTAGE, STEP).await;
     let waiting = all_pages(&world, "/v1/mails", 100).await;
     assert_eq!(waiting.len(), MAILS, "no mail is given up");
-    let due = waiting
-        .iter()
-        .filter_map(|mail| Millis::parse_rfc3339(mail["waitsUntil"].as_str()?).ok());
-    // Fewer than 5% of the retries may fall into any one second.
-    let peak_due = most_within(&mut due.map(|at| at.get()).collect::<Vec<_>>(), 1_000);
-    assert!(
-        (1..MAILS / 20).contains(&peak_due),
-        "{peak_due} are due within a second"
-    );
+    let calls_before = world.mailer.call_count();
+    world.run_with_redelivery_for(3 * STEP, STEP).await;
+    assert_eq!(world.mailer.call_count() - calls_before, 3, "one probe for each tick");
 
     world.mailer.clear_faults();
     let recovered_at = world.clock.now();
     while world.mailer.accepted_count() < MAILS {
         world.run_with_redelivery_for(STEP, STEP).await;
         assert!(
-            world.clock.now().since(recovered_at) < 3 * OUTAGE,
+            world.clock.now().since(recovered_at) < DRAINS_WITHIN,
             "the backlog did not clear in time"
         );
     }
@@ -63,11 +59,6 @@ async fn five_hundred_mails_outlast_ten_minutes_of_503_without_a_burst() {
     let mut all: Vec<i64> = by_key.values().flatten().copied().collect();
     let peak_calls = most_within(&mut all, 1_000);
     assert!(peak_calls <= PER_SECOND, "{peak_calls} calls within a second");
-    // The backoff is 10 s, 20 s, 40 s and so on. Jitter shortens each wait by at most half.
-    for times in by_key.values() {
-        assert!(times.len() >= 2, "every mail was retried");
-        for (number, pair) in times.windows(2).enumerate() {
-            assert!(pair[1] - pair[0] >= 5_000 << number, "retry {number}: {times:?}");
-        }
-    }
+    let most_calls = by_key.values().map(Vec::len).max();
+    assert_eq!(most_calls, Some(3), "the mails take turns as probes");
 }

@@ -86,7 +86,10 @@ async fn urgent_mails_pass_a_backlog_within_their_share_of_the_rate_limit() {
 #[tokio::test]
 async fn the_queue_takes_over_when_an_inline_send_fails_or_crashes() {
     let world = world_with_urgent_notices().await;
-    world.mailer.fault_once("rate_limit");
+    // The invocation does not last long enough for this wait.
+    world
+        .mailer
+        .add_fault_rule(&json!({ "kind": "rate_limit", "retryAfter": 15 }));
     let id = world.record_one(notice_with_key("refused")).await;
     assert_eq!(world.status(&id).await, "retry");
     let waits = world
@@ -96,7 +99,7 @@ async fn the_queue_takes_over_when_an_inline_send_fails_or_crashes() {
         .map(|message| message.due_at.since(world.clock.now()));
     let delays: Vec<u128> = waits.map(|wait| wait.as_millis().div_ceil(1_000)).collect();
     // The queue has the mail's original message, and a delayed one for the retry.
-    assert!(matches!(delays[..], [0, 1..=60]), "{delays:?}");
+    assert_eq!(delays, [0, 15]);
 
     world.clock.advance(MINUTE);
     world.deliver_ids(&[&id]).await;

@@ -93,6 +93,11 @@ impl TestClock {
             .set(self.elapsed_ms.get() + i64::try_from(by.as_millis()).unwrap());
     }
 
+    /// Sets the clock back, as the correction of a fast clock does.
+    pub fn set_back(&self, by: Duration) {
+        self.elapsed_ms.set(self.now().minus(by).get() - START_MS);
+    }
+
     /// Abandons the current sleeps, as if the platform had ended their invocations. With `wake_in_order`, they never
     /// end.
     pub fn forget_sleepers(&self) {

@@ -5,7 +5,7 @@ use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, VecDeque};
 use std::time::Duration;
 
-use sealpost::ports::{CallResult, LookUp, MailRequest, Mailer};
+use sealpost::ports::{CallResult, HEALTH_CHECK_PREFIX, LookUp, MailRequest, Mailer};
 use sealpost_provider_model::ledger::RecordedRequest;
 use sealpost_provider_model::model::{Model, Next, Ticket, WireResponse};
 use serde_json::{Value as Json, json};
@@ -36,6 +36,8 @@ pub struct ModelMailer {
     pub peak_in_flight: Cell<usize>,
     /// Overrides the responses to the next sends. The model still processes those sends.
     pub responses: RefCell<VecDeque<CallResult>>,
+    /// Overrides the response to every health check.
+    health_check_response: RefCell<Option<CallResult>>,
     /// Overrides the responses to the next look-ups, in which Sealpost reads sent mails back from the provider.
     pub look_up_results: RefCell<VecDeque<CallResult>>,
     /// The look-ups that were made, with their times.
@@ -60,6 +62,7 @@ impl ModelMailer {
             running: Cell::new(0),
             peak_in_flight: Cell::new(0),
             responses: RefCell::default(),
+            health_check_response: RefCell::default(),
             look_up_results: RefCell::default(),
             looked_up: RefCell::default(),
             outages: RefCell::default(),
@@ -94,11 +97,12 @@ impl ModelMailer {
 
     /// Replaces the response to the next send. The model still processes that send.
     pub fn script_response(&self, status: u16, body: &Json) {
-        self.responses.borrow_mut().push_back(CallResult::Response {
-            status,
-            headers: Vec::new(),
-            body: Some(body.to_string().into_bytes()),
-        });
+        self.responses.borrow_mut().push_back(json_response(status, body));
+    }
+
+    /// Gives every health check this response, however mails fare.
+    pub fn break_health_checks(&self, status: u16, body: &Json) {
+        self.health_check_response.replace(Some(json_response(status, body)));
     }
 
     /// Adds a rule for faults, as `docs/local-stack.md` describes them.
@@ -216,11 +220,24 @@ impl ModelMailer {
         if let Some(response) = self.responses.borrow_mut().pop_front() {
             return response;
         }
+        if request.idempotency_key.starts_with(HEALTH_CHECK_PREFIX)
+            && let Some(response) = self.health_check_response.borrow().clone()
+        {
+            return response;
+        }
         let end = provider::end_call(&request, outcome.reply, outcome.wire);
         if end.stalls {
             self.clock.sleep(self.timeout.get()).await;
         }
         end.result
+    }
+}
+
+fn json_response(status: u16, body: &Json) -> CallResult {
+    CallResult::Response {
+        status,
+        headers: Vec::new(),
+        body: Some(body.to_string().into_bytes()),
     }
 }
 

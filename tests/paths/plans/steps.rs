@@ -78,6 +78,7 @@ pub async fn run_tour() -> Tour {
     tour.tick_and_deliver().await;
     tour.world.config = config_with(crate::deletion::SETTINGS);
     tour.tick_and_deliver().await;
+    tour.cover_urgent_mails().await;
     tour
 }
 
@@ -98,6 +99,26 @@ impl Tour {
         self.world.deliver_ids(&[&id]).await;
         self.world.config = original_config;
         self.collect_statements().await;
+    }
+
+    /// An urgent mail that is throttled, one that waits for a health check, and an SMTP handover that looks for them.
+    async fn cover_urgent_mails(&mut self) {
+        let mut config = config_with(&[("PACE_PER_SECOND", "8"), ("PROVIDER_WINDOW_MS", "0")]);
+        config.policy = policy_with(|family| family.urgent = family.name == "notice");
+        config.timing = config.timing.for_families(config.policy);
+        let original_world = std::mem::replace(&mut self.world, TestWorld::with(config).await);
+        self.world.mailer.fault_once("rate_limit");
+        self.world.mailer.fault_once("service_unavailable");
+        for key in ["throttled", "checked"] {
+            self.world.record_one(notice_with_key(key)).await;
+        }
+        let policy = self.world.config.policy;
+        self.world.config = config_with(crate::smtp::SETTINGS);
+        self.world.config.policy = policy;
+        crate::smtp::script_acceptance(&self.world);
+        self.world.record_one(notice_with_key("handed-over")).await;
+        self.collect_statements().await;
+        self.world = original_world;
     }
 
     /// Follows mails through a pause, a conflicting repeat, stray queue messages and an unsubscribe click.

@@ -1,0 +1,186 @@
+//! Tests of mails that *sleep*: a pause or a setting holds them, and they have no queue message until they are woken.
+
+use sealpost_testkit::{
+    HOUR, MINUTE, Mode, SECOND, TestWorld, config_with, config_without_family, crash_when, list_items, notice_with_key,
+    ok, operator_get, policy_with, record_bulk_mails, state, with_provider, world_without_quiet_hours,
+};
+use serde_json::{Value as Json, json};
+
+use crate::pauses::{dashboard, sign_in};
+
+/// With the free plan's subrequests, a claim makes 42 calls.
+const FREE_PLAN: &[(&str, &str)] = &[("SUBREQUEST_BUDGET", "50")];
+
+/// Records notices that sleep under a pause of one hour.
+async fn sleeping_notices(world: &TestWorld, count: usize) -> Vec<String> {
+    world.pause("*", HOUR).await;
+    let ids = world.record_notices(count).await;
+    world.run_without_ticks(10 * SECOND).await;
+    assert_eq!((world.broker.len(), world.mailer.call_count()), (0, 0));
+    ids
+}
+
+/// Records a notice that sleeps because its family is on hold.
+async fn notice_on_hold(world: &mut TestWorld) -> String {
+    let id = world.record_notice().await;
+    world.config.policy = policy_with(|family| family.mode = Mode::Hold);
+    world.deliver_all_due().await;
+    assert_eq!(
+        (world.state(&id).await, world.broker.len()),
+        (state("retry", "held"), 0)
+    );
+    id
+}
+
+#[tokio::test]
+async fn a_backlog_drains_with_one_message_for_each_claim() {
+    let world = TestWorld::with(config_with(FREE_PLAN)).await;
+    sleeping_notices(&world, 100).await;
+    world.clock.advance(HOUR);
+    world.tick().await;
+    for sent in [1, 43, 85] {
+        assert_eq!(world.mailer.accepted_count(), sent);
+        assert_eq!(world.deliver_due().await, 1);
+    }
+    assert_eq!((world.count_in_state("sent").await, world.broker.len()), (100, 0));
+}
+
+#[tokio::test]
+async fn frozen_batches_that_are_larger_than_a_claim_are_woken_whole() {
+    let world = world_without_quiet_hours(FREE_PLAN).await;
+    world.mailer.fault_times("accept_then_drop", 3);
+    for prefix in ["a", "b", "c"] {
+        record_bulk_mails(&world, "campaign", prefix, 60).await;
+        world.tick().await;
+        world.deliver_all_due().await;
+    }
+    world.pause("*", HOUR).await;
+    world.run_without_ticks(20 * SECOND).await;
+    assert_eq!((world.count_in_state("retry").await, world.broker.len()), (180, 0));
+
+    world.run_with_redelivery_for(HOUR, HOUR).await;
+    assert_eq!(
+        (world.count_in_state("sent").await, world.mailer.accepted_count()),
+        (180, 180)
+    );
+    assert_eq!(world.mailer.paths(), ["/emails/batch"; 6]);
+}
+
+#[tokio::test]
+async fn the_next_tick_resumes_a_backlog_after_a_crash_around_the_waking() {
+    // A consumer's third transaction settles, and its fourth wakes.
+    for (transactions, cause) in [(3, "paused"), (4, "pause_lifted")] {
+        let world = TestWorld::with(config_with(FREE_PLAN)).await;
+        let ids = sleeping_notices(&world, 50).await;
+        world.clock.advance(HOUR);
+        world.record_one(notice_with_key("probe")).await;
+        let last = world.transport.executed() + transactions;
+        let consumed = crash_when(|| world.transport.executed() == last, world.consume_all_once()).await;
+        assert_eq!(
+            (consumed, world.count_in_state("sent").await, world.broker.len()),
+            (None, 1, 0)
+        );
+        assert_eq!(world.cause(&ids[0]).await, cause);
+
+        world.run_with_redelivery_for(MINUTE, MINUTE).await;
+        world.run_without_ticks(2 * SECOND).await;
+        assert_eq!(
+            (world.count_in_state("sent").await, world.mailer.call_count()),
+            (51, 51),
+            "{cause}"
+        );
+    }
+}
+
+/// Release 0.6.0 did not note which pauses hold a mail, and could set its next attempt hours after their end.
+#[tokio::test]
+async fn mails_that_an_earlier_release_has_held_are_woken_when_the_pause_ends() {
+    for cause in ["paused", "provider_down", "provider_refuses"] {
+        let world = TestWorld::new().await;
+        let ids = sleeping_notices(&world, 3).await;
+        let as_released = "UPDATE outbox SET held_by = NULL, cause = ?1, next_attempt_at = ?2, relay_at = ?2";
+        let due_at = world.clock.now().plus(5 * HOUR).get();
+        world.sql(as_released, vec![cause.into(), due_at.into()]).await;
+        world.run_with_redelivery_for(MINUTE, MINUTE).await;
+        assert_eq!(world.state(&ids[0]).await, state("retry", cause));
+        world.run_with_redelivery_for(HOUR, HOUR).await;
+        assert_eq!(world.statuses(&ids).await, ["sent"; 3], "{cause}");
+    }
+}
+
+#[tokio::test]
+async fn a_health_check_that_is_itself_broken_does_not_stop_mail() {
+    // Checks that fail with the error of the outage are believed for 15 minutes, and others not at all.
+    for (check_error, minutes) in [("E_SENDER_NOT_VERIFIED", 1), ("E_INTERNAL_SERVER_ERROR", 15)] {
+        let world = with_provider("cloudflare").await;
+        world.mailer.fail_binding_once("E_INTERNAL_SERVER_ERROR");
+        world.record_one(notice_with_key("first")).await;
+        world.deliver_all_due().await;
+        world.mailer.break_health_checks(400, &json!({ "code": check_error }));
+        let ids = world.record_notices(3).await;
+        world.deliver_all_due().await;
+        for minute in 0..minutes {
+            assert_eq!(world.mailer.accepted_count(), 0, "{check_error} {minute}");
+            world.run_with_redelivery_for(MINUTE, MINUTE).await;
+        }
+        assert_eq!(world.statuses(&ids).await, ["sent"; 3], "{check_error}");
+    }
+}
+
+/// Returns why and until when `explain` says that the mail waits, and its time in the list of mails. Asserts that no
+/// response or page shows the due time that is stored for it.
+async fn shown_wait(world: &TestWorld, id: &str) -> Json {
+    let explained = ok(operator_get(world, &format!("/v1/explain/{id}")).await);
+    let mut texts = vec![explained.to_string()];
+    for path in [
+        &format!("/v1/intents/{id}"),
+        &format!("/v1/intents/{id}/timeline"),
+        "/v1/mails",
+        "/v1/causes",
+        "/v1/queues",
+        "/v1/queues/main/stats",
+    ] {
+        texts.push(ok(operator_get(world, path).await).to_string());
+    }
+    texts.push(operator_get(world, "/health").await.body.to_string());
+    texts.push(dashboard(world, &sign_in(world).await, "/dashboard", None).await);
+    for text in texts {
+        assert!(!text.contains("9999-") && !text.contains("9998-"), "{text}");
+    }
+    json!([
+        explained["why"],
+        explained["until"],
+        list_items(world, "/v1/mails").await[0]["waitsUntil"]
+    ])
+}
+
+#[tokio::test]
+async fn a_paused_mail_is_shown_with_the_end_of_its_pause() {
+    let world = TestWorld::new().await;
+    let [start, end] = [world.clock.now(), world.clock.now().plus(HOUR)].map(|at| at.to_string());
+    let id = sleeping_notices(&world, 1).await.remove(0);
+    assert_eq!(shown_wait(&world, &id).await, json!(["paused", end, end]));
+    world.clock.advance(HOUR);
+    assert_eq!(shown_wait(&world, &id).await, json!(["paused", null, end]));
+    // The pause has ended, and the mail is not woken yet.
+    world.sql("DELETE FROM pauses", vec![]).await;
+    assert_eq!(shown_wait(&world, &id).await, json!(["to_be_published", null, start]));
+}
+
+#[tokio::test]
+async fn a_mail_on_hold_is_shown_without_a_time() {
+    let mut world = TestWorld::new().await;
+    let id = notice_on_hold(&mut world).await;
+    assert_eq!(shown_wait(&world, &id).await, json!(["on_hold", null, null]));
+    world.config = config_with(&[]);
+    assert_eq!(shown_wait(&world, &id).await, json!(["to_be_published", null, null]));
+}
+
+#[tokio::test]
+async fn a_mail_on_hold_whose_family_is_removed_becomes_a_dead_letter() {
+    let mut world = TestWorld::new().await;
+    let id = notice_on_hold(&mut world).await;
+    world.config = config_without_family("notice", &world.config);
+    world.run_with_redelivery_for(2 * HOUR, HOUR).await;
+    assert_eq!(world.status(&id).await, "dead_letter");
+}
