@@ -324,7 +324,7 @@ async fn a_batch_is_retried_unchanged_after_a_rate_limit_a_bad_api_key_or_an_acc
             assert_eq!(world.cause(&ids[0]).await, "provider_scope_changed");
             assert_eq!(world.mailer.call_count(), 1);
             world.config = first;
-            world.clock.advance(2 * HOUR);
+            world.tick().await;
             deliver(&world, &ids).await;
         }
         assert_eq!(world.statuses(&ids).await, ["sent"; 3], "{fault}");

@@ -377,7 +377,7 @@ async fn an_outage_after_a_lift_gets_few_probes_and_updates_the_pause_reason() {
     world.mailer.fault_always("service_unavailable");
     world.lift_pause("*").await;
     world.run_without_ticks(50 * SECOND).await;
-    assert_eq!(world.mailer.call_count() - before, 3, "then all 30 mails sleep");
+    assert_eq!(world.mailer.call_count() - before, 3, "after 0, 4 and 9 seconds");
     world.tick().await;
     assert_eq!(world.mailer.call_count() - before, 4, "the tick's probe");
     assert_eq!(pauses(&world).await, ["service_unavailable in_force"]);

@@ -116,7 +116,7 @@ async fn rows_read_beside_sleeping_mails(mails: usize) -> Vec<(&'static str, u64
     note("a tick that ends the pause");
     world.deliver_due().await;
     note("a claim of woken mails, and the next waking");
-    assert_eq!(world.mailer.accepted_count(), 1 + 42);
+    assert_eq!(world.mailer.accepted_count(), 1 + 32);
     steps
 }
 

@@ -8,7 +8,7 @@ use serde_json::{Value as Json, json};
 
 use crate::pauses::{dashboard, sign_in};
 
-/// With the free plan's subrequests, a claim makes 42 calls.
+/// With the free plan's subrequests, 32 mails are woken at a time.
 const FREE_PLAN: &[(&str, &str)] = &[("SUBREQUEST_BUDGET", "50")];
 
 /// Records notices that sleep under a pause of one hour.
@@ -38,7 +38,7 @@ async fn a_backlog_drains_with_one_message_for_each_claim() {
     sleeping_notices(&world, 100).await;
     world.clock.advance(HOUR);
     world.tick().await;
-    for sent in [1, 43, 85] {
+    for sent in [1, 33, 65, 97] {
         assert_eq!(world.mailer.accepted_count(), sent);
         assert_eq!(world.deliver_due().await, 1);
     }

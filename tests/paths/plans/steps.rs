@@ -101,7 +101,7 @@ impl Tour {
         self.collect_statements().await;
     }
 
-    /// An urgent mail that is throttled, one that waits for a health check, and an SMTP handover that looks for them.
+    /// An urgent mail that is throttled, and one that waits for a health check.
     async fn cover_urgent_mails(&mut self) {
         let mut config = config_with(&[("PACE_PER_SECOND", "8"), ("PROVIDER_WINDOW_MS", "0")]);
         config.policy = policy_with(|family| family.urgent = family.name == "notice");
@@ -112,11 +112,6 @@ impl Tour {
         for key in ["throttled", "checked"] {
             self.world.record_one(notice_with_key(key)).await;
         }
-        let policy = self.world.config.policy;
-        self.world.config = config_with(crate::smtp::SETTINGS);
-        self.world.config.policy = policy;
-        crate::smtp::script_acceptance(&self.world);
-        self.world.record_one(notice_with_key("handed-over")).await;
         self.collect_statements().await;
         self.world = original_world;
     }

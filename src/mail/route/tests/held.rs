@@ -24,7 +24,7 @@ fn comes_back_at(words: &str, now: i64, fault_began_at: Option<i64>) -> Option<i
             "urgent" => held.is_urgent = true,
             "represented" => held.is_represented = true,
             "tested" => held.was_tested = true,
-            "met_fault" => held.met_the_fault = true,
+            "woken" => mail.was_woken = true,
             _ => panic!("{word}"),
         }
     }
@@ -34,29 +34,30 @@ fn comes_back_at(words: &str, now: i64, fault_began_at: Option<i64>) -> Option<i
 #[test]
 fn a_held_mail_sleeps_unless_it_or_the_fault_is_new() {
     for (words, now, fault_began_at, expected) in [
-        ("", 0, Some(0), None),
+        ("", 0, Some(-1), None),
         // In its first claims, a mail comes back however old it is.
         ("second_claim", 50_000, None, Some(52_000)),
         ("second_claim bulk", 0, None, None),
         ("second_claim represented", 0, None, None),
         ("second_claim represented urgent", 50_000, None, Some(52_000)),
-        ("second_claim represented met_fault", 50_000, None, Some(52_000)),
-        // An urgent mail comes back for 11 seconds, and tests at multiples of 4.5.
-        ("urgent", 8_999, None, Some(10_999)),
-        ("urgent", 9_000, None, None),
+        // An urgent mail comes back for 12 seconds, and tests at multiples of 4.5.
+        ("urgent", 9_999, None, Some(11_999)),
+        ("urgent", 10_000, None, None),
         ("urgent tested", 0, None, Some(4_500)),
         ("urgent tested", 4_499, None, Some(6_499)),
         ("urgent tested", 4_500, None, Some(9_000)),
         // It comes back once more while neither it nor the outage is 30 seconds old.
-        ("urgent", 9_000, Some(-20_999), Some(30_000)),
-        ("urgent", 9_000, Some(-21_000), None),
+        ("urgent", 10_000, Some(-19_999), Some(30_000)),
+        ("urgent", 10_000, Some(-20_000), None),
         ("urgent", 29_999, Some(5_000), Some(31_999)),
         ("urgent", 30_000, Some(5_000), None),
-        // The mail that has begun the pause tests it, and again after a minute.
-        ("bulk met_fault", 50_000, Some(50_000), Some(52_000)),
-        ("bulk met_fault", 60_999, Some(50_000), Some(110_000)),
-        ("bulk met_fault", 61_000, Some(50_000), None),
-        ("bulk met_fault", 50_000, None, None),
+        ("urgent woken", 10_000, Some(0), None),
+        // One mail of the claim that has begun the pause tests it, and again after a minute.
+        ("bulk", 50_000, Some(50_000), Some(52_000)),
+        ("bulk tested represented", 50_000, Some(50_000), None),
+        ("bulk tested", 61_999, Some(50_000), Some(110_000)),
+        ("bulk tested", 62_000, Some(50_000), None),
+        ("bulk tested", 50_000, None, None),
     ] {
         assert_eq!(
             comes_back_at(words, now, fault_began_at),
@@ -67,8 +68,8 @@ fn a_held_mail_sleeps_unless_it_or_the_fault_is_new() {
 }
 
 #[test]
-fn a_mail_is_new_for_11_seconds_or_until_it_is_held() {
-    for (age, was_held, expected) in [(10_999, true, true), (11_000, true, false), (11_000, false, true)] {
+fn a_mail_is_new_for_12_seconds_or_until_it_is_held() {
+    for (age, was_held, expected) in [(11_999, true, true), (12_000, true, false), (12_000, false, true)] {
         let mail = Mail {
             first_due_at: NOW.get() - age,
             was_held,

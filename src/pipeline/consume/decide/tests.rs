@@ -293,13 +293,10 @@ fn each_response_has_one_decision() {
             ("urgent 3_rate_limits", "throttled: Waits(2s) provider_rate_limited refusal=RateLimit; SlowDown 2s..2s"),
             ("urgent 8_rate_limits", "throttled: Waits(16s) provider_rate_limited refusal=RateLimit; SlowDown 2s..2s"),
             ("urgent 10_rate_limits", "throttled: Waits(30s) provider_rate_limited refusal=RateLimit; SlowDown 2s..2s"),
-            // A mail that will soon switch providers needs no back-off.
-            ("primary other_free", "throttled: Waits(2s) provider_rate_limited refusal=RateLimit; SlowDown 2s..2s"),
-            ("primary other_paused", "throttled: Waits(5s) provider_rate_limited refusal=RateLimit; SlowDown 2s..2s"),
-            ("primary other_free 8_uncounted",
-             "throttled: Waits(2s) provider_rate_limited refusal=RateLimit; SlowDown 2s..2s"),
-            ("primary other_free 3_rate_limits",
-             "throttled: Waits(40s) provider_rate_limited refusal=RateLimit; SlowDown 2s..2s"),
+            // Other mails back off after three.
+            ("", "throttled: Waits(2s) provider_rate_limited refusal=RateLimit; SlowDown 2s..2s"),
+            ("8_uncounted", "throttled: Waits(2s) provider_rate_limited refusal=RateLimit; SlowDown 2s..2s"),
+            ("3_rate_limits", "throttled: Waits(5s) provider_rate_limited refusal=RateLimit; SlowDown 2s..2s"),
         ]),
         (throttled(ThrottleKind::Rate, 3), &[("", "throttled: Waits(3s) paused; Fails 3s..3s mail_probe=123s")]),
         (throttled(ThrottleKind::Rate, 10), &[

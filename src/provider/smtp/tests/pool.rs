@@ -247,41 +247,21 @@ fn a_server_that_hangs_after_its_only_connection_was_given_up_is_down() {
     }
 }
 
-struct GivesWay(bool);
-
-impl Handover for GivesWay {
-    fn retry_stage(&self) -> RetryStage {
-        RetryStage::JustStarted
-    }
-
-    async fn before_last_step(&self) -> Option<Duration> {
-        Some(TIMEOUT)
-    }
-
-    fn gives_way(&self) -> bool {
-        self.0
-    }
-}
-
 #[test]
-fn a_mail_that_gives_way_is_sent_and_leaves_the_pool_a_connection_smaller() {
-    // Three mails open three connections. The next five open two more, unless the limit has fallen.
-    for (gives_way, connections) in [(false, 5), (true, 3)] {
-        let mock = MockServer {
-            connection_limit: 9,
-            ..MockServer::default()
-        };
-        let (client, body) = (Client::new(&mock), frozen(&Smtp));
-        let server = Server::parse("smtp://127.0.0.1").unwrap();
-        let mail = Mime::of(Assembled::new(&body, &[])).unwrap();
-        for round in [&[gives_way, false, false].map(GivesWay)[..], &[false; 5].map(GivesWay)] {
-            let calls = round
-                .iter()
-                .map(|handover| client.send_in_dialogue(&server, &mail, &mock, TIMEOUT, handover));
-            for response in run(&mock, futures_util::future::join_all(calls)) {
-                assert_eq!(classification(&response), "Accepted");
-            }
+fn idle_connections_are_closed_on_request_and_opened_again_when_needed() {
+    let mock = MockServer {
+        connection_limit: 9,
+        ..MockServer::default()
+    };
+    let (client, body) = (Client::new(&mock), frozen(&Smtp));
+    let server = Server::parse("smtp://127.0.0.1").unwrap();
+    let mail = Mime::of(Assembled::new(&body, &[])).unwrap();
+    for connections in [3, 6] {
+        let calls = (0..3).map(|_| client.send(&server, &mail, &mock, TIMEOUT));
+        for response in run(&mock, futures_util::future::join_all(calls)) {
+            assert_eq!(classification(&response), "Accepted");
         }
-        assert_eq!(mock.connections.get(), connections, "{gives_way}");
+        assert_eq!(mock.connections.get(), connections);
+        assert_eq!([client.close_idle(), client.close_idle()], [3, 0]);
     }
 }

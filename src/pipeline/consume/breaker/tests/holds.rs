@@ -79,28 +79,28 @@ fn a_mail_has_another_provider_if_that_is_open_and_can_carry_it() {
 }
 
 #[test]
-fn a_wait_tells_who_has_met_the_fault_and_when_it_began() {
+fn a_wait_tells_whether_the_pause_was_tested_and_when_its_fault_began() {
     let (config, outage) = (config(""), pause_for("*", "timed_out"));
     let lifted = Pause {
         mail_probes_at: Some(0),
         ..outage.clone()
     };
     let (earlier, no_call) = (Some(Millis::new(0)), Signal::NoEvidence);
-    // The last column has `was_tested`, `met_the_fault` and `fault_began_at`.
+    // The last column has `was_tested` and `fault_began_at`.
     for (stored, signal, expected) in [
-        (None, fails("timed_out"), (false, true, Some(NOW))),
-        (None, fails("unauthorized"), (false, true, None)),
-        (Some(pause("*", 0)), no_call, (false, false, None)),
-        (Some(outage.clone()), no_call, (false, false, earlier)),
-        (Some(outage), Signal::StillFails(PLAN), (true, true, earlier)),
-        (Some(lifted), fails("timed_out"), (true, true, Some(NOW))),
+        (None, fails("timed_out"), (false, Some(NOW))),
+        (None, fails("unauthorized"), (false, None)),
+        (Some(pause("*", 0)), no_call, (false, None)),
+        (Some(outage.clone()), no_call, (false, earlier)),
+        (Some(outage), Signal::StillFails(PLAN), (true, earlier)),
+        (Some(lifted), fails("timed_out"), (true, Some(NOW))),
     ] {
         let conditions = conditions(&config, stored.as_slice());
         let mut breaker = Breaker::new(&config, &conditions, Vec::new());
         breaker.observe(signal, &mail("a"), "resend", NOW);
         let held = breaker.held(&mail("a"), "resend", NOW, NOW);
         assert_eq!(
-            (held.was_tested, held.met_the_fault, held.fault_began_at),
+            (held.was_tested, held.fault_began_at),
             expected,
             "{stored:?} {signal:?}"
         );
@@ -108,15 +108,8 @@ fn a_wait_tells_who_has_met_the_fault_and_when_it_began() {
 
         breaker.has_checked = true;
         breaker.watched.push(breaker.pauses_holding(&mail("a"), "resend"));
-        let other = Mail {
-            id: "other".to_owned(),
-            ..mail("b")
-        };
-        let held = breaker.held(&other, "resend", NOW, NOW);
-        assert_eq!(
-            [held.was_tested, held.met_the_fault, held.is_represented],
-            [true, false, true]
-        );
+        let held = breaker.held(&mail("b"), "resend", NOW, NOW);
+        assert_eq!([held.was_tested, held.is_represented], [true, true]);
     }
 }
 
@@ -135,24 +128,22 @@ fn a_mail_waits_out_a_new_partial_pause_only_without_a_fallback() {
 }
 
 #[test]
-fn ordinary_mail_gives_way_to_a_throttled_urgent_mail_that_has_its_own_lane() {
-    // The lane is closed for the 5 s of `PLAN`, and 3 more.
-    for (is_urgent, urgent_per_second, closed_for) in [(true, 1, Some(8_000)), (true, 0, None), (false, 1, None)] {
+fn the_lower_ranks_give_way_to_a_throttled_mail() {
+    let buckets = ["bulk-gives-way:resend", "ordinary-gives-way:resend"];
+    for (is_urgent, bulk, closed) in [
+        (true, false, &buckets[..]),
+        (false, false, &buckets[..1]),
+        (true, true, &[]),
+    ] {
         let (mut config, mut kinds) = (config(""), Policy::installed_families());
         kinds.iter_mut().for_each(|kind| kind.family.urgent = is_urgent);
         config.policy = Box::leak(Box::new(Policy::of(kinds)));
-        config.timing.urgent_per_second = urgent_per_second;
         let conditions = conditions(&config, &[]);
         let mut breaker = Breaker::new(&config, &conditions, Vec::new());
-        breaker.observe(Signal::SlowDown(PLAN), &mail("a"), "resend", NOW);
-        assert_eq!(
-            breaker
-                .pause_changes
-                .gives_way
-                .get("resend")
-                .map(|until| until - NOW.get()),
-            closed_for
-        );
+        breaker.observe(Signal::SlowDown(PLAN), &Mail { bulk, ..mail("a") }, "resend", NOW);
+        // They wait for the 5 s of `PLAN`, and 1.5 more.
+        let expected = closed.iter().map(|bucket| ((*bucket).to_owned(), NOW.get() + 6_500));
+        assert_eq!(breaker.pause_changes.gives_way, expected.collect());
         // A shorter wait does not end the cooldown early.
         breaker.cool_down("resend", NOW);
         assert_eq!(breaker.cooldowns["resend"], NOW.plus(PLAN.initial_length));
