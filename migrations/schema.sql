@@ -1143,5 +1143,5 @@ CREATE VIEW outbox_weights AS
   FROM outbox;
 
 CREATE VIEW outbox_in_line AS SELECT family || coalesce(held_by, '') AS line, last_error IS NOT NULL AS has_failed,
-    updated_at, seq, family, held_by, bulk, priority, request_id
+    updated_at, seq, family, held_by, bulk, priority, request_id, created_at, next_attempt_at, relay_at
   FROM outbox WHERE status = 'retry' AND cause IN ('paused', 'provider_down', 'provider_refuses');

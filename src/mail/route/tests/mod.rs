@@ -305,6 +305,15 @@ fn a_partial_pause_holds_only_bulk_mail_and_retries_that_are_not_urgent() {
 }
 
 #[test]
+fn an_urgent_mail_passes_a_partial_pause_for_four_attempts() {
+    for (refusals, expected) in [(3, "resend"), (4, "provider_refuses 9s")] {
+        let mut case = vec![Paused(RESEND), Partial(RESEND), RefusedForGood(SMTP), Urgent];
+        case.extend(vec![Refused(RESEND); refusals]);
+        assert_route(&case, expected);
+    }
+}
+
+#[test]
 fn any_mail_that_a_partial_pause_has_held_may_probe_it() {
     // `RefusedForGood(SMTP)` leaves Resend as the only choice.
     assert_route(

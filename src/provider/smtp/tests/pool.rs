@@ -265,3 +265,16 @@ fn idle_connections_are_closed_on_request_and_opened_again_when_needed() {
         assert_eq!([client.close_idle(), client.close_idle()], [3, 0]);
     }
 }
+
+#[test]
+fn a_waiting_mail_does_not_reopen_a_connection_that_was_closed_to_give_way() {
+    let pool = super::super::pool::Pool::new();
+    let mut slots = Vec::from_iter((0..5).map(|_| pool.slot().now_or_never().unwrap()));
+    let mut waiting = pin!(pool.slot());
+    assert!(waiting.as_mut().now_or_never().is_none());
+    slots.pop().unwrap().return_connection(());
+    assert_eq!(pool.close_idle(), 1);
+    assert!(waiting.as_mut().now_or_never().is_none());
+    drop(slots.pop());
+    assert!(waiting.now_or_never().is_some());
+}
