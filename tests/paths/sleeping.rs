@@ -2,7 +2,7 @@
 
 use sealpost_testkit::{
     HOUR, MINUTE, Mode, SECOND, TestWorld, config_with, config_without_family, crash_when, list_items, notice_with_key,
-    ok, operator_get, policy_with, record_bulk_mails, state, with_provider, world_without_quiet_hours,
+    ok, operator_get, operator_post, policy_with, record_bulk_mails, state, with_provider, world_without_quiet_hours,
 };
 use serde_json::{Value as Json, json};
 
@@ -183,4 +183,25 @@ async fn a_mail_on_hold_whose_family_is_removed_becomes_a_dead_letter() {
     world.config = config_without_family("notice", &world.config);
     world.run_with_redelivery_for(2 * HOUR, HOUR).await;
     assert_eq!(world.status(&id).await, "dead_letter");
+}
+
+#[tokio::test]
+async fn try_now_reaches_a_mail_that_an_outage_holds_but_not_one_that_an_operator_does() {
+    for (is_paused_by_hand, expected) in [(false, "tried_now"), (true, "paused")] {
+        let world = TestWorld::new().await;
+        world.mailer.fault_always("service_unavailable");
+        let id = world.record_notice().await;
+        world.run_without_ticks(3 * MINUTE).await;
+        assert_eq!(
+            (world.state(&id).await, world.broker.len()),
+            (state("retry", "paused"), 0)
+        );
+        if is_paused_by_hand {
+            world.pause("notice", HOUR).await;
+        }
+        // The mail then keeps the cause that `try-now` has given it.
+        world.broker.start_refusing();
+        ok(operator_post(&world, "/v1/queues/main/try-now", &json!({})).await);
+        assert_eq!(world.cause(&id).await, expected);
+    }
 }

@@ -170,7 +170,9 @@ impl<'a> Route<'_, 'a> {
             .into_iter()
             .filter_map(|scope| {
                 let pause = self.conditions.pause(scope)?;
-                let is_risky = self.conditions.settings.providers.leaves_probe_unknown(pause);
+                // A pause from before the fallback was added must not keep mail from that.
+                let providers = self.conditions.settings.providers;
+                let is_risky = providers.fallback.is_none() && providers.leaves_probe_unknown(pause);
                 self.pause_wait(Wait::Paused, pause, provider)
                     .or_else(|| self.wait_before_risky_probe(Wait::Paused, pause).filter(|_| is_risky))
             })

@@ -21,6 +21,8 @@ const RISKY_PROBE_INTERVAL_MIN: Duration = Duration::from_secs(10);
 /// The longest such interval for a mail without another provider. It also believes failing checks only this long at
 /// first.
 const RISKY_PROBE_INTERVAL_MAX: Duration = Duration::from_secs(900);
+/// The same for a new urgent mail. A direct call would risk every one, and lose all those of the outage.
+const URGENT_PROBE_INTERVAL_MAX: Duration = Duration::from_secs(120);
 /// The largest factor by which the interval between risky probes grows during a long outage.
 const PROBE_INTERVAL_GROWTH_MAX: u32 = 8;
 /// How long failing health checks are believed, in multiples of a first pause's length. After that a mail probes the
@@ -81,8 +83,8 @@ impl<'a> Route<'_, 'a> {
     ///
     /// - If a health check can tell, the mail waits for one to pass. In case only the check is broken, a mail is risked
     ///   now and then.
-    /// - Otherwise an urgent mail tries at once, as a direct call would, if it is new or has a second copy to spare.
-    /// - Other mails, and second copies, are risked ever more rarely.
+    /// - Otherwise an urgent mail tries at once, as a direct call would, if it has a second copy to spare.
+    /// - Other mails, and second copies, are risked ever more rarely. For a new urgent mail, the interval stays short.
     pub(super) fn wait_before_risky_probe(&self, wait: Wait, pause: &'a Pause) -> Option<Waiting<'a>> {
         let (mail, settings, now) = (self.mail, &self.conditions.settings, self.now);
         if self.needs_mail_as_probe(pause) {
@@ -94,14 +96,15 @@ impl<'a> Route<'_, 'a> {
             let believes_checks = now.since(failed_at) < probe_interval(RISKY_PROBE_INTERVAL_MAX, age);
             return believes_checks.then_some(Waiting::for_pause(wait, pause, now.plus(PROBE_POLL)));
         }
-        let is_first_try = is_new(mail, now) && mail.first_copy_provider.is_none();
-        if settings.is_urgent(mail) && (is_first_try || settings.may_go_twice(mail)) {
+        let is_urgent = settings.is_urgent(mail);
+        if is_urgent && settings.may_go_twice(mail) {
             return None;
         }
-        let probes_at = failed_at.plus(
-            age.saturating_add(RISKY_PROBE_INTERVAL_MIN)
-                .min(RISKY_PROBE_INTERVAL_MAX),
-        );
+        let interval_max = match is_urgent && is_new(mail, now) && mail.first_copy_provider.is_none() {
+            true => URGENT_PROBE_INTERVAL_MAX,
+            false => RISKY_PROBE_INTERVAL_MAX,
+        };
+        let probes_at = failed_at.plus(age.saturating_add(RISKY_PROBE_INTERVAL_MIN).min(interval_max));
         (now < probes_at).then_some(Waiting::for_pause(wait, pause, probes_at))
     }
 

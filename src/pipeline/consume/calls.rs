@@ -48,7 +48,7 @@ struct CallRound<'a, 'lease, W> {
     /// The earliest time of the next call, by provider and `Lane` (the urgent or the ordinary share of its rate limit).
     /// It keeps calls apart even if earlier ones were late.
     next_call_at: RefCell<BTreeMap<(&'static str, Lane), Millis>>,
-    /// The subrequests that giving way has cost and that are not deducted yet: reads, and connections to open again.
+    /// The subrequests that limits have cost and that are not deducted yet: reads, and connections to open again.
     unplanned_subrequests: Cell<usize>,
 }
 
@@ -105,6 +105,8 @@ pub(super) async fn call_all(
                 &mut changes,
             )
             .await;
+        }
+        if round.unplanned_subrequests.get() > 0 {
             calls.push_front((request, planned_at, lane));
             for _ in 0..round.unplanned_subrequests.take() {
                 if subrequests.has(REQUEST_COST + AFTER_CALLS_COST) {
@@ -267,6 +269,9 @@ impl<W: World> CallRound<'_, '_, W> {
         let (changes, signal) = after_response(request, history, provider, &response, &breaker, config);
         breaker.observe(signal, &claimed.mail, request.provider, now);
         if provider.uses_smtp() {
+            // A server that throttles a mail may drop its connection, which then has to be opened again.
+            self.unplanned_subrequests
+                .update(|count| count + usize::from(matches!(signal, Signal::SlowDown(_))));
             // Let the next handover transaction store these results early, in case this Worker crashes.
             self.handovers.next.borrow_mut().finished.extend_from_slice(&changes);
         }

@@ -30,6 +30,12 @@ pub(super) const BUSY: ProviderResponse = ProviderResponse::Throttled {
     wait: Duration::from_secs(1),
 };
 
+/// The result when the server limits logins, as Gmail does. Testing that like an outage would prolong it.
+const TOO_MANY_LOGINS: ProviderResponse = ProviderResponse::Throttled {
+    kind: ThrottleKind::Rate,
+    wait: Duration::from_secs(90),
+};
+
 // Reply codes (RFC 5321 and RFC 4954).
 pub(super) const CLOSING: u16 = 421;
 const NO_STORAGE: u16 = 452;
@@ -95,6 +101,7 @@ pub(super) fn account_or_server_fault(step: Step, reply: &Reply) -> Option<Provi
     match (step, reply.code) {
         (Step::Greeting, 500..) => Some(misconfigured(Code::Forbidden)),
         (Step::Login, 500..) | (_, LOGIN_REQUIRED | LOGIN_INVALID) => Some(misconfigured(Code::Unauthorized)),
+        (Step::Login, _) if words.contains_any("too many") => Some(TOO_MANY_LOGINS),
         (Step::Greeting | Step::Login, _) => Some(unavailable),
         _ if is_daily_quota => Some(OVER_DAILY_QUOTA),
         // A temporary error at MAIL FROM affects all mails, unless it concerns this mail's size or sender.

@@ -12,6 +12,7 @@ use super::rival;
 const BEHIND_RIVAL_MS_MAX: i64 = 5 * SECOND_MS;
 /// The rival has made its four calls by then, unless one has timed out.
 const RIVAL_RETRIES_MS_MAX: i64 = 10 * SECOND_MS;
+const RECENT_LOSS_MS: i64 = 3 * MINUTE_MS;
 const BESIDE_MAILING_MS_MAX: i64 = 30 * SECOND_MS;
 /// How soon after a recovery the backlog moves, and mail is back from the fallback.
 const RECOVERY_MS_MAX: i64 = MINUTE_MS;
@@ -175,6 +176,13 @@ fn has_no_copy_left(record: &Record, number: usize, mail: Mail, deadline: i64) -
             record.day.fault,
             Fault::Outage(_, Failure::MailsOnly | Failure::LostResponse)
         );
+    // So is an only copy, if another mail has been lost within the last few minutes.
+    let is_recent_loss = |call: &Call| {
+        leaves_doubt(call) && call.key.is_none() && (mail.asked_at - RECENT_LOSS_MS..deadline).contains(&call.at)
+    };
+    if is_last_kept && copies_allowed(mail) == 1 && primary_calls(record).any(is_recent_loss) {
+        return true;
+    }
     // A call with an idempotency key can be repeated without making another copy.
     copies.len() + usize::from(is_last_kept) >= copies_allowed(mail)
         && copies.last().is_some_and(|call| call.key.is_none())

@@ -100,16 +100,18 @@ fn without_idempotency_keys_a_mail_waits_for_a_check_or_is_risked_ever_more_rare
         );
     }
     assert_eq!(outcome(&mail(), &[RESEND], &[outage(0, 0)]), "goes");
+    // The fallback was added during the outage.
+    assert_eq!(outcome(&mail(), &["keyless", RESEND], &[outage(0, 0)]), "goes");
 }
 
 #[test]
-fn where_checks_miss_the_fault_an_urgent_mail_tries_if_it_is_new_or_has_a_copy_to_spare() {
+fn where_checks_miss_the_fault_only_an_urgent_mail_with_a_copy_to_spare_tries_at_once() {
     for (family, id, was_held, is_second_copy, expected) in [
-        ("code", "", false, false, "goes"),
-        ("code", "", true, false, "15s"),
+        ("code", "", false, false, "120s"),
+        ("code", "", true, false, "510s"),
         ("code", "at_least_once", true, false, "goes"),
-        ("code", "at_least_once", false, true, "15s"),
-        ("news", "at_least_once", false, false, "15s"),
+        ("code", "at_least_once", false, true, "510s"),
+        ("news", "at_least_once", false, false, "510s"),
     ] {
         let mail = Mail {
             family: family.into(),
@@ -119,7 +121,7 @@ fn where_checks_miss_the_fault_an_urgent_mail_tries_if_it_is_new_or_has_a_copy_t
             ..mail()
         };
         assert_eq!(
-            outcome(&mail, &["keyless"], &[unseen_outage(5_000, 0)]),
+            outcome(&mail, &["keyless"], &[unseen_outage(500_000, 0)]),
             expected,
             "{mail:?}"
         );

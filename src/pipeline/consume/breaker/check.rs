@@ -1,6 +1,7 @@
 //! Decides which pauses get a health check, and what its result does to the pause.
 
 use super::Signal;
+use crate::mail::codes::provider::{ProviderCode as Code, is_outage};
 use crate::mail::facts::Pause;
 use crate::mail::pause_changes::NewPause;
 use crate::mail::providers::{PAUSE_PREFIX, Providers};
@@ -54,9 +55,15 @@ pub(in super::super) fn judge(
     let is_enough = pause
         .mail_probes_at
         .is_none_or(|at| at <= now.get() && is_of_standby(pause, providers));
-    // Without a fallback, a check that is itself broken would stop all mail, so it has to meet the mail's own error.
+    // Without a fallback, a check that is itself broken would stop all mail. So it does not count if it meets a fault of
+    // the account that the mail did not, or if from the start it gets an error that an invalid request could cause.
+    let is_believed = |reason: &str| {
+        let may_be_its_own =
+            pause.mail_probes_at.is_some() && (Code::Disconnected == reason || Code::StatusUnexpected == reason);
+        has_fallback || reason == pause.reason || (is_outage(reason) && !may_be_its_own)
+    };
     if let Signal::Fails(plan) = signal
-        && (has_fallback || plan.reason == pause.reason)
+        && is_believed(plan.reason)
     {
         Finding::Renews(NewPause {
             scopes: vec![pause.scope.clone()],

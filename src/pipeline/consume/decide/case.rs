@@ -15,6 +15,11 @@ use crate::mail::time::window::Repetition;
 /// The longest back-off of a throttled mail: rate limits last seconds, and their end should be noticed soon.
 const THROTTLED_WAIT_MAX: Duration = Duration::from_secs(120);
 
+/// The back-off of a mail in doubt grows to this many times its base, and beyond that only with the time since its first
+/// call, divided by `DOUBT_WAIT_DIVISOR`. A provider that fails most calls but not all has no lasting pause whose end
+/// would wake the mail.
+const DOUBT_WAIT_BASES: u32 = 4;
+const DOUBT_WAIT_DIVISOR: u32 = 8;
 /// After this many rate limits, an urgent mail's wait begins to double.
 const URGENT_RATE_LIMITS: u32 = 4;
 
@@ -132,7 +137,10 @@ impl History {
         let Repetition::OpenUntil(end) = timing.key_lifetime.repetition(self.key_first_seen_at, self.now) else {
             return Next::Ends(Status::Unknown);
         };
-        let backoff_wait = self.shortened_if_urgent(self.backoff(timing.backoff_base, self.attempt_count));
+        let longest =
+            (self.now.since(self.key_first_seen_at) / DOUBT_WAIT_DIVISOR).max(timing.backoff_base * DOUBT_WAIT_BASES);
+        let usual_wait = self.backoff(doubled(timing.backoff_base, self.attempt_count, longest), 0);
+        let backoff_wait = self.shortened_if_urgent(usual_wait);
         Next::Waits(
             backoff_wait
                 .max(requested_wait.min(BACKOFF_CAP))

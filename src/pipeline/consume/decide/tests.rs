@@ -84,6 +84,8 @@ fn decide_in(words: &str, response: &ProviderResponse) -> (Decision, Signal) {
             "8_rate_limits" => case.history.rate_limits = 8,
             // The mail expires in 40 s.
             "expiring" => case.history.not_after = Some(Millis::new(40_000)),
+            // Its first call was made 800 s ago.
+            "old" => case.history.now = Millis::new(800_000),
             // The idempotency key, which is relied on for 23 hours, expires in 3 s.
             "key_ending" => case.history.now = Millis::new(23 * 3_600_000 - 3_000),
             _ => panic!("{word}"),
@@ -327,6 +329,8 @@ fn each_response_has_one_decision() {
             ("urgent in_doubt 1_counted", "ambiguous: Waits(2s) timed_out counted; Fails 2s..2s"),
             ("urgent in_doubt 2_counted", "ambiguous: Waits(4s) timed_out counted; StillFails 2s..2s"),
             ("1_counted", "ambiguous: Waits(10s) timed_out counted; StillFails 2s..2s"),
+            ("in_doubt 8_counted", "ambiguous: Waits(20s) timed_out counted; StillFails 2s..2s"),
+            ("in_doubt 8_counted old", "ambiguous: Waits(50s) timed_out counted; StillFails 2s..2s"),
             ("primary in_doubt 1_counted", "ambiguous: Waits(10s) timed_out counted; StillFails 2s..2s"),
             // A pause starts if further mails would become unknown, or lose their fallback.
             ("no_idempotency", "ambiguous: Ends(Unknown) timed_out counted; Fails 2s..2s mail_probe=1800s"),

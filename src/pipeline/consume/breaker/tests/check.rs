@@ -94,12 +94,40 @@ fn a_check_ends_only_a_pause_whose_fault_it_can_see() {
             true,
             renews(RESEND, "other"),
         ),
-        // Without a fallback, only the error of the pause counts as a failure.
+        // Without a fallback, an error that may be the check's own is no failure.
         (
             outage("*", 2, MAIL_LATER),
             fails("timed_out"),
             true,
             renews("*", "timed_out"),
+        ),
+        (
+            outage("*", 1, MAIL_LATER),
+            fails("server_error"),
+            true,
+            renews("*", "server_error"),
+        ),
+        (outage("*", 1, MAIL_LATER), fails("disconnected"), true, AllowsProbe),
+        (
+            outage("*", 1, MAIL_LATER),
+            fails("status_unexpected"),
+            true,
+            AllowsProbe,
+        ),
+        (
+            outage("*", 1, CHECKS_SEE_IT),
+            fails("disconnected"),
+            true,
+            renews("*", "disconnected"),
+        ),
+        (
+            Pause {
+                reason: "disconnected".to_owned(),
+                ..outage("*", 1, MAIL_LATER)
+            },
+            fails("disconnected"),
+            true,
+            renews("*", "disconnected"),
         ),
         (outage("*", 2, CHECKS_SEE_IT), fails("other"), true, AllowsProbe),
         (outage("*", 2, MAIL_LATER), fails("other"), true, Nothing),
