@@ -24,6 +24,9 @@ export const buildLimited = (limit) => build(`${FAMILIES}\n[family.emails]\nurge
 export const buildGuarded = () =>
   build(`${FAMILIES}\n[family.guarded]\nprefix = "grd"\nkey = ["reference"]\nbatch = true\nmax_per_recipient = "1/hour"\npause_on_bounces = true\n`, []);
 
+/** Returns the folder of a build that also has `code`, a family like a new project's sign-in codes. */
+export const buildWithCodes = () => build(`${FAMILIES}\n[family.code]\nkey = ["reference"]\nurgent = true\nat_least_once = true\n`, []);
+
 /** Returns the folder of a build that also has the families and templates of the corpus, and with them other layouts. */
 export function buildOther() {
   const families = Object.entries(MODES).reduce((all, [family, mode]) => all.replace(`[family.${family}]\n`, `$&mode = "${mode}"\n`), FAMILIES);
