@@ -17,7 +17,7 @@ export interface MailState {
 
 const IN_PROGRESS = ['pending', 'enqueued', 'processing'];
 
-// `STEADY` turns off rate limits and delays retries. Pauses last ten minutes, so that none expires during a test.
+// `STEADY` turns off rate limits and delays retries. Pauses last ten minutes, but those of an outage only 2 s.
 export const stack = await startStack({ vars: { ...STEADY, PAUSE_MS: 600_000 }, consumer: { maxBatchTimeout: 0.02 } });
 
 after(() => stack.stop());
