@@ -64,6 +64,7 @@ interface Pause {
   scope: string;
   state: string;
   reason: string;
+  until: string;
 }
 
 /** The statuses of a mail that the Worker is still trying to hand to a provider. */
@@ -74,6 +75,9 @@ const ON_ITS_WAY = ['scheduled', 'sent', 'delayed'];
 
 /** Time between two requests for the mail's status. */
 const POLL_MS = 500;
+
+/** The check waits for a pause that ends within this time. A few errors or a short rate limit cause such a pause. */
+const BRIEF_PAUSE_MS = 10_000;
 
 /** How often a slow step prints its progress. */
 const PROGRESS_MS = 15_000;
@@ -214,12 +218,17 @@ export async function isWaitingFutile(deployment: Deployment, mail: Mail): Promi
     // Just after a lift, the mail can still show the cause `paused`, so see whether its pause is still in force.
     const { pausedFor } = (await getAsOperator<Cause>(deployment, `explain/${mail.id}`)).body;
     const pauses = await listItems<Pause>(deployment, 'pauses');
-    return pauses.some(({ scope, state }) => scope === pausedFor && state === 'in_force');
+    return pauses.some((pause) => pause.scope === pausedFor && isLasting(pause));
   }
   if (mail.status !== 'sent') return true;
   if (mail.delivery) return !ON_ITS_WAY.includes(mail.delivery);
   // `/health` names its problems with provider events `receipt_…`.
   return !hasSeveralEventSources && troubles.some((trouble) => trouble.startsWith('receipt_'));
+}
+
+/** An unreachable provider is paused only briefly each time, but after a deployment its address is probably wrong. */
+function isLasting({ state, reason, until }: Pause): boolean {
+  return state === 'in_force' && (reason === 'unreachable' || Date.parse(until) - Date.now() > BRIEF_PAUSE_MS);
 }
 
 /** Reads a path below /v1 with the operator's token. */

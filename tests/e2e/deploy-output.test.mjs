@@ -9,19 +9,22 @@ import { STEPS } from '../../npm/deploy/steps.ts';
 import { serve } from '../../npm/local/serve.ts';
 import { deployedWith, newMachine, PASSED_SECRETS, planOf, World } from './deploy-world.mjs';
 
-test('the check after a deployment waits for a probe, and stops at a pause that is in force', async (context) => {
-  let state;
-  const responseOf = () =>
-    JSON.stringify(state ? { pausedFor: '*', items: [{ scope: '*', state }] } : { pausedFor: null, items: [] });
-  const { url, close } = await serve('127.0.0.1:0', async (_call, response) => response.end(responseOf()));
+test('the check after a deployment waits for a probe or a brief pause, and stops at a lasting one', async (context) => {
+  let body = { pausedFor: null, items: [] };
+  const { url, close } = await serve('127.0.0.1:0', async (_call, response) => response.end(JSON.stringify(body)));
   context.after(close);
-  // `isWaitingFutile` says whether the check stops waiting. A pause is `probing` while a trial send may end it.
-  for (state of ['in_force', 'probing', undefined])
-    assert.equal(
-      await isWaitingFutile({ url }, { id: 'a', status: 'retry', cause: 'paused' }),
-      state === 'in_force',
-      state,
-    );
+  const stopsWaiting = () => isWaitingFutile({ url }, { id: 'a', status: 'retry', cause: 'paused' });
+  assert.equal(await stopsWaiting(), false);
+  // A pause is `probing` while a trial send may end it.
+  for (const [state, reason, leftMs, expected] of [
+    ['in_force', 'unauthorized', 60_000, true],
+    ['probing', 'unauthorized', 60_000, false],
+    ['in_force', 'service_unavailable', 2_000, false],
+    ['in_force', 'unreachable', 2_000, true],
+  ]) {
+    body = { pausedFor: '*', items: [{ scope: '*', state, reason, until: new Date(Date.now() + leftMs) }] };
+    assert.equal(await stopsWaiting(), expected, `${state} ${reason}`);
+  }
 });
 
 /** Runs the upload step, which fails after the database was retired. Returns the warnings that it prints. */
