@@ -12,8 +12,8 @@ use super::explain::Why;
 use super::facts::Pause;
 use super::time::Millis;
 
-/// The due time, in the year 9999, of a mail that *sleeps* and has no deadline. It has no queue message, and becomes due
-/// only when it is woken. So a stray queue message does not send it.
+/// The due time, in the year 9999, of a mail that *sleeps* and has no deadline. It has no queue message, and becomes
+/// due only when it is woken. So a stray queue message does not send it.
 pub const NEVER: Millis = Millis::new(253_370_764_800_000);
 
 /// The event that can end a wait before the mail's scheduled next attempt.

@@ -1,8 +1,8 @@
 //! Decides whether a mail that a pause holds comes back by itself, or sleeps until it is woken.
 //!
 //! A mail that comes back after the pause has run out tests the provider. That ends a brief fault within seconds, but
-//! costs a call and a queue operation each time. So a mail does it only for about as long as an app would retry a direct
-//! call. After that, newer mails and the relay make the tests.
+//! costs a call and a queue operation each time. So a mail does it only for about as long as an app would retry a
+//! direct call. After that, newer mails and the relay make the tests.
 
 use core::time::Duration;
 
@@ -37,7 +37,8 @@ pub struct Held {
     pub fault_began_at: Option<Millis>,
 }
 
-/// Whether an app that calls its provider directly would still be trying to send the mail at this time.
+/// Whether an app that calls its provider directly would still be trying to send the mail at this time. A mail
+/// that no pause has held counts as new, since the queue may have brought it late.
 pub fn is_new(mail: &Mail, at: Millis) -> bool {
     at.since(Millis::new(mail.first_due_at)) < NEW_FOR || !mail.was_held
 }

@@ -63,7 +63,8 @@ impl<W: World> Run<'_, W> {
         has_failed
     }
 
-    /// Checks a pause for which no claimed mail waits, if it has run out or is about to. Returns whether a check failed.
+    /// Checks a pause for which no claimed mail waits, if it has run out or is about to. Returns whether a check
+    /// failed.
     pub(super) async fn check_in_background(&mut self, pause: &Pause) -> bool {
         let wait = Millis::new(pause.until).since(self.world.now());
         if wait > OUTAGE_PAUSE || !self.subrequests.has(HEALTH_CHECK_COST) {

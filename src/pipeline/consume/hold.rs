@@ -16,8 +16,8 @@ use crate::ports::World;
 
 /// Returns the changes of a request's mails, with those that a pause holds completed.
 ///
-/// That includes a mail whose call has failed under a pause that this claim has begun or renewed, if it was the probe or
-/// would sleep. Its own back-off could outlast the pause.
+/// That includes a mail whose call has failed under a pause that this claim has begun or renewed, if it was the probe
+/// or would sleep. Its own back-off could outlast the pause.
 pub(super) fn hold(
     mut changes: Vec<Change>,
     request: &ProviderRequest,

@@ -86,8 +86,8 @@ pub(in crate::pipeline) async fn send_inline(
             _ => break,
         }
     }
-    // The first message is back after the claim at the latest. That is soon enough for a mail that is no longer new, unless
-    // the provider has answered its only call with a wait.
+    // The first message is back after the claim at the latest. That is soon enough for a mail that is no longer new,
+    // unless the provider has answered its only call with a wait.
     let needs_message_before = match claims == 1 && calls > 0 {
         true => ends_at.plus(timing.skew),
         false => began.plus(NEW_FOR + OUTAGE_PAUSE),

@@ -97,8 +97,8 @@ pub(super) struct Run<'a, W> {
     pub(super) last_reply_time: Duration,
     /// The subrequests that are actually left. This count falls as the run proceeds.
     pub(super) subrequests: Subrequests,
-    /// The subrequests that are planned for sending, fixed before a claim and at least 1. An ordinary provider call uses
-    /// one of them, and a poison message `POISON_MESSAGE_COST`, because it needs transactions of its own.
+    /// The subrequests that are planned for sending, fixed before a claim and at least 1. An ordinary provider call
+    /// uses one of them, and a poison message `POISON_MESSAGE_COST`, because it needs transactions of its own.
     pub(super) calls_max: usize,
     /// The outcomes so far, by mail id.
     pub(super) outcomes: BTreeMap<String, MessageOutcome>,

@@ -1,8 +1,8 @@
 //! Gets held mails going again, without a queue message for each.
 //!
-//! A run that has met a pause wakes as many mails as one claim takes, and queues a message for one of them. The consumer
-//! of that message claims them all, and wakes the next. So a backlog flows as fast as the provider accepts it, and the
-//! rest sleeps on if the fault returns.
+//! A run that has met a pause wakes as many mails as one claim takes, and queues a message for one of them. The
+//! consumer of that message claims them all, and wakes the next. So a backlog flows as fast as the provider accepts it,
+//! and the rest sleeps on if the fault returns.
 //!
 //! While a pause lasts, each tick tests it with one held mail, which it sends itself.
 //!

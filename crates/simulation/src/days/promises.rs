@@ -169,8 +169,8 @@ fn is_login_refused(record: &Record, mail: Mail, deadline: i64) -> bool {
 
 fn has_no_copy_left(record: &Record, number: usize, mail: Mail, deadline: i64) -> bool {
     let copies = possible_copies(record, number, deadline);
-    // If only a mail can show the end of an outage, the last copy is kept until another has got through. Otherwise every
-    // code of the outage would be lost, like the rival's.
+    // If only a mail can show the end of an outage, the last copy is kept until another has got through. Otherwise
+    // every code of the outage would be lost, like the rival's.
     let is_last_kept = record.day.fallback.is_none()
         && matches!(
             record.day.fault,
@@ -284,8 +284,8 @@ fn behind_mailing(record: &Record, number: usize, mail: Mail) -> Option<String> 
 /// Retries cost operations on top of those for being held: a message for each call that the provider turns away for a
 /// limit, and two for an urgent mail whose calls hang.
 ///
-/// Under a limit for each second or minute, sending stops and starts all the time, and some mails carry the messages for
-/// the others. There the bound holds for the average.
+/// Under a limit for each second or minute, sending stops and starts all the time, and some mails carry the messages
+/// for the others. There the bound holds for the average.
 fn too_many_operations(record: &Record, number: usize, mail: Mail) -> Option<String> {
     let hangs = mail.family.is_urgent() && matches!(record.day.fault, Fault::Outage(_, Failure::Silence));
     let while_held = |number: usize| {

@@ -1,4 +1,5 @@
-//! Self-tests of the days: each promise must notice a record that was spoiled for it, and each exception must be narrow.
+//! Self-tests of the days: each promise must notice a record that was spoiled for it, and each exception must be
+//! narrow.
 
 use super::account::{Call, Outcome};
 use super::day::{Day, Failure, Family, Fault, HOUR_MS, Limit, MINUTE_MS, Provider, SECOND_MS};

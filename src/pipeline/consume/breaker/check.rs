@@ -55,8 +55,8 @@ pub(in super::super) fn judge(
     let is_enough = pause
         .mail_probes_at
         .is_none_or(|at| at <= now.get() && is_of_standby(pause, providers));
-    // Without a fallback, a check that is itself broken would stop all mail. So it does not count if it meets a fault of
-    // the account that the mail did not, or if from the start it gets an error that an invalid request could cause.
+    // Without a fallback, a check that is itself broken would stop all mail. So it does not count if it meets a fault
+    // of the account that the mail did not, or if from the start it gets an error that an invalid request could cause.
     let is_believed = |reason: &str| {
         let may_be_its_own =
             pause.mail_probes_at.is_some() && (Code::Disconnected == reason || Code::StatusUnexpected == reason);

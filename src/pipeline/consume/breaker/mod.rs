@@ -9,8 +9,8 @@
 //!
 //! Other refusals leave open who is at fault, so they are counted in a *streak*. Refused mails to Ada and Bob pause
 //! nothing, since both addresses may be mistyped. A third, to Eve, starts a *partial* pause. It holds back bulk mails,
-//! and mails that the provider has refused before unless they are urgent and new. All other mails are *exempt*, and go out. If
-//! one in its scope is accepted, the account evidently works, and both the streak and the pause end.
+//! and mails that the provider has refused before unless they are urgent and new. All other mails are *exempt*, and go
+//! out. If one in its scope is accepted, the account evidently works, and both the streak and the pause end.
 
 pub(super) mod check;
 mod holds;

@@ -15,9 +15,9 @@ use crate::mail::time::window::Repetition;
 /// The longest back-off of a throttled mail: rate limits last seconds, and their end should be noticed soon.
 const THROTTLED_WAIT_MAX: Duration = Duration::from_secs(120);
 
-/// The back-off of a mail in doubt grows to this many times its base, and beyond that only with the time since its first
-/// call, divided by `DOUBT_WAIT_DIVISOR`. A provider that fails most calls but not all has no lasting pause whose end
-/// would wake the mail.
+/// The back-off of a mail in doubt grows to this many times its base, and beyond that only with the time since its
+/// first call, divided by `DOUBT_WAIT_DIVISOR`. A provider that fails most calls but not all has no lasting pause whose
+/// end would wake the mail.
 const DOUBT_WAIT_BASES: u32 = 4;
 const DOUBT_WAIT_DIVISOR: u32 = 8;
 /// After this many rate limits, an urgent mail's wait begins to double.
@@ -151,7 +151,8 @@ impl History {
     /// The wait after a short rate limit of the provider, in response to this mail or to another one.
     ///
     /// The mail waits as long as the provider asks. If the limit persists, the mail goes to its other provider or backs
-    /// off, an urgent one more slowly. Its other waits do not lengthen this one, since they say nothing about the provider.
+    /// off, an urgent one more slowly. Its other waits do not lengthen this one, since they say nothing about the
+    /// provider.
     pub(crate) fn wait_after_rate_limit(&self, requested_wait: Duration, timing: &Timing) -> Duration {
         if self.is_urgent {
             let doublings = self.rate_limits.saturating_sub(URGENT_RATE_LIMITS);
