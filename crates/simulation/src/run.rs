@@ -64,11 +64,15 @@ pub struct Outcome {
     pub tapes: Tapes,
 }
 
+/// One run in ten follows its own script, which checks that problematic mail does not delay other mail.
+pub fn draw_plan(choices: &Choices) -> RunPlan {
+    bystander::draw_plan(choices).unwrap_or_else(|| RunPlan::draw(choices))
+}
+
 /// Executes one run. `planted` is a bug that is inserted on purpose to test the simulation, or `NO_BUG`.
 pub fn run(choices: Choices, store: &Rc<Store>, planted: &'static Planted, keep_trace: bool) -> Outcome {
     store.clear();
-    // One run in ten instead follows its own script, which checks that problematic mail does not delay other mail.
-    let plan = bystander::draw_plan(&choices).unwrap_or_else(|| RunPlan::draw(&choices));
+    let plan = draw_plan(&choices);
     let sim = Sim::new(choices, plan, Rc::clone(store), planted, keep_trace);
     match &sim.plan.bystander {
         Some(run) => bystander::play(&sim, run),

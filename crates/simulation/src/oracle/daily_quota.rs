@@ -94,7 +94,7 @@ impl State {
         let settings = self.rate_limits();
         let yields_to_urgent = !(settings.urgent_families.is_empty() || (settings.is_urgent(row) && became_due_today));
         if row.bulk || yields_to_urgent {
-            per_day / 2 + 1
+            per_day.min(per_day / 2 + 1)
         } else {
             per_day
         }

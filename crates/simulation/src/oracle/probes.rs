@@ -31,6 +31,8 @@ struct Probe {
     has_started: bool,
     /// The idempotency keys of its calls since then.
     call_keys: BTreeSet<String>,
+    /// Whether it has made any call. An urgent mail is exempt here, but probes once it has been refused often.
+    has_called: bool,
     /// The ids of its mails that the pause does not hold. Their calls do not count.
     exempt_rows: BTreeSet<String>,
 }
@@ -100,7 +102,7 @@ impl State {
                 .values()
                 .any(|row| row.claim_token.as_ref() == Some(token) && of_scope(row));
             let probe = self.probes.by_token_and_scope.get(&(token.clone(), scope.clone()));
-            if !claimed && probe.is_none_or(|probe| probe.call_keys.is_empty()) {
+            if !claimed && probe.is_none_or(|probe| probe.call_keys.is_empty() && !probe.has_called) {
                 self.add_violation(
                     Invariant::PausesRespected,
                     format!("the probe of {scope} has no mail and made no call"),
@@ -118,6 +120,7 @@ impl State {
         for token in own_tokens {
             for scope in &scopes {
                 let probe = self.probes.probe(token, scope);
+                probe.has_called |= probe.has_started;
                 if !probe.has_started || rows.iter().all(|row| probe.exempt_rows.contains(&row.id)) {
                     continue;
                 }

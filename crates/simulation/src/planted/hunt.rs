@@ -14,6 +14,7 @@ use crate::oracle::Violation;
 use crate::run;
 use crate::runner::parallel_map;
 use crate::store::Store;
+use crate::urgent::Urgency;
 
 /// The result of the search for one bug, printed as one line.
 #[derive(Clone, Debug)]
@@ -62,7 +63,20 @@ fn seeds_for(bug: &Planted) -> impl Iterator<Item = u64> {
     bugs.sort_by_key(|(place, _)| place.abs_diff(own_place));
     let mut tried = BTreeSet::new();
     let remembered = bugs.into_iter().filter_map(|(_, other)| remembered_seed(other));
-    remembered.chain(0..).filter(move |seed| tried.insert(*seed))
+    remembered
+        .chain(0..)
+        .filter(move |seed| tried.insert(*seed) && (remembered_seed(bug) == Some(*seed) || has_feature(bug, *seed)))
+}
+
+/// Whether the seed's run has the feature with which the bug's name begins. Drawing a plan is far cheaper than a run.
+fn has_feature(bug: &Planted, seed: u64) -> bool {
+    let plan = run::draw_plan(&Choices::from_seed(seed));
+    match bug.name.split(':').next() {
+        Some("bystander") => plan.bystander.is_some(),
+        Some("limits") => !plan.successive_limits.is_empty(),
+        Some("urgent") => plan.urgency != Urgency::None && plan.bystander.is_none(),
+        _ => true,
+    }
 }
 
 /// Searches for every bug whose name contains `named`, with up to `seeds_max` seeds for each.

@@ -174,9 +174,16 @@ fn precedes_final_dot(transaction: &Transaction) -> bool {
 
 impl Exchange for SimDatabase {
     async fn once(&self, transaction: &Transaction) -> Result<Vec<Rows>, WireError> {
-        // The oracle tracks round trips that may reserve a rate limit slot. These two run alongside a send and reserve
+        // The oracle tracks round trips that may reserve a rate limit slot. These three run alongside a send and reserve
         // none.
-        if (self.who.role == Role::Intake && marks_as_published(transaction)) || precedes_final_dot(transaction) {
+        let looks_whether_to_give_way = transaction
+            .statements
+            .last()
+            .is_some_and(|last| last.names.contains(&"buckets"));
+        if looks_whether_to_give_way
+            || (self.who.role == Role::Intake && marks_as_published(transaction))
+            || precedes_final_dot(transaction)
+        {
             return self.exchange(transaction).await;
         }
         self.sim.oracle.record_database_request(self.who, self.sim.now());
