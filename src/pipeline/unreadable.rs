@@ -36,6 +36,8 @@ const STATEMENT_BYTES_MAX: usize = crate::db::LIST_BYTES_MAX;
 pub(super) enum MessageOutcome {
     /// The mail's state is known, and its messages get this decision.
     Decided(AckOrRetry),
+    /// Like `Decided`, but a message on its first delivery gets a decision of its own.
+    ByDelivery { first: AckOrRetry, later: AckOrRetry },
     /// The database has no such mail, so the messages are quarantined.
     MailMissing,
 }
@@ -79,6 +81,10 @@ pub(super) async fn handle_batch(
         for index in indexes {
             match outcomes.get(&id) {
                 Some(MessageOutcome::Decided(decision)) => batch.decide(index, *decision),
+                Some(MessageOutcome::ByDelivery { first, later }) => {
+                    let is_first = messages.get(index).is_some_and(|message| message.attempts <= 1);
+                    batch.decide(index, if is_first { *first } else { *later });
+                }
                 Some(MessageOutcome::MailMissing) => orphans.push((index, "envelope_without_row")),
                 // Without an outcome, the message keeps its default, a retry.
                 None => {}

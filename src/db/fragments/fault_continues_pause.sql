@@ -6,3 +6,5 @@ AND {is_partial_pause} = :new_is_partial
 -- Both are transient, or neither is.
 AND (reason IN (SELECT value FROM json_each(:transient_reasons)))
   = (:reason IN (SELECT value FROM json_each(:transient_reasons)))
+-- After a lift, an error begins a new outage. The age of the old one would make its tests rare.
+AND (strikes > 0 OR reason NOT IN (SELECT value FROM json_each(:transient_reasons)))

@@ -237,8 +237,11 @@ impl<'a, W: World> Run<'a, W> {
                 // after the claim has expired. `skew` allows for clocks that differ.
                 let retry = ack_or_retry::retry_after(self.claim_time.saturating_add(self.config.timing.skew));
                 self.outcomes.insert(mail.id.clone(), MessageOutcome::Decided(retry));
-            } else if let Some(retry) = ack_or_retry::after_inline_retries(mail, now) {
-                self.outcomes.insert(mail.id.clone(), MessageOutcome::Decided(retry));
+            } else if let Some(first) = ack_or_retry::after_inline_retries(mail, now) {
+                // A redelivered message may be the one that makes the retries, early only by this Worker's clock.
+                let later = ack_or_retry::for_unclaimed_mail(mail, now, &self.config.timing);
+                self.outcomes
+                    .insert(mail.id.clone(), MessageOutcome::ByDelivery { first, later });
             } else {
                 self.decide_by_state(mail, now);
             }

@@ -87,7 +87,7 @@ impl<W: World> Run<'_, W> {
         let has_retries = self
             .outcomes
             .values()
-            .any(|outcome| matches!(outcome, MessageOutcome::Decided(AckOrRetry::Retry { .. })));
+            .any(|outcome| !matches!(outcome, MessageOutcome::Decided(AckOrRetry::Acknowledge)));
         if let Some(pause) = self.waking.untested.take()
             && !has_retries
         {

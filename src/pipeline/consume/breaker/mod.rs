@@ -23,7 +23,7 @@ use crate::mail::codes::Cause;
 use crate::mail::codes::provider::ProviderCode as Code;
 use crate::mail::facts::{Conditions, Mail, Pause};
 use crate::mail::pause_changes::{NewPause, PauseChanges, Streak};
-use crate::mail::providers::{pause_scope, scopes_of};
+use crate::mail::providers::{PAUSE_PREFIX, pause_scope, scopes_of};
 use crate::mail::route::{Route, probe_interval};
 use crate::mail::time::Millis;
 use crate::mail::wait::Wait;
@@ -97,6 +97,18 @@ impl PausePlan {
             initial_length,
             max_length,
             mail_probes_after,
+        }
+    }
+
+    /// The cause and the end of the wait of the mails that this pause blocks in a scope.
+    fn wait_in(self, scope: &str, now: Millis) -> (Wait, Millis) {
+        let until = now.plus(self.initial_length);
+        match (Code::is_partial_pause(self.reason), scope.starts_with(PAUSE_PREFIX)) {
+            // The mail is due again at once, so that the next claim can choose its other provider.
+            (true, true) => (PARTIAL_PAUSE, now),
+            (true, false) => (PARTIAL_PAUSE, until),
+            (false, true) => (Wait::ProviderDown, until),
+            (false, false) => (Wait::Paused, until),
         }
     }
 
@@ -307,7 +319,8 @@ impl<'a> Breaker<'a> {
                 let renewed = plan.pause(vec![pause.scope.clone()], mail, pause.mail_probes_at);
                 self.pause_changes.pauses.push(renewed);
                 self.watched.clear();
-                self.newly_paused.insert(pause.scope.clone(), self.wait_for(plan, now));
+                self.newly_paused
+                    .insert(pause.scope.clone(), plan.wait_in(&pause.scope, now));
             }
         }
     }
@@ -350,22 +363,10 @@ impl<'a> Breaker<'a> {
             return;
         }
 
-        let wait = self.wait_for(plan, now);
         self.watched.clear();
         self.newly_paused
-            .extend(new.scopes.iter().map(|scope| (scope.clone(), wait)));
+            .extend(new.scopes.iter().map(|scope| (scope.clone(), plan.wait_in(scope, now))));
         self.pause_changes.pauses.push(new);
-    }
-
-    /// The cause and the end of the wait of the mails that a new pause blocks.
-    fn wait_for(&self, plan: PausePlan, now: Millis) -> (Wait, Millis) {
-        match (Code::is_partial_pause(plan.reason), self.config.providers.fallback) {
-            // The mail is due again at once, so that the next claim can choose its other provider.
-            (true, Some(_)) => (PARTIAL_PAUSE, now),
-            (true, None) => (PARTIAL_PAUSE, now.plus(plan.initial_length)),
-            (false, Some(_)) => (Wait::ProviderDown, now.plus(plan.initial_length)),
-            (false, None) => (Wait::Paused, now.plus(plan.initial_length)),
-        }
     }
 
     fn scopes_to_pause(&self, reason: &'static str, mail: &Mail, provider: &str) -> Vec<String> {
