@@ -45,7 +45,7 @@ pub fn check_none(sim: &Rc<Sim>) {
             continue;
         }
         if has_reason_to_wait(sim, row) {
-            sim.excuses.record(row, excused_until(sim, row));
+            sim.excuses.record(row, sim.now());
         }
         if sim.excuses.has_recent(row, sim.now()) {
             continue;
@@ -62,16 +62,8 @@ pub fn excuse_waiting_mails(sim: &Rc<Sim>) {
     for row in sim.oracle.rows().values() {
         // The queue may have refused any bulk mail, without a sign of that in its row.
         if has_reason_to_wait(sim, row) || is_waiting_bulk(row) {
-            sim.excuses.record(row, excused_until(sim, row));
+            sim.excuses.record(row, sim.now());
         }
-    }
-}
-
-/// A run may skip to the end of a pause. One bulk mail then probes, and the others follow with the next tick.
-fn excused_until(sim: &Rc<Sim>, row: &OutboxRow) -> i64 {
-    match is_waiting_bulk(row) {
-        true => paused_until(sim, row).max(sim.now()),
-        false => sim.now(),
     }
 }
 

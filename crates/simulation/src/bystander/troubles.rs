@@ -10,7 +10,7 @@ use std::rc::Rc;
 use super::app::{App, To};
 use super::refusals::{JUNK_DOMAIN, Refusals};
 use super::{BULK_FAMILY, Bystander, CODES_PER_PERSON, PER_DAY, SIGN_IN_FAMILY, STREAM, Trouble};
-use crate::invariant::Invariant::{PrioritiesRespected, QuotaLosesNothing};
+use crate::invariant::Invariant::QuotaLosesNothing;
 use crate::oracle::{Call, DAY_MS};
 use crate::plan::{Fact, MARKER, PLAIN_FAMILY, WorkerVersion};
 use crate::run::run_until_finished;
@@ -28,8 +28,6 @@ const MAILING_SIZE: usize = 12;
 const PROBES_PER_TICK: i64 = 1;
 /// The minutes allowed for sending all mails once the quota is back.
 const RECOVERED_TICKS: i64 = 4;
-/// How long an ordinary mail may take beside a mailing, in ms.
-const BESIDE_MAILING_MS: i64 = 30_000;
 
 /// Runs the scenario that `run` names, and then the final checks.
 pub fn play(sim: &Rc<Sim>, run: &Bystander) {
@@ -136,7 +134,7 @@ fn repeated_codes(app: &mut App, refusals: &Refusals) {
 }
 
 /// Submits more than twice the app's daily limit (`per_day`), minutes before midnight. A code must still go out that
-/// day, and another after midnight. Bulk mail must also leave room for an ordinary mail.
+/// day, and another after midnight.
 fn mailing(app: &mut App) {
     let (sim, mails) = (app.sim, 2 * PER_DAY as usize + 2);
     // Bulk mail only, ordinary mail only, or both in either order.
@@ -153,15 +151,7 @@ fn mailing(app: &mut App) {
     // The short delays make the code race the mails that the first tick queues.
     let draw_delay = || sim.choices.one(STREAM, &[5_000, 0, 60, 120, TICK_MS + 60, 2 * TICK_MS]);
     let until_next_tick = TICK_MS - sim.now() % TICK_MS;
-    let delay_ms = draw_delay();
-    app.advance(until_next_tick + delay_ms);
-    // Only one place is left for an ordinary mail, so it must not race the code.
-    if families == [BULK_FAMILY] && app.is_calm && delay_ms > 1_000 {
-        let ordinary = app.submit(1, PLAIN_FAMILY, GOOD).remove(0);
-        app.advance(BESIDE_MAILING_MS);
-        sim.oracle
-            .check_sent(&ordinary.name, PrioritiesRespected, "behind a mailing");
-    }
+    app.advance(until_next_tick + draw_delay());
     app.expect_prompt_code(GOOD, "behind a mailing");
     // Wait until it is past midnight for both Worker instances. The first one's clock is exact, and the second one's
     // may be off in either direction.

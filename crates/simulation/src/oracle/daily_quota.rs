@@ -8,8 +8,8 @@
 //! (`is_over_limit`) while it waits for quota, "claimed" while a Worker has leased it for sending, and "in doubt" if a
 //! call had no clear result, so that the provider may have accepted it.
 //!
-//! Mail may stop early to leave room for more important mail, but gets most of the quota. `bystander/troubles.rs`
-//! checks that the room is there.
+//! A mail's "share" is how far it may fill the quota. With `per_day` = 100, bulk mail stops once 80 are used, which
+//! leaves room for more important mail.
 //!
 //! The oracle cannot know the Worker's exact count, so it keeps two bounds. Holding a mail is checked against the most
 //! that can have been used (`PossibleUse`), and sending one against the least (each accepted `Charge`).
@@ -76,7 +76,7 @@ impl Oracle {
         state.report.checked(NoFalseDailyLimit);
         let has_room = deployed
             .per_day
-            .is_none_or(|quota| used_at_most < state.least_share_of(held, quota as usize, day(who, now)));
+            .is_none_or(|quota| used_at_most < state.share_of(held, quota as usize, day(who, now)));
         if has_room {
             let what = format!(
                 "{} waits on with at most {used_at_most} of {:?} used",
@@ -88,15 +88,17 @@ impl Oracle {
 }
 
 impl State {
-    /// Returns how much of `per_day` this mail can count on: all if no mail is more important, and else more than half.
-    fn least_share_of(&self, row: &OutboxRow, per_day: usize, day: i64) -> usize {
+    /// Returns how much of `per_day` this kind of mail may fill. Bulk mail must leave a fifth. If any kind is urgent,
+    /// the last tenth is reserved for urgent mail that became due on this day.
+    fn share_of(&self, row: &OutboxRow, per_day: usize, day: i64) -> usize {
         let became_due_today = row.created_at.max(row.not_before.unwrap_or_default()) / DAY_MS >= day;
         let settings = self.rate_limits();
-        let yields_to_urgent = !(settings.urgent_families.is_empty() || (settings.is_urgent(row) && became_due_today));
-        if row.bulk || yields_to_urgent {
-            per_day.min(per_day / 2 + 1)
-        } else {
+        if row.bulk {
+            per_day - per_day / 5
+        } else if settings.urgent_families.is_empty() || (settings.is_urgent(row) && became_due_today) {
             per_day
+        } else {
+            per_day - per_day / 10
         }
     }
 
@@ -180,11 +182,13 @@ impl State {
 
     /// Checks `DailyLimitKept` for a mail that the provider has just accepted.
     ///
-    /// A mail needs only some room in the quota: with 99 of 100 used, it may still go to five recipients. So the day's
-    /// total of recipients proves nothing. But each mail costs at least 1, which leaves two certain violations:
+    /// A mail needs only some room in its share: with 99 of 100 used, it may still go to five recipients. So the day's
+    /// total of recipients proves nothing. But each mail costs at least 1, which leaves three certain violations:
     ///
-    /// 1. Earlier recipients had filled the quota before the mail was claimed.
+    /// 1. Earlier recipients had filled the mail's share before it was claimed.
     /// 2. The day has more mails than the highest quota that was deployed on it.
+    /// 3. The day has more mails of this share or a smaller one than fit into this share. With `per_day` = 100, the
+    ///    81st bulk mail is such a case.
     pub(super) fn check_per_day(&mut self, row: &OutboxRow) {
         let Some(charge) = self.daily_quota.charges.get_mut(&row.id) else {
             return;
@@ -193,12 +197,13 @@ impl State {
         let (day, per_day) = (charge.day, charge.per_day);
         self.report.checked(DailyLimitKept);
         let sent_before_claim = self.recipients_before_claim(row, day);
+        let was_share_full = sent_before_claim >= self.share_of(row, per_day, day);
         let mails = self.accepted_on(day).count();
         let highest_limit = self
             .accepted_on(day)
             .map(|(_, charge)| charge.per_day)
             .fold(per_day, usize::max);
-        if sent_before_claim >= per_day || mails > highest_limit {
+        if was_share_full || mails > highest_limit || self.has_more_mails_than_share(row, highest_limit, day) {
             let what = format!(
                 "{} is mail {mails} of its day, after {sent_before_claim} recipients, with per_day={per_day}",
                 row.id
@@ -223,6 +228,15 @@ impl State {
             .filter(|(_, charge)| first_attempt.is_none_or(|attempt| charge.transaction < attempt.claim_transaction))
             .map(|(id, _)| self.certain_recipients(&self.rows[id]))
             .sum()
+    }
+
+    /// Whether the day's mails with this row's share or a smaller one together exceed that share.
+    fn has_more_mails_than_share(&self, row: &OutboxRow, per_day: usize, day: i64) -> bool {
+        let share = self.share_of(row, per_day, day);
+        let shares = self
+            .accepted_on(day)
+            .map(|(id, _)| self.share_of(&self.rows[id], per_day, day));
+        shares.filter(|other| *other <= share).count() > share
     }
 
     /// Counts an accepted mail's recipients who cannot have been left out. There is at least one.

@@ -13,7 +13,7 @@ use sealpost::ports::CallResult;
 
 use super::{BASE, Planted, in_sql};
 use crate::invariant::Invariant::{
-    NoFalseRecipientLimit, OnlyPermittedCalls, PrioritiesRespected, QuotaLosesNothing, SuppressionsRespected,
+    DailyLimitKept, NoFalseRecipientLimit, OnlyPermittedCalls, QuotaLosesNothing, SuppressionsRespected,
     UrgentBystanderPrompt,
 };
 use crate::store::Rewrite;
@@ -63,7 +63,7 @@ pub static ALL: [Planted; 11] = [
     // Bulk mail leaves only the urgent tenth, and nothing for ordinary mail.
     in_sql(
         "bystander: a mailing leaves room only for codes",
-        PrioritiesRespected,
+        DailyLimitKept,
         &[(RESERVED_FROM_BULK, "(quota.value ->> 'per_day') / 10")],
     ),
     // The limit on mails to one recipient also counts `cc` and `bcc`, so an archive that is copied on every mail

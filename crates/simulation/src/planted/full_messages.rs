@@ -61,7 +61,7 @@ pub static ALL: [Planted; 13] = [
         &[EVERY_EVENT_IS_EXACT],
     ),
     in_sql(
-        "an event that names its recipient suppresses nobody",
+        "cloudflare: a named recipient is not suppressed",
         SuppressionsRespected,
         &[NO_EVENT_IS_EXACT],
     ),

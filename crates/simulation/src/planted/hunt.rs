@@ -73,6 +73,7 @@ fn has_feature(bug: &Planted, seed: u64) -> bool {
     let plan = run::draw_plan(&Choices::from_seed(seed));
     match bug.name.split(':').next() {
         Some("bystander") => plan.bystander.is_some(),
+        Some("cloudflare") => plan.profile.provider() == "cloudflare" && plan.full_messages.is_on,
         Some("limits") => !plan.successive_limits.is_empty(),
         Some("urgent") => plan.urgency != Urgency::None && plan.bystander.is_none(),
         _ => true,
