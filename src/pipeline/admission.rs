@@ -20,7 +20,7 @@ use crate::config::{Config, Timing};
 use crate::db::publish::{InlineSend, MailToPublish, Page, Waiting};
 use crate::mail::facts::{Conditions, Mail};
 use crate::mail::route::route;
-use crate::mail::sorting::{Gather, StableSort};
+use crate::mail::sorting::StableSort;
 use crate::mail::time::rate_limit::Buckets;
 use crate::mail::time::{Millis, whole_ms};
 
@@ -54,11 +54,12 @@ pub(super) struct Admission {
 /// candidates (`waiting`), and counts of the mails in flight (`in_flight`).
 ///
 /// Mails that are already in flight come first in every bucket. A mail stays in the database if its slot is too far
-/// ahead, or if its family is paused or held. Once the pause has run out, one mail is admitted to test it.
-pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize) -> Admission {
+/// ahead, or if its family is paused or held. Once the pause has run out, a page that `admits_probes` admits one
+/// mail to test it.
+pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize, admits_probes: bool) -> Admission {
     let timing = &config.timing_of(config.providers.usual);
     let planner = Planner::new(page, config, now);
-    let mut scheduled = planner.schedule(page);
+    let mut scheduled = planner.schedule(page, admits_probes);
     scheduled.retain(|(wait_ms, _)| *wait_ms < admission_horizon_ms(timing));
     scheduled.order_by_key(|(wait_ms, _)| *wait_ms);
     let in_flight: i64 = page.in_flight.iter().map(|group| group.mails).sum();
@@ -102,7 +103,7 @@ impl<'a> Planner<'a> {
         for family in waiting_families.chain(page.in_flight.iter().map(|group| &group.family)) {
             routes
                 .entry(family.as_str())
-                .or_insert_with(|| route(&typical_mail(family), &conditions, now).ok());
+                .or_insert_with(|| route_of_family(family, &conditions, now));
         }
         let awaiting_probe = routes.iter().filter_map(|(family, provider)| {
             let mut pauses = conditions.pauses_of(&typical_mail(family), (*provider)?);
@@ -120,12 +121,13 @@ impl<'a> Planner<'a> {
     ///
     /// A mail's slot comes when all its buckets are free. Suppose that the provider allows 10 mails a second, and each
     /// domain 1. Two mails to a.com and then one to b.com get slots in 0 ms, 1,000 ms and 100 ms.
-    fn schedule(&self, page: &'a Page) -> Vec<(i64, &'a Waiting)> {
+    fn schedule(&self, page: &'a Page, admits_probes: bool) -> Vec<(i64, &'a Waiting)> {
         let mut buckets = self.occupied_buckets(page);
-        let mut under_way: BTreeSet<&str> = page.in_flight.iter().map(|group| group.family.as_str()).gather();
+        let mut probed = BTreeSet::new();
         let mails = Vec::from_iter(page.waiting.iter().filter(|mail| {
             let family = mail.family.as_str();
-            self.route(family).is_some() && (!self.awaiting_probe.contains(&family) || under_way.insert(family))
+            self.route(family).is_some()
+                && (!self.awaiting_probe.contains(&family) || (admits_probes && probed.insert(family)))
         }));
         let costs_by_mail = Vec::from_iter(mails.iter().map(|mail| {
             let costs = self.costs(&mail.family, mail.domain_hash.as_deref(), mail.goes_alone);
@@ -209,6 +211,15 @@ impl<'a> Planner<'a> {
     /// The provider whose rate limit the family's mails use, even while they have no route.
     fn provider(&self, family: &str) -> &'static str {
         self.route(family).unwrap_or(self.config.providers.of_family(family))
+    }
+}
+
+/// The provider that a bulk mail of this family would use now. A pause that has run out does not count, even if the
+/// mail would wait for a health check: only a mail that is admitted asks for one.
+fn route_of_family(family: &str, conditions: &Conditions<'_>, now: Millis) -> Option<&'static str> {
+    match route(&typical_mail(family), conditions, now) {
+        Ok(provider) => Some(provider),
+        Err(waiting) => (waiting.pause?.until <= now.get()).then(|| conditions.settings.providers.of_family(family)),
     }
 }
 

@@ -205,3 +205,14 @@ async fn try_now_reaches_a_mail_that_an_outage_holds_but_not_one_that_an_operato
         assert_eq!(world.cause(&id).await, expected);
     }
 }
+
+#[tokio::test]
+async fn a_mailing_goes_on_after_one_error_although_no_mail_is_held() {
+    let world = with_provider("cloudflare").await;
+    world.mailer.fail_binding_once("E_INTERNAL_SERVER_ERROR");
+    world.record_notice().await;
+    world.deliver_all_due().await;
+    let ids = record_bulk_mails(&world, "announcement", "a", 3).await;
+    world.run_with_redelivery_for(2 * MINUTE, MINUTE).await;
+    assert_eq!(world.statuses(&ids).await, ["sent"; 3]);
+}

@@ -201,7 +201,13 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
         let page = reserve_page(world.database(), config, now, bulk_rows_max, is_first_page, wakes)
             .await
             .map_err(|error| error.code())?;
-        let bulk = admit(&page, config, now, mails_max.saturating_sub(page.reserved.len()));
+        let bulk = admit(
+            &page,
+            config,
+            now,
+            mails_max.saturating_sub(page.reserved.len()),
+            is_first_page,
+        );
         let mut mails = page.reserved;
         mails.extend(bulk.mails);
         // Mails that are already due count as equal and keep their order. Those due later follow, by time.
