@@ -26,7 +26,10 @@ function missingModules(path, code) {
   const used = [...captures(code, /\bcrate::(\w+)::/g), ...captures(code, /\b(sealpost_testkit)::/g)];
   const copied = [...PURE, ...DECISIONS];
   if (path.startsWith('decisions')) {
-    used.push(...captures(code, /\bsuper::(?!super)([a-z_]+)::/g));
+    for (const [, supers, name] of code.matchAll(/\b((?:super::)+)(?!super)([a-z_]+)::/g)) {
+      const parent = join(cwd, path.replace(/(\/mod)?\.rs$/, ''), supers.replaceAll('super::', '../'));
+      if (!existsSync(join(parent, `${name}.rs`))) used.push(name);
+    }
     // The crate `decisions` also exposes the submodules of src/mail at its root.
     copied.push(...globSync('*', { cwd: join(cwd, 'src/mail') }).map((name) => name.replace('.rs', '')));
   }
