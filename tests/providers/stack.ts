@@ -84,7 +84,15 @@ export async function pauses(): Promise<Record<string, string>> {
 
 /** Lifts all pauses and retries all waiting mails, so that a test need not wait for their timers. */
 export async function resumeSending() {
-  for (const scope of Object.keys(await pauses())) await asOperator(`/v1/pauses/${scope}/lift`, {});
+  // A call that has still met the fault would put its mail off again after `try-now`.
+  const isIdle = async () => (await stack.sql("SELECT id FROM outbox WHERE status = 'processing'")).length === 0;
+  await waitUntil(isIdle, 'no mail is being sent');
+  for (const scope of Object.keys(await pauses())) {
+    const request = { method: 'POST', token: stack.secrets.operatorToken, body: {} };
+    const { status, body } = await stack.fetch(`/v1/pauses/${scope}/lift`, request);
+    // A successful probe may have ended the pause since it was listed.
+    assert.ok(status === 200 || body.code === 'no_such_pause', `${scope}: ${JSON.stringify(body)}`);
+  }
   await asOperator('/v1/queues/main/try-now', {});
   await stack.tick();
 }
