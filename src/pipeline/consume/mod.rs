@@ -49,6 +49,7 @@ mod next_state;
 mod refused_recipients;
 mod render;
 mod request;
+mod round_runner;
 mod rounds;
 mod run;
 mod send;
