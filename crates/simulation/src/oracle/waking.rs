@@ -29,7 +29,7 @@ impl State {
             if was_own_probe && after.strikes == before.strikes {
                 self.report
                     .count_situation("pause: a probe without a call was given back");
-            } else if is_operator && after.strikes == 0 {
+            } else if is_operator && after.strikes == 0 && has_logged_lift(commit, after.until) {
                 self.check_mails_woken(scope, commit, pauses);
             }
         }
@@ -60,4 +60,11 @@ impl State {
 
 fn covers(scope: &str, row: &OutboxRow) -> bool {
     scope == "*" || row.family == scope
+}
+
+/// Whether an operator has lifted a pause at this time. The inline send of an operator's mail can also end one, as any
+/// claim with new credentials does. That wakes no mail before a probe has succeeded.
+fn has_logged_lift(commit: Commit<'_>, at: i64) -> bool {
+    let sql = "SELECT count(*) FROM operator_log WHERE action = 'pause_lifted' AND at = CAST(?1 AS INTEGER)";
+    commit.store.one_number(sql, &at.to_string()) > 0
 }

@@ -187,7 +187,7 @@ impl Exchange for SimDatabase {
             .last()
             .is_some_and(|last| last.names.contains(&"buckets") && !last.names.contains(&"token"));
         if looks_whether_to_give_way
-            || (self.who.role == Role::Intake && marks_as_published(transaction))
+            || (matches!(self.who.role, Role::Intake | Role::OperatorOrRecipient) && marks_as_published(transaction))
             || precedes_final_dot(transaction)
         {
             return self.exchange(transaction).await;
