@@ -32,10 +32,10 @@ const FULL_DATABASE_WAIT: Duration = Duration::from_secs(60);
 const SMALLEST_ROUND_COST: usize = 2;
 
 /// The state that the rounds share.
-pub(super) struct RoundRunner<'a, 'run, W> {
+pub(super) struct RoundRunner<'a, 'run, 'claim, W> {
     run: &'a mut Run<'run, W>,
-    lease: &'a Lease,
-    pub(super) breaker: Breaker<'a>,
+    lease: &'claim Lease,
+    pub(super) breaker: Breaker<'claim>,
     rate_limit: RateLimits,
     /// The changes that are not stored yet. The next round's transaction writes them, or else the final settle does.
     pub(super) changes: Vec<Change>,
@@ -46,11 +46,11 @@ pub(super) struct RoundRunner<'a, 'run, W> {
     next_call_at: NextCallAt,
 }
 
-impl<'a, 'run, W: World> RoundRunner<'a, 'run, W> {
+impl<'a, 'run, 'claim, W: World> RoundRunner<'a, 'run, 'claim, W> {
     pub(super) const fn new(
         run: &'a mut Run<'run, W>,
-        lease: &'a Lease,
-        breaker: Breaker<'a>,
+        lease: &'claim Lease,
+        breaker: Breaker<'claim>,
         rate_limit: RateLimits,
         changes: Vec<Change>,
         calls_max: usize,
