@@ -34,6 +34,8 @@ interface Fault {
   /** Cloudflare's status, codes and messages, or the network's error. */
   why: string;
   remedy: string;
+  /** The first of those codes. */
+  code?: number;
 }
 
 interface Envelope<Result> {
@@ -105,6 +107,7 @@ export interface Queue {
   queue_id: string;
   queue_name: string;
   jurisdiction?: string;
+  settings?: { delivery_delay?: number; message_retention_period?: number };
   consumers?: { script?: string; script_name?: string }[];
 }
 
@@ -207,6 +210,12 @@ export class Api {
       listed.result?.filter((queue) => names.includes(queue.queue_name)) ??
       throwUnreadable('which queues there are', listed.fault)
     );
+  }
+
+  /** Sets how long a queue keeps its messages, with the request of `wrangler queues update`. */
+  setRetention({ queue_id: id, queue_name: name, settings: present }: Queue, seconds: number): Promise<Reply<Queue>> {
+    const settings = { delivery_delay: present?.delivery_delay, message_retention_period: seconds };
+    return this.#accountRequest(`queues/${id}`, { patch: { queue_name: name, settings }, notFoundCodes: [] });
   }
 
   bucket(name: string, jurisdiction: string | undefined): Promise<Reply<object>> {
@@ -317,7 +326,9 @@ export class Api {
       if (notFoundCodes.includes(errors?.[0]?.code ?? 0)) return { isAbsent: true };
       if (result && status < 300) return { result };
       const codes = errors?.map(({ code, message }) => `, code ${code}: ${message}`) ?? [];
-      return { fault: { why: `status ${status}${codes.join('')}`, remedy: remedyFor(status) } };
+      return {
+        fault: { why: `status ${status}${codes.join('')}`, remedy: remedyFor(status), code: errors?.[0]?.code },
+      };
     } catch (error) {
       // A response that is no JSON comes from something in front of the API, so it says nothing about the token.
       const why = status ? `status ${status}, without JSON` : ((error as { code?: string }).code ?? 'no response');

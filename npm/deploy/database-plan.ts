@@ -271,8 +271,17 @@ export const isFirstDeployment = ({ running, turso }: Facts, { startCondition }:
   !running && !startCondition && !turso?.hasMails;
 
 /** The variables that an upload adds. The Worker treats an empty one as unset. */
-export function variablesOf({ epoch, startCondition = '' }: DatabasePlan, id: string): Record<string, string> {
-  return { DEPLOYMENT_ID: id, DATABASE_EPOCH: String(epoch), AWAITED_BACKUP: startCondition };
+export function variablesOf(
+  { epoch, startCondition = '' }: DatabasePlan,
+  id: string,
+  plan?: Facts['cloudflarePlan'],
+): Record<string, string> {
+  return {
+    DEPLOYMENT_ID: id,
+    DATABASE_EPOCH: String(epoch),
+    AWAITED_BACKUP: startCondition,
+    CLOUDFLARE_PLAN: plan ?? '',
+  };
 }
 
 /** For a user who may have copied the database instead of moving it. `deploy` is the command line to suggest. */

@@ -13,7 +13,7 @@ import { isCi } from './ci.ts';
 import { readTurso } from './database.ts';
 import { findEnvironment, loadEnvFiles, refuseUnnamed } from './environment.ts';
 import { type Facts, readFacts } from './facts.ts';
-import { printNextSteps, printProviderSteps } from './next-steps.ts';
+import { printCloudflarePlan, printNextSteps, printProviderSteps } from './next-steps.ts';
 import { makePlan, type Plan } from './plan.ts';
 import { promptForSecret } from './prompts.ts';
 import { MissingSecret } from './secret-plan.ts';
@@ -58,7 +58,8 @@ async function planAndAct({ environment: name = '', wait = '0', ...flags }: Reco
   if (!lacksAddress(environment)) checkWiring(environment, readSettings(environment));
   const account = new Account(environment);
   const abandonFlag = (['leave-mails', 'await-backup'] as const).find((each) => flags[each] === 'true');
-  const facts = await readFacts(environment, account, abandonFlag);
+  const isDryRun = flags['dry-run'] === 'true';
+  const facts = await readFacts(environment, account, abandonFlag, isDryRun);
   if (mayMeanProduction) {
     if (!facts.running) refuseUnnamed('deploy');
     sayPart('warning', `${environment.workerName} is not production. For that, run \`npx sealpost deploy production\``);
@@ -66,16 +67,19 @@ async function planAndAct({ environment: name = '', wait = '0', ...flags }: Reco
   // Report a network or firewall problem first, because it explains why planning may fail for lack of a response.
   const obstacle = obstacleOf(facts.health);
   if (obstacle) sayPart('warning', `the Worker's address ${obstacle}`);
+  if (facts.planDoubt) sayPart(...facts.planDoubt);
   const plan = await planWithPrompts(facts);
   const settings = readSettings(environment);
   checkWiring(environment, settings);
 
   for (const warning of plan.warnings) sayPart('warning', warning);
   say(`\nThe plan for ${environment.title}:\n${plan.steps.map(([, what], at) => `${at + 1}. ${what}`).join('\n')}\n`);
-  if (flags['dry-run'] === 'true')
+  if (isDryRun) {
+    printCloudflarePlan(facts, settings);
     return say(
       `Nothing was changed. \`${environment.deployCommand}${abandonFlag ? ` --${abandonFlag}` : ''}\` carries it out.`,
     );
+  }
   const deploying = {
     ...facts,
     ...plan,
@@ -91,6 +95,7 @@ async function planAndAct({ environment: name = '', wait = '0', ...flags }: Reco
   const troubles = await carryOut(deploying);
   sayPart('worker', `the new version at ${deploying.url} responds, and reaches its database`);
   await setUpAlarms(deploying);
+  printCloudflarePlan(deploying, settings);
   printNextSteps(deploying, troubles);
 }
 

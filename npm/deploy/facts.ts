@@ -1,5 +1,5 @@
 // The first stage of `deploy`: reads all that its plan depends on from Cloudflare, the running Worker and this machine,
-// and changes nothing. A fact that cannot be read stops the command or stays undefined; it never counts as absent.
+// and leaves no change. A fact that cannot be read stops the command or stays undefined; it never counts as absent.
 //
 // `Facts` and `WorkerVersion` describe the result, and `readFacts` collects it. Below that, `findRunning` finds the
 // deployed version and asks it for its reports.
@@ -10,9 +10,11 @@ import { customDomainOf, fillInAddress, lacksAddress } from './address.ts';
 import { type Api, type Binding, isSealpost, type Queue, type Reply } from './api.ts';
 import { type AppFacts, readAppFacts } from './app/facts.ts';
 import { isCi } from './ci.ts';
+import { type CloudflarePlan, type PlanLine, readCloudflarePlan } from './cloudflare-plan.ts';
 import type { Turso } from './database.ts';
 import { type DeployedFile, readDeployedFile } from './deployed-file.ts';
 import { databaseName, type Environment, filesAt } from './environment.ts';
+import { findLoweredLimits } from './plan-limits.ts';
 import type { Listing } from './tokens/token.ts';
 import { hostOf, trimUrl } from './url.ts';
 import { adminTokens, type Health, type JsonResponse, readHealth, requestWithTokens } from './worker.ts';
@@ -43,6 +45,14 @@ export interface Facts {
   domainOwner?: string;
   /** The project's queues that exist already. */
   queues: string[];
+  /**
+   * The account's plan. If Cloudflare did not say, or was not asked, it is the one that was found last, and `planDoubt`
+   * tells the user so. A first deployment learns it only when it creates the queues.
+   */
+  cloudflarePlan: CloudflarePlan | undefined;
+  planDoubt?: PlanLine;
+  /** The keys in wrangler.toml that an earlier deployment has lowered for the free plan. */
+  loweredLimits: string[];
   /**
    * Whether an R2 bucket exists that only this environment uses. Such a bucket without a Worker is evidence that the
    * Worker was deleted, while a shared one proves nothing. Undefined if unreadable; `bucketFault` has the reason.
@@ -98,6 +108,7 @@ export async function readFacts(
   environment: Environment,
   account: Account,
   abandonFlag: Facts['abandonFlag'],
+  isDryRun: boolean,
 ): Promise<Facts> {
   await account.checkLogin(process.stdin.isTTY && !isCi(process.env));
   // This precedes the API calls, because it runs wrangler, whose error explains a login that reaches several accounts.
@@ -113,6 +124,9 @@ export async function readFacts(
   const owner: Reply<string> = domain ? await api.workerAt(domain) : {};
   const newDomain = owner.isAbsent && domain;
   const running = await findRunning(api, queues, { environment, saved, bindings, newDomain });
+  const newest = running && describeVersion(running.name, (await api.bindings(running.name, 'newest')) ?? []);
+  // The main queue holds only ids, so its retention concerns no personal data.
+  const probedQueue = queues.find((queue) => queue.queue_name === environment.trimmedVariable('QUEUE_NAME'));
   const runningUrl = running && (running.vars.PUBLIC_URL ?? saved.workerUrl);
   const url = trimUrl(runningUrl ?? environment.variable('PUBLIC_URL') ?? '');
   const mayNotExist = hostOf(url) === newDomain || (owner.fault && !running);
@@ -128,7 +142,9 @@ export async function readFacts(
     bindings,
     secretNames,
     running,
-    newest: running && describeVersion(running.name, (await api.bindings(running.name, 'newest')) ?? []),
+    newest,
+    ...(await readCloudflarePlan(api, probedQueue, { environment, running, newest }, isDryRun)),
+    loweredLimits: findLoweredLimits(environment),
     health: mayNotExist ? { status: 0, body: {}, error: owner.fault?.why ?? 'ENOTFOUND' } : await readHealth(url),
     shell: Object.fromEntries(Object.entries(process.env).map(([name, value]) => [name, value?.trim() || undefined])),
     ...(await readBucket(environment, api)),

@@ -3,10 +3,14 @@ import { parseSettings } from '../lib/parser.mjs';
 import { Failure, say, sayPart } from '../lib/say.mjs';
 import { describeAwaited, howToDeploy } from './app/plan.ts';
 import { isCi } from './ci.ts';
+import { planLines } from './cloudflare-plan.ts';
 import { awaitsAnyBackup, awaitsBackup } from './database-plan.ts';
 import { deployedFilePath } from './deployed-file.ts';
 import type { Environment } from './environment.ts';
+import type { Facts } from './facts.ts';
+import { PROVIDER_SETUPS, providersInUse } from './provider-setups.ts';
 import { sayWhoGetsMail } from './recipients.ts';
+import type { Settings } from './settings.ts';
 import type { Deploying } from './steps.ts';
 
 /** `troubles` are the problems that the new version reports at `/health`. */
@@ -27,6 +31,11 @@ export function printNextSteps(deploying: Deploying, troubles: string[]): void {
   if (troubles.includes('database_closed') && awaitsBackup(databasePlan.startCondition))
     printRestoreStepsOrFail(deploying);
   else printAppSteps(deploying);
+}
+
+export function printCloudflarePlan(facts: Facts, settings: Settings): void {
+  const usesEmailService = providersInUse(settings).some((setup) => setup === PROVIDER_SETUPS.cloudflare);
+  for (const line of planLines(facts, usesEmailService)) sayPart(...line);
 }
 
 export function printProviderSteps({ manualSteps }: Deploying): void {

@@ -27,6 +27,7 @@ import type { Service } from './environment.ts';
 import type { Facts, WorkerVersion } from './facts.ts';
 import { checkFilesStay, checkHashSecrets, checkObjectStays, checkWorkerIsOurs, mayHaveFiles } from './guards.ts';
 import { addedPlacement } from './placement.ts';
+import { describeFitting, ownLimitWarnings } from './plan-limits.ts';
 import { SecretPlan } from './secret-plan.ts';
 import type { Settings } from './settings.ts';
 import type { Step } from './steps.ts';
@@ -81,6 +82,7 @@ export function makePlan(found: Facts, settingsWith: SettingsParser): Plan {
     ...secrets.warnings,
     ...hashWarnings,
     ...app.warnings,
+    ...ownLimitWarnings(facts),
     ...checkGeneratedSecrets(facts, secrets),
     ...takeoverWarnings(facts, databasePlan),
     ...leftBehindWarnings(facts, databasePlan),
@@ -188,6 +190,8 @@ function chooseSteps(
   if (databasePlan.verifiesAddress)
     add('verify', `verify that ${database} is ${running?.database} itself, and stop if it is a copy`);
   if (isAddressNew) add('address', `write ${environment.variable('PUBLIC_URL')} into wrangler.toml as PUBLIC_URL`);
+  const fitting = describeFitting(facts);
+  if (fitting) add('limits', fitting);
   if (usesTurso && !migratesLast) add('migrate', migration);
   add('secrets', describeSecrets(facts, secrets));
   // Queues without a Worker look as if it had been deleted with its mails. So a first deployment, which may be

@@ -10,7 +10,6 @@ import { unreadSettings } from '../lib/unread.mjs';
 import { hiddenIn } from '../lib/wrangler.mjs';
 import { type Environment, OBJECT_CLASS } from './environment.ts';
 import { PROVIDER_SETUPS } from './provider-setups.ts';
-import { freePlanWarnings } from './queues.ts';
 import { hostOf } from './url.ts';
 
 /** The settings as the Worker understands them. */
@@ -97,7 +96,7 @@ export function readSettings(
     from: parsedSettings.from || UNREADABLE_ADDRESS,
     team: parsedSettings.team || UNREADABLE_ADDRESS,
     needsAccountKey: parseSettings(vars).apps.some(({ resend }) => resend.length > 0),
-    warnings: [...warnings, ...freePlanWarnings(environment)],
+    warnings,
   };
 }
 

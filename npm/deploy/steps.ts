@@ -21,6 +21,7 @@ import { copyAdvice, startsEmpty, variablesOf } from './database-plan.ts';
 import { writeDeployedFile } from './deployed-file.ts';
 import type { Facts } from './facts.ts';
 import type { Plan } from './plan.ts';
+import { fitLimits } from './plan-limits.ts';
 import { providersInUse } from './provider-setups.ts';
 import { createQueues } from './queues.ts';
 import { rereadWhile } from './reread.ts';
@@ -50,6 +51,8 @@ export const STEPS = {
   verify: verifySameDatabase,
   // Writes PUBLIC_URL into wrangler.toml.
   address: ({ environment }) => writeAddress(environment),
+  // Lowers the limits in wrangler.toml for Cloudflare's free plan, or raises them again.
+  limits: fitLimits,
   migrate: migrateDatabase,
   secrets: saveSecrets,
   reserve: reserveName,
@@ -86,8 +89,8 @@ async function reserveName(deploying: Deploying): Promise<void> {
 
 /** Uploads the new version. From here on, its variables at Cloudflare hold all that the next run needs. */
 async function uploadWorker(deploying: Deploying): Promise<void> {
-  const { secrets, databasePlan, deferred, id } = deploying;
-  const upload = { secrets: secrets.upload, vars: variablesOf(databasePlan, id), deferred };
+  const { secrets, databasePlan, cloudflarePlan, deferred, id } = deploying;
+  const upload = { secrets: secrets.upload, vars: variablesOf(databasePlan, id, cloudflarePlan), deferred };
   let hosts: string[];
   try {
     await requireUnchanged(deploying);

@@ -8,13 +8,25 @@ export function replaceIn(
   pattern: RegExp,
   replacement: (found: string, ...groups: string[]) => string,
 ): void {
+  writeFileSync(
+    projectConfig,
+    withLines(table, (line) => line.replace(pattern, replacement)),
+  );
+}
+
+/** Whether `pattern` finds a line in the tables with this name. */
+export function hasLine(table: string, pattern: RegExp): boolean {
+  return withLines(table, (line) => line.replace(pattern, '')) !== readFileSync(projectConfig, 'utf8');
+}
+
+/** Returns the file's text, with each line of those tables changed. */
+function withLines(table: string, change: (line: string) => string): string {
   let currentTable = '';
-  const text = readFileSync(projectConfig, 'utf8').replace(/[^\r\n]+/g, (line) => {
+  return readFileSync(projectConfig, 'utf8').replace(/[^\r\n]+/g, (line) => {
     // A heading such as `[vars]` or `[[queues.consumers]]` starts another table.
     currentTable = /^\s*\[+([^\]]+)\]/.exec(line)?.[1]?.replace(/[\s"']/g, '') ?? currentTable;
-    return currentTable === table ? line.replace(pattern, replacement) : line;
+    return currentTable === table ? change(line) : line;
   });
-  writeFileSync(projectConfig, text);
 }
 
 /** Adds a line at the top of a table, if that has a heading. */

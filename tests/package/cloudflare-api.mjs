@@ -145,8 +145,7 @@ async function respond(account, method, path, query, body) {
     }
     case 'POST /queues': {
       const { queue_name: name, settings, jurisdiction } = await body.json();
-      if (account.isFree && settings?.message_retention_period > FREE_RETENTION_S)
-        throw new ApiError(400, 100128, 'Invalid queue settings');
+      checkRetention(account, settings);
       const users = { producers: [], consumers: [], producers_total_count: 0, consumers_total_count: 0 };
       account.queues[name] = {
         queue_id: `id-${name}`,
@@ -198,6 +197,7 @@ async function respond(account, method, path, query, body) {
   }
   if (method === 'PATCH' && path.startsWith('/event_subscriptions/'))
     return Object.assign(account.subscriptions[path.split('/')[3]], await body.json());
+  if (method === 'PATCH' && path.startsWith('/queues/')) return updateQueue(account, path.split('/')[2], body);
   if (path.startsWith('/d1/database/')) throw new ApiError(404, 7404, 'The database could not be found');
   if (path.startsWith('/r2/buckets')) return handleBucket(account, method, path.split('/')[3], body);
   const [, queue] = /^\/queues\/id-([^/]+)\/consumers/.exec(path) ?? [];
@@ -214,6 +214,18 @@ async function respond(account, method, path, query, body) {
   return isUpload
     ? upload(account, name, await body.formData())
     : handleWorker(account, method, { kind, name, subpath }, body);
+}
+
+function checkRetention({ isFree }, settings) {
+  if (isFree && settings?.message_retention_period > FREE_RETENTION_S)
+    throw new ApiError(400, 100128, `message_retention_period must be between 60 and ${FREE_RETENTION_S} seconds`);
+}
+
+async function updateQueue(account, id, body) {
+  const { settings } = await body.json();
+  checkRetention(account, settings);
+  const queue = Object.values(account.queues).find((each) => each.queue_id === id);
+  return Object.assign(queue, { settings: { ...queue.settings, ...settings } });
 }
 
 async function handleBucket(account, method, bucketName, body) {

@@ -1,0 +1,123 @@
+// Finds out whether the account is on Cloudflare's free plan, and words what follows from that.
+//
+// A token for Workers may not read the account's billing. But it may edit queues, and only a paid plan lets a queue keep
+// its messages for more than a day. So `deploy` asks for that: here of an existing queue, and in queues.ts of a new one.
+import type { Api, Queue, Reply } from './api.ts';
+import type { Facts } from './facts.ts';
+
+export type CloudflarePlan = 'free' | 'paid';
+
+/** The longest that a queue keeps a message on each plan, in seconds. */
+export const RETENTION_S = { paid: 1_209_600, free: 86_400 };
+
+/** The API's code for a queue's setting that is out of bounds. */
+const INVALID_QUEUE_SETTINGS = 100_128;
+
+/** A line of output, as the arguments of `sayPart`. */
+export type PlanLine = [part: 'plan' | 'warning', text: string];
+
+type Versions = Pick<Facts, 'environment' | 'running' | 'newest'>;
+
+/** The plan that an earlier deployment has found. Those who deploy with wrangler alone state it in wrangler.toml. */
+function formerPlan({ environment, running, newest }: Versions): CloudflarePlan | undefined {
+  return [running?.vars, newest?.vars, environment.config.vars]
+    .map((vars) => vars?.CLOUDFLARE_PLAN)
+    .find((plan) => plan === 'free' || plan === 'paid');
+}
+
+/** `queue` is the project's main queue, if it exists. A dry run sends no request, since the probe is a write. */
+export async function readCloudflarePlan(
+  api: Api,
+  queue: Queue | undefined,
+  versions: Versions,
+  isDryRun: boolean,
+): Promise<Pick<Facts, 'cloudflarePlan' | 'planDoubt'>> {
+  const former = formerPlan(versions);
+  if (isDryRun) {
+    const assumed = former ?? planAtCreation(queue);
+    const outcome = assumed ? `assumes that it is still ${assumed}` : 'does not know its limits';
+    return {
+      cloudflarePlan: assumed,
+      planDoubt: ['plan', `a dry run cannot ask Cloudflare for the account's plan, and ${outcome}`],
+    };
+  }
+  if (!queue) return { cloudflarePlan: former };
+  const { result, fault } = await probe(api, queue);
+  if (result) return { cloudflarePlan: result };
+  const { why = 'its response lacks that', remedy = 'Run the command again.' } = fault ?? {};
+  const outcome = former
+    ? `It still counts as ${former}`
+    : "The Worker stays without a budget for the free plan's daily rows";
+  return {
+    cloudflarePlan: former,
+    planDoubt: ['warning', `Cloudflare did not say which plan the account has (${why}). ${outcome}. ${remedy}`],
+  };
+}
+
+function planAtCreation(queue: Queue | undefined): CloudflarePlan | undefined {
+  const retentionS = queue?.settings?.message_retention_period;
+  if (retentionS === undefined) return undefined;
+  return retentionS > RETENTION_S.free ? 'paid' : 'free';
+}
+
+/**
+ * Asks for a retention that needs a paid plan, and leaves the queue as it was. A long retention that the queue has
+ * already is asked for again, because the team may have stopped paying.
+ */
+async function probe(api: Api, queue: Queue): Promise<Reply<CloudflarePlan>> {
+  const presentS = queue.settings?.message_retention_period ?? RETENTION_S.paid;
+  const askedS = presentS > RETENTION_S.free ? presentS : RETENTION_S.paid;
+  const { result, fault } = await api.setRetention(queue, askedS);
+  if (fault?.code === INVALID_QUEUE_SETTINGS) return { result: 'free' };
+  if (!result) return { fault };
+  // If this fails, the queue has the retention that a new one would get.
+  if (askedS !== presentS) await api.setRetention(queue, presentS);
+  // A request that was accepted without effect proves nothing.
+  return (result.settings?.message_retention_period ?? askedS) === askedS ? { result: 'paid' } : {};
+}
+
+/** What the plan means for this project. Whatever it uses and the plan does not allow is a warning. */
+export function planLines(facts: Versions & Pick<Facts, 'cloudflarePlan'>, usesEmailService: boolean): PlanLine[] {
+  const { environment, running, cloudflarePlan } = facts;
+  if (cloudflarePlan === 'paid' && running?.usesDurableObject && formerPlan(facts) === 'free')
+    return [
+      ['plan', "paid: the budget for the day's rows ends within five minutes, and the work that it held goes on"],
+    ];
+  if (cloudflarePlan !== 'free') return [];
+  const usesObject = Boolean(environment.durableObjectBinding);
+  const lines: PlanLine[] = [
+    ['plan', `free. Workers Paid costs $5 a month: after changing to it, run \`${environment.deployCommand}\``],
+  ];
+  if (usesObject)
+    lines.push(
+      [
+        'plan',
+        `the account may write 100,000 rows a day, and read 5 million. When they run short, housekeeping, retries of events, searches and bulk mail give way to urgent mail. See "The day's rows" in docs/deployment.md`,
+      ],
+      ...sharingLines(facts),
+    );
+  return [
+    ...lines,
+    usesEmailService
+      ? ['warning', `${EMAIL_SERVICE_LIMIT}. To mail anybody else, change to Workers Paid or to another provider`]
+      : ['plan', EMAIL_SERVICE_LIMIT],
+    usesObject
+      ? ['plan', TURSO_LIMIT]
+      : [
+          'warning',
+          `${TURSO_LIMIT}: with it, all work runs in the Worker and exceeds the free plan's 10 ms of CPU time, so requests can fail (error 1102). Change the plan, or move to the Durable Object (docs/backups.md)`,
+        ],
+  ];
+}
+
+const EMAIL_SERVICE_LIMIT = "on the free plan, Cloudflare Email Service reaches only your account's verified addresses";
+const TURSO_LIMIT = 'a database at Turso needs Workers Paid';
+
+function sharingLines({ environment }: Versions): PlanLine[] {
+  const sharers = environment
+    .others()
+    .filter((other) => other.durableObjectBinding && other.config.account_id === environment.config.account_id)
+    .map(({ title }) => title);
+  const text = `${[environment.title, ...sharers].join(' and ')} share these rows, but each counts only its own. A mailing or a restore in one can stop all mail of another until 00:00 UTC`;
+  return sharers.length > 0 ? [['plan', text]] : [];
+}
