@@ -36,6 +36,14 @@ jobs:
       - name: Check the npm packages that users install
         if: ${{ !cancelled() }}
         run: npm audit --omit=dev
+      # They are development dependencies, like the test tools, whose advisories must not stop a release.
+      - name: Check the npm packages that we bundle
+        if: ${{ !cancelled() }}
+        env:
+          BUNDLED: '@babel/parser csv-parse fflate jsonc-parser nodemailer postal-mime punycode.js smtp-server'
+        run: |
+          npm audit --json > audit.json || true
+          jq -e '[.vulnerabilities[] | select(.name | IN(env.BUNDLED | split(" ")[]))] | ., length == 0' audit.json
 
   test:
     runs-on: ubuntu-24.04

@@ -84,6 +84,16 @@ async function save(change) {
 
 const welcome = (userId) => ({ family: 'welcome', key: { userId }, data: { name: 'Ada', company: 'Acme', startUrl: 'https://example.com/start' } });
 
+test("the workflow audits every npm package in the command's bundles", () => {
+  const audited = /BUNDLED: '(.*)'/.exec(readFileSync(join(root, '.github', 'workflows', 'ci.yml'), 'utf8'))[1].split(' ');
+  const dist = at('node_modules', 'sealpost', 'dist');
+  const bundles = readdirSync(dist).filter((name) => name.endsWith('.mjs')).map((name) => readFileSync(join(dist, name), 'utf8'));
+  // esbuild begins each module with its path.
+  const bundled = [...bundles.join('\n').matchAll(/^\/\/ .*node_modules\/((?:@[^/]+\/)?[^/]+)\//gm)].map(([, name]) => name);
+  assert.ok(bundled.includes('csv-parse'));
+  assert.deepEqual(bundled.filter((name) => !audited.includes(name)), []);
+});
+
 test('from an empty folder to a mail, a changed text and a new family', async (context) => {
   const again = await run(command, ['init'], { cwd: folder, env });
   assert.deepEqual([again.code, /wrangler\.toml, families\.toml, templates: there already/.test(again.stderr)], [1, true]);
