@@ -111,10 +111,6 @@ export interface Queue {
   consumers?: { script?: string; script_name?: string }[];
 }
 
-/** The largest page of destination addresses, and how many pages are read. */
-const ADDRESSES_PER_PAGE = 50;
-const ADDRESS_PAGES_MAX = 20;
-
 /** The API's codes for a bucket that does not exist, an account without R2, and a token that may not use R2. */
 const NO_BUCKET = [10_006, 10_042, 10_000];
 
@@ -276,19 +272,6 @@ export class Api {
     if (!domains) return { fault };
     const found = domains.find(({ name, enabled }) => name === domain && enabled !== false);
     return { result: { sends: Boolean(found), keepsPreviews: Boolean(found?.preview_enabled) } };
-  }
-
-  /** Whether an address in lower case is a verified destination of the account's Email Routing. */
-  async isVerifiedDestination(address: string): Promise<boolean> {
-    type Destination = { email: string; verified?: string | null };
-    for (let page = 1; page <= ADDRESS_PAGES_MAX; page += 1) {
-      const path = `email/routing/addresses?per_page=${ADDRESSES_PER_PAGE}&page=${page}`;
-      const { result, fault } = await this.#accountRequest<Destination[]>(path);
-      const listed = result ?? throwUnreadable('which addresses are verified', fault);
-      if (listed.some(({ email, verified }) => verified && email.toLowerCase() === address)) return true;
-      if (listed.length < ADDRESSES_PER_PAGE) break;
-    }
-    return false;
   }
 
   async #accountRequest<Result>(path: string, options?: RequestOptions): Promise<Reply<Result>> {

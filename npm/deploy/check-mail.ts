@@ -12,12 +12,12 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { root } from '../lib/paths.mjs';
 import { Failure, sayPart, seconds } from '../lib/say.mjs';
 import { withVariables } from '../lib/shell.mjs';
-import { explainMissingEvent, type MissingEvent } from './cloudflare-email.ts';
+import { explainMissingEvent } from './cloudflare-email.ts';
 import { deployedFilePath } from './deployed-file.ts';
 import type { Environment } from './environment.ts';
 import { exampleValues, PROVIDER_SETUPS } from './provider-setups.ts';
 import { howToAllow } from './recipients.ts';
-import { requestJson } from './worker.ts';
+import { OVER_LIMIT, OVER_LIMIT_ADVICE, requestJson } from './worker.ts';
 
 export interface Deployment {
   environment: Environment;
@@ -82,9 +82,6 @@ const BRIEF_PAUSE_MS = 10_000;
 /** How often a slow step prints its progress. */
 const PROGRESS_MS = 15_000;
 
-/** How long to wait for an event of Cloudflare Email Service before looking up whether one can come at all. */
-const CLOUDFLARE_EVENT_DUE_MS = 10_000;
-
 /** The stages of a recorded mail, each with the test for having passed it and the line to print then. */
 const MAIL_STAGES: { name: string; isPassed(mail: Mail): boolean; message(mail: Mail): string }[] = [
   { name: 'queued', isPassed: (mail) => mail.status !== 'pending', message: () => 'the queue took it' },
@@ -109,30 +106,24 @@ export class StageFailure extends Failure {
 }
 
 /**
- * Polls the mail through `MAIL_STAGES`. It ends in one of four ways:
+ * Polls the mail through `MAIL_STAGES`. It ends in one of three ways:
  *
  * - The mail passes every stage.
  * - It was sent through a provider that has no delivery events. The check passes, with the delivery unknown.
- * - It was sent through Cloudflare to a verified destination address of the user's account, for which Cloudflare may
- *   send no event even if the setup is correct. The check passes in the same way.
  * - `waitMs` is over, or waiting cannot help, as after a bounce. The check fails with advice.
  */
 export async function followMail(deployment: Deployment, id: string, recipient: string, waitMs: number): Promise<void> {
   const started = Date.now();
   let lastProgressAt = started;
   let mail: Mail = { id, status: 'pending', cause: 'recorded', claimCount: 0 };
-  let missingEvent: MissingEvent | undefined;
   for (const stage of MAIL_STAGES) {
     while (!stage.isPassed(mail)) {
       const mustGiveUp = Date.now() - started > waitMs || (await isWaitingFutile(deployment, mail));
-      const isEventOverdue = mustGiveUp || Date.now() - started > CLOUDFLARE_EVENT_DUE_MS;
-      if (lacksCloudflareEvent(deployment, mail) && isEventOverdue) {
-        missingEvent ??= await explainMissingEvent(deployment, recipient);
-        // The recipient is a verified destination address.
-        if (missingEvent.isExpected) return sayPart('delivered', `is not known: ${missingEvent.advice}`);
-        if (mustGiveUp)
-          throw new StageFailure(stage.name, `The mail went out, but no event came. ${missingEvent.advice}`);
-      }
+      if (mustGiveUp && lacksCloudflareEvent(deployment, mail))
+        throw new StageFailure(
+          stage.name,
+          `The mail went out, but no event came. ${await explainMissingEvent(deployment)}`,
+        );
       if (mustGiveUp) throw new StageFailure(stage.name, await advice(deployment, mail, recipient));
       if (Date.now() - lastProgressAt > PROGRESS_MS) {
         lastProgressAt = Date.now();
@@ -142,7 +133,12 @@ export async function followMail(deployment: Deployment, id: string, recipient: 
         );
       }
       await sleep(POLL_MS);
-      const { status, body } = await getAsOperator<Mail>(deployment, `intents/${id}`);
+      const { status, body, error } = await getAsOperator<Mail>(deployment, `intents/${id}`);
+      if (error === OVER_LIMIT)
+        throw new StageFailure(
+          'worker',
+          `The state of the mail ${id} cannot be read (${error}). ${OVER_LIMIT_ADVICE}.`,
+        );
       if (status === 200) mail = body as Mail;
     }
     sayPart(stage.name, stage.message(mail));

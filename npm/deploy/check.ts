@@ -23,13 +23,23 @@ import { lacksAddress } from './address.ts';
 import { sayWhoGetsAlarms } from './alarms.ts';
 import { type Deployment, followEvents, followMail, mainProviderPause, StageFailure } from './check-mail.ts';
 import { projectLine } from './check-project.ts';
+import { rowsLine } from './check-rows.ts';
 import { isCi } from './ci.ts';
 import { type DeployedFile, deployedFilePath, readDeployedFile } from './deployed-file.ts';
 import { type Environment, findEnvironment, refuseUnnamed } from './environment.ts';
 import { PROVIDER_SETUPS, providersInUse } from './provider-setups.ts';
 import { addressIn, sayWhoGetsMail } from './recipients.ts';
 import { readSettings, type Settings, UNREADABLE_ADDRESS } from './settings.ts';
-import { adminTokens, faultOf, type Health, obstacleOf, readHealth, requestWithTokens } from './worker.ts';
+import {
+  adminTokens,
+  faultOf,
+  type Health,
+  OVER_LIMIT,
+  OVER_LIMIT_ADVICE,
+  obstacleOf,
+  readHealth,
+  requestWithTokens,
+} from './worker.ts';
 
 /** Problems in `/health` that only deserve a warning, each with the setting that causes it. */
 const RULES_WITHOUT_TOKEN = {
@@ -177,7 +187,7 @@ async function checkWorker(
 ): Promise<Pick<Deployment, 'troubles' | 'operatorToken'> & Pick<Health, 'project'>> {
   const [operatorToken = '', ...others] = tokens;
   const health = await readHealth(url, operatorToken);
-  const { troubles = [], schemaVersion, planLimit } = health.body;
+  const { troubles = [], schemaVersion, planLimit, database } = health.body;
   const fetchState = async (): Promise<Partial<State>> =>
     (await requestWithTokens<State>(`${url}/v1/backup/state`, tokens, {})).body;
   const commands = commandsFor({ env: environment.title });
@@ -199,6 +209,7 @@ async function checkWorker(
   if (schemaVersion === undefined) throw new StageFailure('worker', tokenRefused(environment, url, 'operator'));
   sayPart('worker', `${url} responds, and accepts its settings`);
   sayPart('database', `the Worker reaches it; schema ${schemaVersion}`);
+  if (database?.dayRows) sayPart(...rowsLine(database.dayRows, environment.deployCommand));
   const { lastBackupAt } = await fetchState();
   if (lastBackupAt !== undefined) sayPart('backup', backupAge(lastBackupAt, commands));
   sayWhoGetsAlarms(environment, health.body);
@@ -226,6 +237,8 @@ async function submitMail(
   const id = body.intents?.[0]?.id;
   if (status === 202 && id) return id;
   if (status === 401) throw new StageFailure('recorded', tokenRefused(environment, url, 'producer'));
+  if (error === OVER_LIMIT)
+    throw new StageFailure('recorded', `The mail may or may not have been recorded (${error}). ${OVER_LIMIT_ADVICE}.`);
   const fields = (body.errors ?? [])
     .map(({ path, detail }) => `\n  ${path.replace('/intents/0/', '')}: ${detail}`)
     .join('');

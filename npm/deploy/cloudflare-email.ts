@@ -10,7 +10,7 @@ import { type Reply, throwUnreadable } from './api.ts';
 import type { Deployment } from './check-mail.ts';
 import { type Environment, loadEnvFiles } from './environment.ts';
 import { agrees } from './prompts.ts';
-import { addressIn, domainOf } from './recipients.ts';
+import { domainOf } from './recipients.ts';
 import type { Deploying } from './steps.ts';
 
 /** The events of Cloudflare Email Service. */
@@ -142,26 +142,14 @@ Have its events brought to the Worker${zoneId ? '' : ". The zone's id stands in 
   ${environment.wrangler(subscribeArguments(queue, domain, zoneId ?? 'ZONE_ID').join(' '))}`;
 }
 
-export interface MissingEvent {
-  /** Set if the setup is correct, and Cloudflare may simply send no event for this recipient. */
-  isExpected?: true;
-  advice: string;
-}
-
-const VERIFIED_ADDRESS_ADVICE =
-  "Cloudflare may send no event for a verified destination address of your account, and the free plan allows no others. Look into the recipient's mailbox, and try the events with --to and another address.";
-
 /**
- * Asks Cloudflare why it has sent no event about the mail of `sealpost check`.
- *
- * There are two likely causes: our queue is not subscribed to the events of the sender's domain, or the recipient is a
- * *verified destination address* of the Cloudflare account, for which there may be no events. Telling them apart needs
- * a login at Cloudflare, which is optional for `check`. Without one, the advice names both.
+ * Returns advice for a mail of `sealpost check` without an event. The likely cause is that our queue is not subscribed
+ * to the events of the sender's domain. Looking that up needs a login at Cloudflare, which is optional for `check`.
  */
-export async function explainMissingEvent({ environment, from }: Deployment, recipient: string): Promise<MissingEvent> {
+export async function explainMissingEvent({ environment, from }: Deployment): Promise<string> {
   const queue = environment.eventsQueue;
   const domain = domainOf(from);
-  const unconnected = { advice: cloudflareSteps(environment, from) };
+  const unconnected = cloudflareSteps(environment, from);
   // A domain can have only one subscription, so this environment has none if production needs the same domain's events.
   if (!queue || leavesEventsToProduction(environment, domain)) return unconnected;
   try {
@@ -170,15 +158,10 @@ export async function explainMissingEvent({ environment, from }: Deployment, rec
     const { result: subscription, fault } = await api.emailSubscription(queue, domain);
     if (fault) throwUnreadable('its subscriptions', fault);
     if (!subscription) return unconnected;
-    if (await api.isVerifiedDestination(addressIn(recipient)))
-      return { isExpected: true, advice: VERIFIED_ADDRESS_ADVICE };
-    const advice = `The events of ${domain} are subscribed. See in Cloudflare's dashboard whether that subscription or the queue ${queue} is paused, or give the mail more time with --wait.`;
-    return { advice };
+    return `The events of ${domain} are subscribed. See in Cloudflare's dashboard whether that subscription or the queue ${queue} is paused, or give the mail more time with --wait.`;
   } catch (error) {
     if (!(error instanceof Failure)) throw error;
-    return {
-      advice: `${VERIFIED_ADDRESS_ADVICE} If none comes then either, \`${environment.deployCommand}\` connects them.
-With a login that may read Queues and Email Routing Addresses, the check tells the two apart. ${error.message.split('\n')[0]}`,
-    };
+    return `If the events are not connected, \`${environment.deployCommand}\` connects them.
+With a login that may read Queues, the check looks that up. ${error.message.split('\n')[0]}`;
   }
 }

@@ -3,6 +3,7 @@
 import { exchange } from '../lib/http.mjs';
 import { networkAdvice } from '../lib/network.mjs';
 import type { ProjectDigests } from './check-project.ts';
+import type { DayRows } from './check-rows.ts';
 import type { DeployedFile } from './deployed-file.ts';
 
 /** How long one response may take. */
@@ -13,6 +14,10 @@ const RESPONSE_BYTES_MAX = 1_000_000;
 
 /** The `error` for Cloudflare's own page, which it shows once the free plan's requests to Workers are used up. */
 const REQUESTS_USED_UP = 'error 1027';
+/** The same for an invocation that Cloudflare has ended, and what to say about it. */
+export const OVER_LIMIT = 'error 1102';
+export const OVER_LIMIT_ADVICE =
+  'Cloudflare ended the Worker for its CPU time or memory, and the free plan allows only 10 ms. Try again in five minutes. If it lasts, change to Workers Paid, or see "Error 1102" in docs/runbook.md';
 
 /** Without a response, `status` is 0 and `error` has the system's code. `body` is empty unless it is a JSON object. */
 export interface JsonResponse<Body> {
@@ -33,6 +38,8 @@ export interface Health {
   hasAlarmUrl: boolean;
   /** Only for operators, since 0.8.0. */
   project: ProjectDigests | null;
+  /** Only for operators. Rows are counted only in a Durable Object on the free plan. */
+  database: { dayRows?: DayRows | null } | null;
   /** Set while the database's plan is used up. */
   planLimit?: { detail: string };
 }
@@ -71,8 +78,8 @@ export async function requestJson<Body>(
   };
   try {
     const { status, text } = await exchange(url, request);
-    if (status >= 429 && /error(?:code|<[^<>]*>|[\s_":])*1027\b/i.test(text))
-      return { status, body: {}, error: REQUESTS_USED_UP };
+    const cloudflareCode = status >= 429 && /error(?:code|<[^<>]*>|[\s_":])*(1027|1102)\b/i.exec(text)?.[1];
+    if (cloudflareCode) return { status, body: {}, error: `error ${cloudflareCode}` };
     return { status, body: parseBody<Body>(text) };
   } catch (error) {
     return { status: 0, body: {}, error: (error as { code?: string }).code ?? 'no response' };
@@ -100,6 +107,7 @@ export function obstacleOf({ status, error }: JsonResponse<Health>): string | un
   if (networkAdvice(error)) return `cannot be reached (${error}). ${networkAdvice(error)}`;
   if (error === REQUESTS_USED_UP)
     return `is refused by Cloudflare (${error}): the free plan's daily requests are used up. That ends at 00:00 UTC, or when the account changes to Workers Paid`;
+  if (error === OVER_LIMIT) return `fails with ${error}. ${OVER_LIMIT_ADVICE}`;
   if (status !== 403) return undefined;
   return "is refused (403) by something other than Sealpost. If a firewall rule or Cloudflare Access guards this host, it must let this command, apps and providers' webhooks pass";
 }
@@ -118,7 +126,7 @@ export function faultOf(url: string, health: JsonResponse<Health>, expected: str
     return `the Worker at ${url} cannot use its database. ${body.planLimit.detail.replace(/\.$/, '')}`;
   const fatal = body.troubles?.find((trouble) => trouble in FATAL && !expected.includes(trouble));
   if (fatal === 'schema_mismatch' && body.troubles?.includes('database_full'))
-    return `the Worker at ${url} accepts and sends no mail, because its Durable Object is too full to be migrated. No mail is lost. Name a Turso database in wrangler.toml, and \`deploy\` prints the steps of a move. On the free plan, you can instead change to Workers Paid and set DATABASE_LIMIT_MB to 10000, or to 9999 if it was that already: only a changed value takes effect at once`;
+    return `the Worker at ${url} accepts and sends no mail, because its Durable Object is too full to be migrated. No mail is lost. Name a Turso database in wrangler.toml, and \`deploy\` prints the steps of a move. On the free plan, you can instead change to Workers Paid and deploy, which raises a DATABASE_LIMIT_MB that it has lowered. Otherwise set that to 10000, or to 9999 if it was that already: only a changed value takes effect at once`;
   return fatal && `the Worker at ${url} runs, but ${FATAL[fatal]} (${fatal})`;
 }
 

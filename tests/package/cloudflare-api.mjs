@@ -54,7 +54,7 @@ class ApiError extends Error {
  * other than a GET), and may change these at any time:
  * - `isFree`, `hasR2`, `subdomain` and `zones` describe the account.
  * - `mayUseR2` and `accounts` (how many it reaches) describe the token.
- * - `sendingDomains`, `hasMailPreviews` and `verifiedAddresses` are settings of Email Service.
+ * - `sendingDomains` and `hasMailPreviews` are settings of Email Service.
  * - Each upload waits for `beforeUpload`, and fails if `failsUploads` is set.
  * - `withoutVersion` is a Worker's name plus a subpath. Until the first upload, that path responds with "has no
  *   versions" instead of "does not exist".
@@ -75,7 +75,6 @@ export async function startAccount(overrides = {}) {
     unknownNames: [],
     staleCodes: [10222],
     sendingDomains: [],
-    verifiedAddresses: [],
     isFree: false,
     hasR2: true,
     mayUseR2: true,
@@ -178,8 +177,6 @@ async function respond(account, method, path, query, body) {
     case `POST /zones/${ZONE}/email/sending/subdomains`:
       account.sendingDomains.push((await body.json()).name);
       return { name: account.sendingDomains.at(-1), enabled: true };
-    case 'GET /email/routing/addresses':
-      return account.verifiedAddresses.map((email) => ({ email, verified: '2026-01-01T00:00:00Z' }));
     case 'GET /d1/database':
       return [];
     case 'POST /d1/database':

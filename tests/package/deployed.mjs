@@ -23,6 +23,8 @@ export const addReportFamily = ({ home }) =>
     join(home, 'families.toml'),
     '\n[family.report]\nprefix = "rpt"\nkey = ["id"]\nretry_limit = 3\npriority = 5\nattachments = true\n',
   );
+/** A variable of a Worker in the mock Cloudflare account. */
+export const variableOf = ({ metadata }, name) => metadata.bindings.find((binding) => binding.name === name)?.text;
 // These two read a setting of each queue in the mock Cloudflare account.
 export const batchSizes = ({ queues }) =>
   Object.values(queues).map(({ consumers }) => consumers[0].settings.batch_size);

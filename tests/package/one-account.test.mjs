@@ -20,7 +20,7 @@ import { request } from '../e2e/control.mjs';
 import { until } from '../e2e/harness.mjs';
 import { freePort } from '../e2e/ports.mjs';
 import { API_TOKEN } from './cloudflare-api.mjs';
-import { addReportFamily, CHECK_PASSED, MAIL_FROM, sendFile } from './deployed.mjs';
+import { addReportFamily, CHECK_PASSED, MAIL_FROM, sendFile, variableOf } from './deployed.mjs';
 import { env } from './installed.mjs';
 import { newProject, suggestedCommand } from './project.mjs';
 
@@ -65,9 +65,9 @@ const postNotice = (url, { producerToken }) =>
   request(`${url}/v1/intents`, { method: 'POST', headers: { authorization: `Bearer ${producerToken}` }, body: NOTICE });
 
 suite('a project with the Durable Object', { concurrency: 2 }, () => {
-  test('passes `check` without an event only for a verified destination, and reports a bot challenge', async (context) => {
+  test('fails `check` without an event, says why, and reports a bot challenge', async (context) => {
     const init = '--database cloudflare --provider cloudflare --from noreply@acme.example';
-    const project = await newProject(context, { init, verifiedAddresses: ['Ada@example.org'] });
+    const project = await newProject(context, { init });
     const { account, assertCommand } = project;
     // `check` sends a test mail and expects the provider's delivery event. This fake Worker reports the mail as sent,
     // and that it cannot receive events (`receipt_door_closed`), so that the check does not wait.
@@ -81,21 +81,16 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     const check = 'SEALPOST_PRODUCER_TOKEN=a SEALPOST_OPERATOR_TOKEN=b npx sealpost check';
     await assertCommand(`${check} --to ada@example.org`, 1, /no event came.*subscription create/s);
 
-    // With a subscription, a missing event is excused only for Ada: Cloudflare may send none for verified addresses.
     account.queues.events = { queue_id: 'id', queue_name: /^EVENTS_QUEUE_NAME = "(.*?)"/m.exec(project.config())[1] };
     account.subscriptions.push({ id: '0', source: { type: 'email.sending' }, destination: { queue_id: 'id' } });
-    await assertCommand(
-      `${check} --to bob@example.org`,
-      1,
-      /no event came\. The events of acme\.example are subscribed/,
-    );
     const expired = 'CLOUDFLARE_ACCOUNT_ID=id CLOUDFLARE_API_TOKEN=expired';
-    await assertCommand(`${expired} ${check} --to ada@example.org`, 1, /verified destination.*status 403, code 9109/s);
+    await assertCommand(`${expired} ${check} --to ada@example.org`, 1, /connects them.*status 403, code 9109/s);
     project.usesPool = false;
     await assertCommand(
       withTypedInput(project, ['Ada <ada@Example.org>'], check),
-      0,
-      /^delivered +is not known: .*verified destination/m,
+      1,
+      /^recorded .*ada@Example\.org/m,
+      /no event came\. The events of acme\.example are subscribed/,
     );
 
     await assertBotChallengeIsReported(context, project, check);
@@ -196,7 +191,12 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     await assertCommand('npx sealpost check', 1, /stopped at "app".*http_401.*APP_WEBHOOK_SECRETS/);
     appStatus = 200;
     await assertCommand('npx sealpost retry-events --env production --yes', 0);
-    await assertCommand('npx sealpost check', 0, /^app +The app's endpoint accepted the event email\.delivered/m);
+    await assertCommand(
+      'npx sealpost check',
+      0,
+      /^app +The app's endpoint accepted the event email\.delivered/m,
+      /^rows +[\d,]+ of 100,000 written and [\d,]+ of 5,000,000 read/m,
+    );
 
     await moveToTursoAndBack(project, edge);
     await changePublicUrl(project, edge, webhooks);
@@ -274,10 +274,7 @@ async function deployAndCreateWebhook(project, { webhooks, secret }) {
   const { account, assertCommand } = project;
   await assertCommand('RESEND_API_KEY=re_sends npx sealpost deploy', 0, /Left to do.*resend\.com\/webhooks/);
   // The free plan limits the Durable Object to 1 GB.
-  assert.equal(
-    account.workers.sealpost.metadata.bindings.find(({ name }) => name === 'DATABASE_LIMIT_MB').text,
-    '1000',
-  );
+  assert.equal(variableOf(account.workers.sealpost, 'DATABASE_LIMIT_MB'), '1000');
   // A mistyped URL must be refused before a webhook is created for it.
   project.setVars({ PUBLIC_URL: 'https://sealpost.acmee.workers.dev' });
   await assertCommand(
@@ -292,7 +289,7 @@ async function deployAndCreateWebhook(project, { webhooks, secret }) {
       'RESEND_API_KEY=re_full npx sealpost deploy',
       0,
       /^events +Resend's webhook .* was made/m,
-      /set DATABASE_LIMIT_MB/,
+      /^plan +free: lowered DATABASE_LIMIT_MB to 1000/m,
     ),
     /Left to do/,
   );
@@ -344,6 +341,7 @@ async function moveToTursoAndBack(project, edge) {
   writeConfig(project, objectConfig);
   await assertCommand('npx sealpost deploy', 1, /the first has mails/);
   await moveAndVerify('back.db');
+  assert.equal(variableOf(project.account.workers.sealpost, 'CLOUDFLARE_PLAN'), 'free');
 }
 
 /**
