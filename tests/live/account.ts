@@ -22,6 +22,7 @@ interface SendingDomain {
 interface Queue {
   queue_id: string;
   queue_name: string;
+  settings?: { message_retention_period?: number };
   consumers?: { consumer_id: string }[];
 }
 

@@ -73,6 +73,8 @@ export class Deployment {
   readonly sentIds: Record<string, string> = {};
   /** The secrets and notes that `deploy` has written into deployed.json. */
   deployed: Record<string, string | undefined> = {};
+  /** What the second `deploy` has printed. */
+  secondOutput = '';
   // resources.ts sets these two: whether the credentials allow R2, and Resend's webhook API.
   hasR2 = false;
   mayUseWebhooks = false;

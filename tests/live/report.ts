@@ -24,6 +24,7 @@ export const UNTESTABLE_ASSUMPTIONS = Object.entries({
   'The Durable Object is near the Worker, and confirms a write quickly': 'only whole calls are timed',
   'The Durable Object takes values of 2 MB, and its requests share six connections': 'it needs a load test',
   "The free plan tolerates Sealpost's CPU time for days": 'it needs lasting load on that plan',
+  "A queue's allowed retention follows a change of plan at once": "the test does not change the account's plan",
   'Each call of the Durable Object has its own limit on subrequests': 'it needs a load test on the free plan',
   "An event handler that calls Sealpost stays within Cloudflare's depth of subrequests":
     'the test app makes no such call',

@@ -23,6 +23,9 @@ const UNTIL_SLOW_MS = 1_200;
 /** Half the webhook's timeout, for which a code without a connection would wait. */
 const CODE_MS_MAX = 5_000;
 
+/** The longest that a queue keeps a message on the free plan. */
+const FREE_RETENTION_S = 86_400;
+
 const NO_EVENTS_REASONS: Record<string, string> = {
   smtp: 'SMTP has no events',
   ses: 'it needs an SNS topic, and the test creates nothing at AWS',
@@ -81,14 +84,12 @@ export const TRIALS: Trial[] = [
     },
   },
   {
-    assumption: 'Cloudflare tells this login of mail previews and of verified destinations',
+    assumption: 'Cloudflare tells this login of mail previews',
     only: 'cloudflare',
     async run({ account, plan }) {
       const hasPreviews = (await account.sendingDomain(plan.domain))?.preview_enabled;
       assert(hasPreviews !== undefined, 'the sending domain has no `preview_enabled`');
-      // This request throws unless the login may list the addresses verified in Cloudflare Email Routing.
-      await account.request('GET', 'email/routing/addresses');
-      return `it lists the destinations, and previews are ${hasPreviews ? 'on' : 'off'}`;
+      return `previews are ${hasPreviews ? 'on' : 'off'}`;
     },
   },
   {
@@ -96,8 +97,22 @@ export const TRIALS: Trial[] = [
     async run(live) {
       await live.deployApp();
       const output = await live.sealpost('deploy');
+      live.secondOutput = output;
       assert(output.includes('Events go to MailEvents'), output);
       return 'the next `deploy` found MailEvents';
+    },
+  },
+  {
+    assumption: 'Only a paid plan lets this login give an existing queue a retention of more than a day',
+    async run(live) {
+      // The first `deploy` has created the queue with the longest retention allowed, and the second has probed it.
+      const retentionS = (await live.account.queue(`${live.name}-outbox`))?.settings?.message_retention_period;
+      assert(retentionS, "Cloudflare does not list the queue's retention");
+      const expected = retentionS > FREE_RETENTION_S ? 'paid' : 'free';
+      assert(live.secondOutput, 'the second `deploy` has failed');
+      assert.doesNotMatch(live.secondOutput, /did not say which plan/);
+      assert.equal(/^plan +free/m.test(live.secondOutput) ? 'free' : 'paid', expected);
+      return `creating and probing a queue both show the ${expected} plan; compare that with your dashboard`;
     },
   },
   {
@@ -132,10 +147,9 @@ export const TRIALS: Trial[] = [
     async run(live) {
       if (!live.hasProviderEvents)
         throw new NotTried(NO_EVENTS_REASONS[live.provider] ?? 'its events are not connected');
-      const hint = live.provider === 'cloudflare' ? '; a verified destination of Email Routing may get no event' : '';
       return until(async () => {
         const { delivery } = await live.read<MailStatus>(`/v1/intents/${live.sentIds.plain}`);
-        assert(delivery === 'delivered', `the delivery is ${delivery ?? 'not known'}${hint}`);
+        assert(delivery === 'delivered', `the delivery is ${delivery ?? 'not known'}`);
         return 'the mail is delivered';
       });
     },

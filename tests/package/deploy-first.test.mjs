@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { MAIL_FROM } from './deployed.mjs';
+import { batchSizes, MAIL_FROM, retentions, variableOf } from './deployed.mjs';
 import { newProject, suggestedCommand } from './project.mjs';
 
 const workerWith = (members) => ({ metadata: { bindings: [] }, secrets: {}, ...members });
@@ -66,7 +66,7 @@ test('a custom domain is neither taken from a site nor looked up early, and even
   await assertCommand('npx sealpost deploy', 0, /at https:\/\/mail\.acme\.example responds/);
 });
 
-test('a sixth cron trigger on the free plan is explained, and the next run adds it', async (context) => {
+test('on the free plan a sixth cron trigger is explained, the Worker gets a budget, and paying ends that', async (context) => {
   const project = await newProject(context, {
     init: `--database cloudflare --from '${MAIL_FROM}'`,
     isFree: true,
@@ -79,7 +79,32 @@ test('a sixth cron trigger on the free plan is explained, and the next run adds 
     1,
     /without its cron trigger.*five on the free plan/,
   );
+  const uploaded = () => [
+    ...['CLOUDFLARE_PLAN', 'DATABASE_LIMIT_MB'].map((name) => variableOf(account.workers.sealpost, name)),
+    ...batchSizes(account),
+  ];
+  assert.deepEqual(uploaded(), ['free', '1000', 5, 5]);
   account.workers.jobs.schedules.pop();
-  await assertCommand('npx sealpost deploy', 0);
+  // A version of 0.7.0 does not state the plan, and an older release may have left a higher value on its line.
+  const { metadata } = account.workers.sealpost;
+  metadata.bindings = metadata.bindings.filter(({ name }) => name !== 'CLOUDFLARE_PLAN');
+  project.editConfig('max_batch_size = 5 #', 'max_batch_size = 10 #');
+  const before = [project.config(), account.writes.length];
+  await assertCommand(
+    'npx sealpost deploy --dry-run',
+    0,
+    /assumes that it is still free/,
+    /^1\. lower max_batch_size/m,
+  );
+  assert.deepEqual([project.config(), account.writes.length], before);
+  await assertCommand('CI=true npx sealpost deploy', 0, /^plan .*give way to urgent mail/m);
   assert.deepEqual(account.workers.sealpost.schedules, [{ cron: '* * * * *' }]);
+  assert.deepEqual(uploaded(), ['free', '1000', 5, 5]);
+
+  account.isFree = false;
+  // With `keep_vars`, Cloudflare keeps a variable that an upload omits.
+  project.editConfig(/^/, 'keep_vars = true\n');
+  await assertCommand('npx sealpost deploy', 0, /^plan +paid: raised/m, /^plan +paid: the budget .* ends/m);
+  assert.deepEqual(uploaded(), ['paid', '10000', 100, 100]);
+  assert.deepEqual(retentions(account), [86_400, 86_400]);
 });

@@ -69,8 +69,8 @@ suite('the live test', { concurrency: 2 }, () => {
     };
     const { code, said: output } = await mocks.run({ RESEND_API_KEY: 're_key', ...productionVariables });
     assert.equal(code, 0, output);
-    // Sixteen trials apply to Resend. Each prints "held" on success, and together they send six mails.
-    assert.equal(output.match(/^held /gm).length, 16, output);
+    // Seventeen trials apply to Resend. Each prints "held" on success, and together they send six mails.
+    assert.equal(output.match(/^held /gm).length, 17, output);
     assert.match(output, /90 invocations with success, CPU time 1\.2 ms .* 31\.0 ms .*; 80 calls of the object/);
     assert.match(output, /^not tried .* cloudflare: the sender's domain is not onboarded/m);
     const recipients = mocks.edge.toResend.flat().flatMap(({ to, cc = [], bcc = [] }) => [to, cc, bcc].flat());
