@@ -64,6 +64,8 @@ pub struct Config {
     pub awaited_backup: Option<String>,
     /// `AWAITED_BACKUP` if it is `none_…`, which says that the Worker switched to this database without a backup.
     pub leave_mails_marker: Option<String>,
+    /// `CLOUDFLARE_PLAN`: whether `deploy` has found the free plan.
+    pub is_free_plan: bool,
     /// `DEPLOYMENT_ID`: uniquely identifies this upload of the Worker.
     pub deployment: Option<String>,
     /// `DATABASE_EPOCH`: 0 at first, and then the time of the latest change of database (Unix ms).
@@ -191,6 +193,7 @@ impl Config {
             database_alarm_mb,
             awaited_backup,
             leave_mails_marker,
+            is_free_plan: lookup.optional("CLOUDFLARE_PLAN").as_deref() == Some("free"),
             deployment: lookup.optional("DEPLOYMENT_ID"),
             database_epoch: lookup.number("DATABASE_EPOCH", 0, (0, EPOCH_MS_MAX))?.saturating_as(),
             app_webhook_sha256: lookup

@@ -92,7 +92,7 @@ fn advice(alarm: Alarm) -> &'static str {
         "input_parked" => "Sealpost has set it aside. Look at it, and have it read again or discard it.",
         "dead_letters" => "Each mail's page says why, and whether to retry it or to cancel it.",
         "webhook_fails" => {
-            "Mail is not affected. See what the app's endpoint returns, and retry the events when it works again."
+            "Mail still goes out, but on Cloudflare's free plan the retries use rows that bulk mail then lacks. See what the app's endpoint returns, and retry the events when it works again."
         }
         "bounces_high" => {
             "At least 3% of the recent mails have bounced, which puts the account with the provider at risk. See which family it is, and check where its addresses come from."
@@ -129,6 +129,7 @@ const fn title_and_page(alarm: Alarm) -> (&'static str, &'static str) {
         Alarm::ProviderDown => ("A provider is paused, and the fallback takes over", "pauses"),
         Alarm::BouncesHigh => ("The bounce rate is high", "rates"),
         Alarm::DatabaseLarge => ("The database is filling up", ""),
+        Alarm::DayRowsLow => ("The free plan's rows for today are short", WAITING),
         Alarm::DatabaseFull => ("The database is full", ""),
         Alarm::ComplaintsHigh => ("The complaint rate is high", "rates"),
     }

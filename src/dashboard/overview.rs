@@ -10,10 +10,12 @@ use super::fields::{Fields, url};
 use super::format::{counted, date, duration, grouped};
 use super::frame::PageContext;
 use super::parts::{Tone, link, plain, table, tile};
-use super::{rates, summary, troubles};
+use super::{rates, session, summary, troubles};
+use crate::db::backup::read::was_saved;
 use crate::db::monitoring::samples::{SAMPLE_MS, Sample};
 use crate::http::message::Response;
 use crate::http::responses::{Items, Paged};
+use crate::mail::row_budget::{DayRows, FREE_DAY};
 use crate::mail::time::Millis;
 use crate::operate::queues::FamilyStats;
 use crate::operate::rates::Rates;
@@ -50,6 +52,10 @@ pub(super) async fn show(context: &PageContext<'_, impl World>) -> Response {
     )
     .await;
     let (stats, samples) = (troubles.stats.as_ref(), &troubles.samples);
+    // Turso keeps backups itself.
+    let lacks_backup = context.world.database_object().is_some()
+        && !session::is_local(visit.config)
+        && was_saved(context.world.database()).await == Ok(false);
     let reload = link("/dashboard", "Load the page again");
     let body = html! {
         // `live.js` unhides these two notices when they apply, and replaces the content of `#live`.
@@ -99,6 +105,13 @@ pub(super) async fn show(context: &PageContext<'_, impl World>) -> Response {
             }
             @if let Some(object) = context.world.database_object() {
                 @if stats.is_some() { p { small { (space(object.space())) } } }
+            }
+            @if let Some(rows) = context.world.day_rows() { p { small { (day_rows(&rows)) } } }
+            @if lacks_backup {
+                p.note.warn {
+                    "No backup is recorded, and a lost Durable Object cannot be recovered without one. An admin takes it with "
+                    code { "npx sealpost backup --file mail.db --env ENVIRONMENT" } "."
+                }
             }
             @if let Some(day) = days.iter().flat_map(|days| &days.items).next() {
                 p { small {
@@ -156,6 +169,22 @@ fn space(space: SpaceReport) -> String {
     };
     let [used, limit] = [space.bytes, space.limit_bytes].map(|bytes| grouped(bytes.div_ceil(1_000_000)));
     format!("The database uses {used} of {limit} MB. {outlook}.")
+}
+
+/// Describes today's use of the free plan.
+fn day_rows(rows: &DayRows) -> String {
+    let [written, read, written_max, read_max] =
+        [rows.used.written, rows.used.read, FREE_DAY.written, FREE_DAY.read].map(|count| grouped(i64::from(count)));
+    let outlook = match rows.bulk_mails.saturating_as::<i64>() {
+        0 => "Bulk mail waits".to_owned(),
+        mails => format!(
+            "Beside the usual mail, there is room to send {}",
+            counted(mails, "bulk mail")
+        ),
+    };
+    format!(
+        "Since 00:00 UTC, it has written about {written} of the free plan's {written_max} rows, and read {read} of {read_max}. {outlook}."
+    )
 }
 
 /// Draws one value of each sample of the last day.

@@ -163,6 +163,9 @@ const fn may_be_caused_by_one_caller(error: &DatabaseError) -> bool {
     error.is_statement_failure()
         || matches!(
             error,
-            DatabaseError::Full | DatabaseError::Shape | DatabaseError::Refused { status: 400 | 413 }
+            DatabaseError::Full
+                | DatabaseError::OverBudget
+                | DatabaseError::Shape
+                | DatabaseError::Refused { status: 400 | 413 }
         )
 }

@@ -9,6 +9,7 @@ use core::marker::PhantomData;
 
 use super::guard::{SCHEMA, classify_schema_error, schema_guard};
 use super::row::FromRow;
+use crate::mail::row_budget::{Need, Rank, RowCount};
 use crate::ports::database::{
     Database, DatabaseError, Guard, Mode, Repeat, Rows, Statement, Transaction, TransactionKind,
 };
@@ -69,6 +70,16 @@ impl TransactionBuilder {
     /// kinds that lead to a provider call, so that no mail is sent whose outcome cannot be stored.
     pub(super) const fn set_kind(&mut self, kind: TransactionKind) {
         self.transaction.kind = kind;
+    }
+
+    /// On the free plan, has it refused with [`DatabaseError::OverBudget`] unless its `rank` can spare these `rows`.
+    pub(super) const fn can_wait(&mut self, rank: Rank, rows: RowCount) {
+        self.set_kind(TransactionKind::CanWait(Need {
+            rank,
+            rows,
+            mails: 0,
+            due_at: 0,
+        }));
     }
 
     /// Adds a statement whose rows are not needed.

@@ -78,6 +78,8 @@ string_enum! {
         DatabaseLarge = "database_large",
         /// The database is full, and refuses new mails.
         DatabaseFull = "database_full",
+        /// The rows that the free plan allows the Durable Object in a day are short.
+        DayRowsLow = "day_rows_low",
     }
 }
 
@@ -149,7 +151,7 @@ impl Alarm {
                 "Something other than Sealpost deleted mails from the outbox. Compare with a backup before any replay, then accept the loss."
             }
             Self::WebhookFails => {
-                "The app's endpoint does not accept events. Mail is not affected. Run sealpost undelivered-events to see why, and retry-events when it works again."
+                "The app's endpoint does not accept events. Mail still goes out, but on Cloudflare's free plan the retries use rows that bulk mail then lacks. Run sealpost undelivered-events to see why, and retry-events when it works again."
             }
             Self::BouncesHigh => {
                 "At least 3% of the recent mails have bounced, which puts the account with the provider at risk. Run sealpost rates to see which family it is, and check where its addresses come from."
@@ -160,6 +162,9 @@ impl Alarm {
             // Turso is the hosted alternative to the Durable Object's database.
             Self::DatabaseLarge => {
                 "The database has this many megabytes. The dashboard says how long its free space lasts. Lower RETENTION_MS, set DELETE_AFTER_DAYS, or move to Turso."
+            }
+            Self::DayRowsLow => {
+                "Today's work needs more than 85% of the database rows that Cloudflare's free plan allows in a day. Until 00:00 UTC, bulk mail and retries of events may wait, and new mail that is not urgent may be refused. The rest is kept for urgent mail; the overview shows the use. Workers Paid has no daily limit and costs $5 a month: after changing to it, run sealpost deploy."
             }
             Self::DatabaseFull => {
                 "The database refuses new mails, bulk mails first and urgent ones last. Accepted mails go out while their outcomes can be stored, which frees space. If it lasts, set DELETE_AFTER_DAYS. If sending has stopped too, move to Turso, where the waiting mails go on."

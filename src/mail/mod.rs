@@ -25,6 +25,7 @@ pub mod providers;
 pub mod rates;
 pub mod recipient_results;
 pub mod route;
+pub mod row_budget;
 pub mod search;
 pub(crate) mod sorting;
 pub mod status;

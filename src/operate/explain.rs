@@ -12,6 +12,7 @@ use crate::mail::facts::Mail;
 use crate::mail::intent::FamilyLookup as _;
 use crate::mail::message::content::MailContent;
 use crate::mail::problem::FieldError;
+use crate::mail::row_budget::CURE;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::mail::wait::Wait;
@@ -20,6 +21,8 @@ use crate::ports::World;
 
 /// The advice for a bulk mail that expired before it was ever queued. No reason for its wait is stored in that case.
 const NEVER_QUEUED: &str = "It was a bulk mail, and a pause, a hold or the rate limit kept it out of the queue.";
+
+const WAITS_FOR_ROWS: &str = "It is due, but the rest of today's database rows on Cloudflare's free plan is kept for more urgent mail. Bulk mail goes on as rows turn out to be left over, and after 00:00 UTC.";
 
 const SENT_AGAIN: &str = "An operator sent it again. Its id now has the state of the new mail, so look at that one.";
 
@@ -53,8 +56,12 @@ pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Explaine
     let may_be_accepted = row.doubts > 0;
     let deadline = mail.not_after.map(Millis::new);
     let needs_verdict = config.policy.needs_verdict(&mail.family, deadline, now);
+    let waits_for_rows =
+        explanation.why == Why::WaitsForRateLimit && world.day_rows().is_some_and(|rows| rows.bulk_mails == 0);
     let text = if is_replaced {
         SENT_AGAIN
+    } else if waits_for_rows {
+        WAITS_FOR_ROWS
     } else if explanation.why == Why::Unknown && !needs_verdict {
         UNKNOWN_AND_EXPIRED
     } else if may_be_accepted && let Some(warning) = explanation.why.text_if_maybe_accepted() {
@@ -76,6 +83,7 @@ pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Explaine
         advice: explanation
             .advice(&mail)
             .or(expiry_advice)
+            .or(waits_for_rows.then_some(CURE))
             .or((row.recipients_limited > 0).then_some(SOME_LIMITED)),
         held_by: stored.last_wait,
         until: explanation.until.map(Time),

@@ -2,6 +2,7 @@
 
 use crate::http::message::Response;
 use crate::mail::codes::{LogCode, RefusalCode};
+use crate::mail::row_budget::CURE;
 use crate::ports::database::DatabaseError;
 use crate::ports::{Log as _, World};
 
@@ -35,6 +36,9 @@ pub(crate) fn database_failed(world: &impl World, error: &DatabaseError) -> Resp
             };
             retry_later("60", effect).with_detail(format!("{} {effect}", limit.explain(world.now())))
         }
+        DatabaseError::OverBudget => retry_later("60", "").with_detail(format!(
+            "Nothing was written. This does not fit into the database rows that Cloudflare's free plan allows in a day, because the rest is kept for more urgent mail. Repeat the request after 00:00 UTC; scheduled mails may need another day. {CURE}"
+        )),
         DatabaseError::Closed => retry_later(
             "60",
             "Nothing was written. The database is closed for a move or a restore. Repeat the request later; sealpost check tells an admin how to open it.",

@@ -18,6 +18,7 @@ use crate::mail::alarm::{Alarm, LATE_MAX};
 use crate::mail::codes::provider::alarms_at_once;
 use crate::mail::codes::{Cause, Trouble};
 use crate::mail::providers::{PAUSE_PREFIX, pause_scope};
+use crate::mail::row_budget::{FREE_DAY, ONE_MAIL, Rank};
 use crate::mail::time::Millis;
 use crate::ports::World;
 use crate::ports::database::{DatabaseError, DatabaseObject};
@@ -63,6 +64,13 @@ pub(crate) async fn health(world: &impl World, config: &Config) -> Health {
     if space.is_some_and(|space| space.is_full) && !troubles.contains(&Trouble::DatabaseFull) {
         troubles.push(Trouble::DatabaseFull);
     }
+    if plan_limit.is_none()
+        && world
+            .day_rows()
+            .is_some_and(|rows| rows.spare(Rank::Ordinary).holds(ONE_MAIL) == 0)
+    {
+        troubles.push(Trouble::DayRowsLow);
+    }
     let memory = world.memory().map(|memory| memory.usage(now)).unwrap_or_default();
     if memory.waiting_since.is_some_and(|at| now.since(at) > MEMORY_WAIT_MAX)
         || memory.refused_at.is_some_and(|at| now.since(at) <= REFUSAL_SHOWN_FOR)
@@ -92,6 +100,13 @@ pub(crate) async fn health(world: &impl World, config: &Config) -> Health {
             bytes: space.bytes,
             limit_bytes: space.limit_bytes,
             days_left: space.days_left,
+            day_rows: space.day_rows.map(|rows| RowsOfDay {
+                written: rows.used.written,
+                read: rows.used.read,
+                written_limit: FREE_DAY.written,
+                read_limit: FREE_DAY.read,
+                is_low: rows.is_low,
+            }),
         }),
         queue_error: stored.broker_error,
         quarantined: stored.quarantined,
@@ -209,7 +224,7 @@ fn needs_attention(pause: &Pause, config: &Config, now: Millis) -> bool {
 const fn trouble_of(error: &DatabaseError) -> Trouble {
     match error {
         DatabaseError::Busy => Trouble::DatabaseBusy,
-        DatabaseError::Refused { .. } => Trouble::DatabaseRefused,
+        DatabaseError::Refused { .. } | DatabaseError::OverBudget => Trouble::DatabaseRefused,
         DatabaseError::PlanUsedUp { .. } => Trouble::DatabasePlanUsedUp,
         DatabaseError::Full => Trouble::DatabaseFull,
         DatabaseError::Closed => Trouble::DatabaseClosed,
@@ -266,6 +281,19 @@ responses! {
         limit_bytes: u64,
         /// Whole days until it refuses bulk mails; null if it does not grow.
         days_left: Option<u32>,
+        /// Only on Cloudflare's free plan.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        day_rows: Option<RowsOfDay>,
+    }
+
+    /// About how many rows the Durable Object has used since 00:00 UTC, and what the free plan allows the account.
+    struct RowsOfDay {
+        written: u32,
+        read: u32,
+        written_limit: u32,
+        read_limit: u32,
+        /// Whether the alarm `day_rows_low` applies.
+        is_low: bool,
     }
 
     /// What only an operator sees.

@@ -8,6 +8,7 @@ use libsql::Value;
 
 use crate::mail::codes::RefusalCode;
 use crate::mail::plan_limit::PlanLimit;
+use crate::mail::row_budget::{DayRows, Need};
 use crate::mail::time::Millis;
 
 /// One SQL statement with its arguments.
@@ -130,6 +131,8 @@ pub enum TransactionKind {
     /// Prepares or takes a backup, or retires or reopens the database. It also runs in a Durable Object that is too full
     /// to be migrated, and may use the last free page.
     Backup,
+    /// Gives way when the free plan's rows for the day are short. Its space is that of `Other`.
+    CanWait(Need),
     /// Any other transaction, such as storing an outcome. It may use the last free page.
     Other,
 }
@@ -147,7 +150,7 @@ impl TransactionKind {
             Self::PreparesSending => SPARE_BYTES,
             Self::OpensAttempts(mails) => SPARE_BYTES + mails * OUTCOME_BYTES,
             Self::Migration => BACKUP_BYTES,
-            Self::Backup | Self::Other => 0,
+            Self::Backup | Self::CanWait(_) | Self::Other => 0,
         }
     }
 }
@@ -198,6 +201,8 @@ pub enum DatabaseError {
     },
     /// Nothing was committed: the database is full, or keeps its remaining space for the mails that it has accepted.
     Full,
+    /// Nothing ran: the rest of the free plan's rows for the day is kept for more important work.
+    OverBudget,
     /// Program and schema do not fit, and nothing was written. The operator has to run the migrations, or deploy.
     SchemaMismatch,
     /// An operator has blocked writes while the data is being moved or restored. Nothing was written.
@@ -265,6 +270,7 @@ impl DatabaseError {
             Self::Busy => RefusalCode::DatabaseBusy,
             // Released clients know that this code means "nothing was written". A new one leaves them in doubt.
             Self::Refused { .. }
+            | Self::OverBudget
             | Self::PlanUsedUp {
                 is_ambiguous: false, ..
             } => RefusalCode::DatabaseRefused,
@@ -283,6 +289,8 @@ impl DatabaseError {
     pub const fn code(&self) -> &'static str {
         if matches!(self, Self::Closed) {
             "database_closed"
+        } else if matches!(self, Self::OverBudget) {
+            "day_rows_low"
         } else if self.plan_limit().is_some() {
             RefusalCode::DatabasePlanUsedUp.as_str()
         } else {
@@ -321,6 +329,8 @@ pub struct SpaceReport {
     pub is_short: bool,
     /// Whole days until it is full; `None` if it does not grow.
     pub days_left: Option<u32>,
+    /// Today's budget of rows; `None` on a paid plan.
+    pub day_rows: Option<DayRows>,
 }
 
 impl Statement {

@@ -26,6 +26,11 @@ pub struct Listing {
 
 /// Objects by key. Each function makes one request, bounded in time, and returns [`StoreError`] if that fails.
 pub trait FileStore {
+    /// How many requests may run at once, if the invocation shares its connections with others.
+    fn connections(&self) -> Option<usize> {
+        None
+    }
+
     /// Writes an object.
     async fn put(&self, key: &str, bytes: &Bytes) -> Result<(), StoreError>;
 

@@ -26,6 +26,7 @@ use serde_json::{Map, Value};
 
 use crate::mail::codes::LogCode;
 pub use crate::mail::id::Random;
+use crate::mail::row_budget::DayRows;
 use crate::mail::string_enum::string_enum;
 use crate::mail::time::Millis;
 use file_store::{FileStore, NoStore};
@@ -271,6 +272,12 @@ pub trait World {
     /// The additional features of the database, if it is a Durable Object.
     fn database_object(&self) -> Option<&dyn database::DatabaseObject> {
         None
+    }
+
+    /// Today's budget of rows, as of this invocation's last transaction. `None` before the first, and unless the
+    /// database is a Durable Object on the free plan.
+    fn day_rows(&self) -> Option<DayRows> {
+        self.database_object()?.space().day_rows
     }
 
     /// Where alarms are posted.

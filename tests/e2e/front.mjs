@@ -3,6 +3,7 @@
 // it is the one that is deployed.
 import { onThisMachine, withLocalEmail } from './binding.mjs';
 import { withClock } from './clock.js';
+import { countRows, dailyRows } from './daily-limits.mjs';
 import Worker, { SealpostBinding as Binding, SealpostDatabase as Database } from './index.js';
 
 export const SealpostBinding = withLocalEmail(Binding);
@@ -32,6 +33,13 @@ class WorkerQueue {
   }
 }
 
+/** The same for a bucket. */
+class R2Bucket {
+  async put() {
+    throw new Error('put: internal error');
+  }
+}
+
 /** What Cloudflare documents for one value of a Durable Object, in bytes. The local runtime takes more. */
 const VALUE_BYTES_MAX = 2_000_000;
 
@@ -57,6 +65,7 @@ export class SealpostDatabase extends onThisMachine(Database) {
     Object.defineProperty(this.env, 'OUTBOX_QUEUE', { get: () => (refusing ? new WorkerQueue() : env.OUTBOX_QUEUE) });
     const { sql } = context.storage;
     if (env.TEST_PAGES) sql.setMaxPageCountForTest(env.TEST_PAGES);
+    if (env.TEST_DAILY_LIMITS) countRows(context.storage);
     const exec = sql.exec.bind(sql);
     sql.exec = (text, ...values) => {
       statements.add(text);
@@ -93,6 +102,10 @@ export class SealpostDatabase extends onThisMachine(Database) {
     return isBehind ? undefined : text;
   }
 
+  hibernate() {
+    this.ctx.abort();
+  }
+
   async pastTheGate(body, version) {
     return (await super.transact(body, version)) ?? '{"isBehind":true}';
   }
@@ -105,6 +118,7 @@ if (!Database.prototype.perform) delete SealpostDatabase.prototype.perform;
  * The next calls of the object fail with the properties `error`, `count` times. `calls` are the times of all such calls.
  * - With `text`, they are the transactions that contain it, and all forwarded work is declined.
  * - With `kind`, they are forwarded work, which `loses` its `call`, its `response`, its `worker` or too much `time`.
+ *   With `failsFiles`, the Worker cannot write to R2.
  */
 let objectFault;
 
@@ -131,7 +145,7 @@ const withFault = (namespace, context) => ({
 
 export default class extends withClock(onThisMachine(Worker)) {
   constructor(context, env) {
-    super(context, { ...env, ...settings, ...(refusing && { OUTBOX_QUEUE: new WorkerQueue() }), ...(objectFault && { DATABASE: withFault(env.DATABASE, context) }) });
+    super(context, { ...env, ...settings, ...(refusing && { OUTBOX_QUEUE: new WorkerQueue() }), ...(objectFault && { DATABASE: withFault(env.DATABASE, context) }), ...(objectFault?.failsFiles && { FILES: new R2Bucket() }) });
   }
 
   async queue(batch) {
@@ -153,6 +167,8 @@ export default class extends withClock(onThisMachine(Worker)) {
     const order = await request.json();
     if (pathname === `${PATH}transact`) return new Response(await this.env.DATABASE.getByName('sealpost').pastTheGate(JSON.stringify(order), order.version));
     if (pathname === `${PATH}object-calls`) return Response.json(objectFault.calls);
+    if (pathname === `${PATH}rows`) return Response.json(dailyRows(order));
+    if (pathname === `${PATH}hibernate`) return this.env.DATABASE.getByName('sealpost').hibernate().catch(() => Response.json({}));
     if (pathname === `${PATH}calls`) return Response.json(objectCalls);
     if (pathname === `${PATH}statements`) return Response.json([...statements]);
     if (pathname === `${PATH}object-kill`) return Response.json(objectKill);

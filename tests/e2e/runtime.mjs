@@ -33,6 +33,7 @@ export async function startRuntime({ home, name, config, main, front, port, vari
   modules.push({ type: 'ESModule', path: join(folder, 'binding.mjs'), contents: readFileSync(binding) });
   const clock = join(folder, 'clock.js');
   if (!files.includes(clock)) modules.push({ type: 'ESModule', path: clock, contents: CLOCK_MODULE });
+  if (front) modules.push({ type: 'ESModule', path: join(folder, 'daily-limits.mjs'), contents: readFileSync(join(import.meta.dirname, 'daily-limits.mjs')) });
   if (front) modules.unshift({ type: 'ESModule', path: join(folder, 'front.mjs'), contents: readFileSync(front) });
   const logs = join(home, 'logs');
   mkdirSync(logs, { recursive: true });

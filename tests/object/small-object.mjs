@@ -12,9 +12,9 @@ export const TEST_PAGES = 733;
 const PAGE_BYTES = 4_096;
 
 /** Starts a stack. `asOperator` and `asApp` use their token for a POST if given a body, otherwise a GET. */
-export async function startObjectStack(vars) {
+export async function startObjectStack(vars, more) {
   // `STEADY` turns off rate limits, and `isGated: false` omits the proxy that injects database faults.
-  const stack = await startStack({ vars: { ...STEADY, ...vars }, isObject: true, isGated: false });
+  const stack = await startStack({ vars: { ...STEADY, ...vars }, isObject: true, isGated: false, ...more });
   const requestWith = (token) => (path, body) => stack.fetch(path, { method: body ? 'POST' : 'GET', token, body });
   const asOperator = requestWith(stack.secrets.operatorToken);
   const asApp = requestWith(stack.secrets.producerToken);

@@ -17,7 +17,7 @@ use wasm_bindgen::{JsCast as _, JsValue};
 use super::clock::EdgeClock;
 use super::log::EdgeLog;
 use super::net::DatabaseServer;
-use super::script;
+use super::{day_rows, script};
 use sealpost::db::backup::BACKUP_SCHEMA_MIN;
 use sealpost::db::guard::SCHEMA_VERSION;
 use sealpost::db::hrana::{Hrana, Reply, Transport, TransportError};
@@ -177,6 +177,7 @@ impl Object {
             (self.limit_bytes as f64).into(),
             kind.free_bytes_min().into(),
             self.context.clone(),
+            day_rows::need_of(kind),
         ];
         let response = script::call("callObject", &arguments).await;
         let response = response.map_err(|fault| log_and_convert_fault(&fault))?;
@@ -188,6 +189,7 @@ impl Object {
             is_full: member("isFull").is_truthy(),
             is_short: member("isShort").is_truthy(),
             days_left: number("daysLeft").map(az::saturating_cast),
+            day_rows: day_rows::read(&member("dayRows")),
         });
         // The object omits the body if its schema is behind.
         let body = member("body").dyn_ref().map(Uint8Array::to_vec);

@@ -18,6 +18,7 @@ mod broker;
 mod charset;
 mod clock;
 mod database;
+mod day_rows;
 mod files;
 mod forwarded;
 mod gate;

@@ -19,6 +19,7 @@ declare module 'cloudflare:workers' {
 
   export interface Cursor {
     columnNames: string[];
+    rowsRead: number;
     rowsWritten: number;
     raw(): { toArray(): Value[][] };
     toArray(): Record<string, Value>[];

@@ -13,6 +13,7 @@ use crate::db::operate::operator_log::Attribution;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_all};
+use crate::mail::row_budget::{Rank, RowCount};
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
@@ -20,6 +21,8 @@ use crate::ports::database::{Database, DatabaseError};
 pub const RETRY_ROWS_MAX: u32 = 10_000;
 /// How far back a newly configured webhook starts, because its first events are written before its first run.
 const FIRST_RUN_LOOKBACK: Duration = Duration::from_secs(300);
+/// What one attempt at an event takes.
+const ATTEMPT: RowCount = RowCount::new(5, 20);
 
 /// The parameters of `lease`.
 pub struct LeaseRequest<'a> {
@@ -69,7 +72,7 @@ pub struct Share {
     pub has_more: bool,
 }
 
-/// Turns new events into deliveries, and leases those that are due.
+/// Turns new events into deliveries, and leases those that are due. If the day's rows are short, retries wait.
 ///
 /// The transaction is not retried. If the database's response is lost, the lease simply expires.
 pub async fn lease(
@@ -77,6 +80,19 @@ pub async fn lease(
     config: &Config,
     request: &LeaseRequest<'_>,
     now: Millis,
+) -> Result<Leased, DatabaseError> {
+    match lease_due(database, config, request, now, true).await {
+        Err(DatabaseError::OverBudget) => lease_due(database, config, request, now, false).await,
+        leased => leased,
+    }
+}
+
+async fn lease_due(
+    database: &impl Database,
+    config: &Config,
+    request: &LeaseRequest<'_>,
+    now: Millis,
+    with_retries: bool,
 ) -> Result<Leased, DatabaseError> {
     let LeaseRequest {
         endpoints,
@@ -87,6 +103,10 @@ pub async fn lease(
     } = *request;
     let endpoint_names = Vec::from_iter(config.app_endpoints.iter().map(|endpoint| &endpoint.name));
     let mut transaction = TransactionBuilder::write();
+    if with_retries {
+        transaction.can_wait(Rank::Optional, ATTEMPT.times(rows_max));
+    }
+    let due_by = if with_retries { now.get() } else { 0 };
     // On first use only: initialise the feed (the log of events for apps), and the webhook's cursor in it.
     start_feed(&mut transaction, now.minus(config.timing.retention));
     transaction.add(query!(
@@ -108,7 +128,7 @@ pub async fn lease(
     let has_more_events = transaction.fetch(query!("app_events/advance_webhook", window = WINDOW_ROWS));
     let mut handles = Vec::new();
     for &endpoint in endpoints.iter().filter_map(|index| endpoint_names.get(*index)) {
-        transaction.add(query!("app_events/lease", endpoint, now, until, token, rows_max));
+        transaction.add(query!("app_events/lease", endpoint, due_by, until, token, rows_max));
         handles.push(transaction.fetch(query!(
             "app_events/leased",
             endpoint,
@@ -208,6 +228,7 @@ pub async fn retry(
 ) -> Result<u64, DatabaseError> {
     let (outbox_id, seq) = event.unzip();
     let mut transaction = TransactionBuilder::write();
+    transaction.can_wait(Rank::Optional, ATTEMPT);
     let retried = transaction.fetch(query!(
         "app_events/retry",
         now = by.now,

@@ -239,6 +239,7 @@ fn claims_nothing_written(error: &DatabaseError) -> bool {
         DatabaseError::Busy
             | DatabaseError::Refused { .. }
             | DatabaseError::Full
+            | DatabaseError::OverBudget
             | DatabaseError::PlanUsedUp {
                 is_ambiguous: false,
                 ..

@@ -178,6 +178,8 @@ impl StepError {
     fn refusal(&self) -> Option<WireError> {
         if self.has_code("SQLITE_FULL") {
             Some(WireError::Database(DatabaseError::Full))
+        } else if self.code.as_deref() == Some("BLOCKED_BUDGET") {
+            Some(WireError::Database(DatabaseError::OverBudget))
         } else if let Some(limit) = self.plan_limit() {
             Some(plan_used_up(limit, false))
         } else if self.has_code("BLOCKED") || self.has_code("SQLITE_READONLY") {

@@ -6,6 +6,7 @@ pub mod former;
 mod identities;
 pub mod known;
 pub mod limit;
+mod need;
 pub mod origin;
 pub mod preview;
 pub mod record;

@@ -18,6 +18,7 @@ use super::changed::mark_readdressed;
 use super::former::{self, Former};
 use super::identities::identities;
 use super::limit::{self, Limit};
+use super::need::need_of;
 use super::revisions::{self, RevisionKey};
 use super::send_secrets;
 use crate::db::daily;
@@ -30,7 +31,7 @@ use crate::mail::facts::Recipient;
 use crate::mail::message::attachment::Bytes;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError};
+use crate::ports::database::{Database, DatabaseError, TransactionKind};
 
 /// A mail to insert. The SQL reads its JSON form, and the fields that serde skips go to statements of their own.
 #[derive(Clone, Default, Serialize)]
@@ -254,6 +255,7 @@ impl<'a> Recording<'a> {
     /// Every request of an app or a form begins this way.
     pub(in crate::db) fn begin(&self) -> TransactionBuilder {
         let mut transaction = TransactionBuilder::repeatable_write();
+        transaction.set_kind(need_of(self.intents).map_or(TransactionKind::Other, TransactionKind::CanWait));
         if self.intents.iter().any(|intent| intent.via_emails) {
             let recorded_until = self.now.minus(EMAILS_KEY_LIFETIME);
             transaction.add(query!("intake/expire_keys", intents = &self.identities, recorded_until));

@@ -4,6 +4,7 @@
 use core::cell::Cell;
 
 use super::former::owners;
+use super::known::known;
 use super::preview::{Preview, PreviewRequest};
 use super::record::{NewIntent, Options, RecordedIntent, Recording};
 use super::revisions::RevisionKey;
@@ -12,7 +13,7 @@ use crate::db::row::text_of;
 use crate::db::shared::{Item, run_batched};
 use crate::mail::time::Millis;
 use crate::ports::World;
-use crate::ports::database::{DatabaseError, Guard};
+use crate::ports::database::{DatabaseError, Guard, TransactionKind};
 
 /// Aborts a request that reuses a deduplication key for a mail with another fingerprint (hash of recipient and
 /// content).
@@ -94,7 +95,7 @@ impl Item for NewIntent {
 /// If a key is reused for a different mail, [`OTHER_FINGERPRINT`] refuses the transaction.
 pub async fn record(world: &impl World, intake: Intake<'_>, now: Millis) -> Result<Recorded, DatabaseError> {
     let Intake { intents, revisions, .. } = intake;
-    let preview = Cell::new(None);
+    let (preview, is_repeat) = (Cell::new(None), Cell::new(false));
     // If requests share a transaction, `run_batched` calls the closure of only one of them, with the intents of all.
     // It can still use its own `revisions` and `is_emails_batch`, because a request with either always runs alone.
     let run_transaction = async |all_intents: &[NewIntent], now, is_crowded: bool| {
@@ -104,6 +105,9 @@ pub async fn record(world: &impl World, intake: Intake<'_>, now: Millis) -> Resu
         };
         let recording = Recording::new(all_intents, now, options);
         let mut transaction = recording.begin();
+        if is_repeat.get() {
+            transaction.set_kind(TransactionKind::Other);
+        }
         transaction.guard(
             OTHER_FINGERPRINT,
             query!("intake/refuse_fingerprint_conflict", intents = recording.identities()),
@@ -137,7 +141,18 @@ pub async fn record(world: &impl World, intake: Intake<'_>, now: Millis) -> Resu
         Ok((rows, holds, is_busy))
     };
 
-    let shared = run_batched(world, intake.sharing_group(), intents, now, run_transaction).await?;
+    let shared = loop {
+        let group = intake.sharing_group().filter(|_| !is_repeat.get());
+        match run_batched(world, group, intents, now, &run_transaction).await {
+            // A repeated request gets its first response, or the app would take its mails for lost.
+            Err(DatabaseError::OverBudget)
+                if !is_repeat.get() && known(world.database(), intents).await?.len() >= intents.len() =>
+            {
+                is_repeat.set(true)
+            }
+            result => break result?,
+        }
+    };
     let (rows, holds, is_busy) = &*shared.result;
     Ok(Recorded {
         rows: rows_of_request(rows, shared.first, intents.len()),

@@ -140,6 +140,8 @@ pub struct AlarmSettings {
     pub large_mb: i64,
     /// Whether the Durable Object is so full that it refuses new mails.
     pub is_full: bool,
+    /// Whether the free plan's rows for the day are short.
+    pub are_rows_low: bool,
 }
 
 /// An alarm whose reason is gone.
@@ -186,6 +188,7 @@ impl AlarmCheck {
             day = day_of(now),
             large_mb = alarm_settings.large_mb,
             is_full = alarm_settings.is_full,
+            are_rows_low = alarm_settings.are_rows_low,
             rate_rules = json(&alarm_rules(now)),
             no_queue = BrokerError::NotConfigured.code(),
             outage_reasons = outage_reasons(),

@@ -45,6 +45,8 @@ codes! {
         DatabaseClosed = "database_closed";
         /// The Durable Object is [nearly full](runbook.md#a-full-database), and refuses new mails, bulk mails first. Accepted mails go out while their outcomes fit.
         DatabaseFull = "database_full";
+        /// So few of [the day's rows](deployment.md#the-days-rows) are left that only urgent mail is accepted. Wait until 00:00 UTC, or change to Workers Paid and deploy.
+        DayRowsLow = "day_rows_low";
         /// The database is busy or did not respond, which usually passes. If it does not, check the database's status and latency, and `DATABASE_TIMEOUT_MS`.
         DatabaseBusy = "database_busy", DatabaseAmbiguous = "database_ambiguous";
         /// The database's [plan is used up](runbook.md#a-used-up-plan), so no mail is accepted or sent. Upgrade it, or wait until `planLimit.resetsAt`.

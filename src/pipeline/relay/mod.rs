@@ -197,7 +197,7 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
         let Self { world, config, .. } = *self;
         self.subrequests.take(PAGE_COST);
         let mails_max = BULK_ROWS_MAX.min(budget::affordable_mails(&self.subrequests));
-        let bulk_rows_max = bulk_page_size(config, mails_max);
+        let bulk_rows_max = bulk_page_size(config, mails_max).min(self.bulk_mails_that_fit());
         let wakes = core::mem::take(&mut self.wakes_held_mails);
         let page = reserve_page(world.database(), config, now, bulk_rows_max, is_first_page, wakes)
             .await
@@ -206,7 +206,9 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
             &page,
             config,
             now,
-            mails_max.saturating_sub(page.reserved.len()),
+            mails_max
+                .saturating_sub(page.reserved.len())
+                .min(self.bulk_mails_that_fit()),
             is_first_page,
         );
         let mut mails = page.reserved;
@@ -252,6 +254,16 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
         } else {
             AfterPage::NextPage
         })
+    }
+
+    /// How many bulk mails today's rows allow. Only a transaction tells that, so on the free plan a run's first page
+    /// reads one mail of each family. Reading a whole page of waiting mails each minute would use up the day's rows.
+    fn bulk_mails_that_fit(&self) -> usize {
+        match self.world.day_rows() {
+            Some(rows) => rows.bulk_mails,
+            None if self.config.is_free_plan && self.world.database_object().is_some() => 1,
+            None => usize::MAX,
+        }
     }
 
     async fn publish(&mut self, mails: &[MailToPublish]) -> Published {
@@ -300,6 +312,7 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
                 stuck_messages: stuck.map_or(0, |backlog| backlog.messages),
                 large_mb: large_mb.map_or(0, az::saturating_cast),
                 is_full: space.is_some_and(|space| space.is_full),
+                are_rows_low: world.day_rows().is_some_and(|rows| rows.is_low),
             },
         };
         match record_tick(world.database(), config, now, &record).await {

@@ -14,7 +14,7 @@ use crate::invariant::Invariant::{
 use crate::store::Rewrite;
 
 /// The condition in `app_events/lease.sql` that selects an endpoint's due deliveries.
-const DELIVERY_IS_DUE: &str = "endpoint = :endpoint AND next_try_at <= :now";
+const DELIVERY_IS_DUE: &str = "endpoint = :endpoint AND next_try_at <= :due_by";
 
 const NEVER_ADVANCE_KEPT_AFTER: Rewrite = ("AND moved.seq > kept_after", "AND false");
 
@@ -48,7 +48,7 @@ pub static ALL: [Planted; 15] = [
         EventsReachApp,
         &[(
             DELIVERY_IS_DUE,
-            "endpoint = :endpoint AND next_try_at <= :now AND lease_token IS NULL",
+            "endpoint = :endpoint AND next_try_at <= :due_by AND lease_token IS NULL",
         )],
     ),
     // A delivery is retried for a day from its creation time, the third value in `create_deliveries.sql`. The bug
@@ -120,7 +120,7 @@ pub static ALL: [Planted; 15] = [
         EventsPostedInTime,
         &[(
             DELIVERY_IS_DUE,
-            "endpoint = :endpoint AND next_try_at <= :now AND event_seq <= coalesce(
+            "endpoint = :endpoint AND next_try_at <= :due_by AND event_seq <= coalesce(
                (SELECT min(event_seq) FROM outbox_deliveries WHERE last_error = 'http_400'), event_seq)",
         )],
     ),
@@ -131,7 +131,7 @@ pub static ALL: [Planted; 15] = [
         EventsPostedInTime,
         &[(
             DELIVERY_IS_DUE,
-            "endpoint = :endpoint AND next_try_at <= :now AND NOT EXISTS (SELECT 1 FROM outbox_deliveries other
+            "endpoint = :endpoint AND next_try_at <= :due_by AND NOT EXISTS (SELECT 1 FROM outbox_deliveries other
                WHERE other.endpoint <> :endpoint AND other.lease_token IS NOT NULL
                  AND other.next_try_at BETWEEN :now AND :until - 1000)",
         )],

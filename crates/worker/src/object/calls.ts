@@ -2,7 +2,7 @@
 // backs off after an overload, and classifies errors. protocol.ts describes the call itself.
 import { isDailyLimit } from './daily-limit.ts';
 import { isFull, isPlanLimit } from './free-space.ts';
-import type { Database, IdSource, ObjectResponse } from './protocol.ts';
+import type { Database, IdSource, ObjectResponse, RowNeed } from './protocol.ts';
 
 interface Namespace {
   idFromName(name: string): unknown;
@@ -28,10 +28,19 @@ export interface WorkContext extends Context, Partial<IdSource> {
   /** In the object: the connections that the work may keep open. */
   connections?: number;
   /** In the object: runs a transaction without a call. */
-  runInside?(body: string, version: number, limitBytes: number, freeBytesMin: number): Promise<ObjectResponse>;
+  runInside?(
+    body: string,
+    version: number,
+    limitBytes: number,
+    freeBytesMin: number,
+    need?: RowNeed,
+  ): Promise<ObjectResponse>;
   /** In the object: has the apps' events delivered. */
   startEventRun?(): void;
 }
+
+/** `sealpost deploy` finds the plan, and passes it with each upload. */
+export const isFreePlan = (env: Record<string, unknown>): boolean => String(env.CLOUDFLARE_PLAN).trim() === 'free';
 
 /** The name of the one object. Another name would be another, empty database. */
 const NAME = 'sealpost';
@@ -112,9 +121,12 @@ export async function callObject(
   limitBytes: number,
   freeBytesMin: number,
   context?: WorkContext,
+  need?: RowNeed,
 ): Promise<ObjectResponse> {
   if (context?.runInside) {
-    return context.runInside(body, version, limitBytes, freeBytesMin).catch((error) => Promise.reject(faultOf(error)));
+    return context
+      .runInside(body, version, limitBytes, freeBytesMin, need)
+      .catch((error) => Promise.reject(faultOf(error)));
   }
   if (context?.fault) {
     // The object may have committed this very transaction. So the database client gets the fault, and decides as after
@@ -134,7 +146,7 @@ export async function callObject(
       ]);
     // A stub that has failed stays broken, so each call takes a new one.
     const response = await Promise.race([
-      objectOf(env).run(new TextEncoder().encode(body), version, undefined, limitBytes, wasRefused, freeBytesMin),
+      objectOf(env).run(new TextEncoder().encode(body), version, undefined, limitBytes, wasRefused, freeBytesMin, need),
       timeout,
     ]);
     wasRefused = false;

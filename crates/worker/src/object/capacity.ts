@@ -28,7 +28,7 @@ const COUNT_MS_PER_MAIL = 1;
 /** How long after a refused request the database is still reported as full, at most. */
 const REFUSAL_MS = HOUR_MS;
 
-const FULL_RESPONSE = JSON.stringify({ results: [{ type: 'error', error: { code: 'SQLITE_FULL' } }] });
+export const FULL_RESPONSE = JSON.stringify({ results: [{ type: 'error', error: { code: 'SQLITE_FULL' } }] });
 const NO_SPACE = new Error('no space');
 
 export class Capacity {
@@ -52,6 +52,11 @@ export class Capacity {
   /** Sets the configured limit, `DATABASE_LIMIT_MB`. */
   set settingBytes(bytes: number) {
     this.#limit.settingBytes = bytes;
+  }
+
+  /** Whether a small value can be stored. A failed write would reset the object. */
+  get canSave(): boolean {
+    return this.#limit.freeBytes >= SAVE_BYTES_MIN;
   }
 
   /** Notes that Cloudflare has refused a commit because of the database's size. Only the Worker sees that error. */

@@ -1,25 +1,45 @@
 // The Durable Object that holds the whole database, for deployments without Turso. It runs the Worker's transactions:
-// `Engine` executes the SQL, and `Capacity` refuses writes when space runs out.
+// `Engine` executes the SQL, `Capacity` refuses writes when space runs out, and `RowBudget` when the day's rows do.
 //
 // It also performs the small work that the Worker forwards (forward.ts), with the Worker's own handlers.
 import { DurableObject } from 'cloudflare:workers';
 import { wholeInstance } from '../instance.ts';
-import { stampOf, type WorkContext } from './calls.ts';
+import { isFreePlan, stampOf, type WorkContext } from './calls.ts';
 import { Capacity } from './capacity.ts';
+import { isDailyLimit } from './daily-limit.ts';
 import { Engine } from './engine.ts';
 import { EventRuns } from './event-runs.ts';
-import { runEvents, runHandler } from './handlers.ts';
+import { nextTurn, runEvents, runHandler, runRequest } from './handlers.ts';
 import { CONNECTIONS_MAX, Load } from './load.ts';
-import type { Database, Need, ObjectResponse, Performed, Work } from './protocol.ts';
+import { MigrationGuard } from './migration-guard.ts';
+import {
+  type Database,
+  type DayRows,
+  isRationed,
+  type Need,
+  type ObjectResponse,
+  type Performed,
+  type RowNeed,
+  type Work,
+} from './protocol.ts';
+import { Rations } from './rations.ts';
+import { RowBudget } from './row-budget.ts';
 import { needOfBatch, needOfTick } from './small-backlog.ts';
+import { needOfSend } from './small-request.ts';
 
-/** Resolves after whatever else waits for the thread. */
-const nextTurn = () => new Promise((resolve) => setTimeout(resolve, 0));
+const OVER_BUDGET_RESPONSE = JSON.stringify({ results: [{ type: 'error', error: { code: 'BLOCKED_BUDGET' } }] });
+/** The schema version that has all the indexes of row-demand.ts. */
+const DEMAND_VERSION = 31;
 
 export class SealpostDatabase extends DurableObject implements Database {
+  readonly #budget = isFreePlan(this.env) ? new RowBudget(this.ctx.storage, Math.random()) : undefined;
   readonly #engine = new Engine(this.ctx.storage);
   readonly #capacity = new Capacity(this.ctx.storage, this.#engine);
+  readonly #migrations = this.#budget
+    ? new MigrationGuard(this.ctx.storage, this.#capacity, this.#budget, this.env.DEPLOYMENT_ID)
+    : this.#capacity;
   readonly #load = new Load();
+  #rations: Rations | undefined;
   readonly #eventRuns: EventRuns = new EventRuns(async () =>
     runEvents(await wholeInstance(), this.env, this.#context(CONNECTIONS_MAX.events, nextTurn)),
   );
@@ -31,36 +51,51 @@ export class SealpostDatabase extends DurableObject implements Database {
     limitBytes?: number,
     wasRefused?: boolean,
     freeBytesMin?: number,
+    need?: RowNeed,
   ): Promise<ObjectResponse> {
     this.#load.noteCall(Date.now());
     if (limitBytes) this.#capacity.settingBytes = limitBytes;
     if (wasRefused) this.#capacity.hitPlanLimit();
-    return this.#respond(typeof body === 'string' ? body : new TextDecoder().decode(body), version, freeBytesMin);
+    return this.#respond(typeof body === 'string' ? body : new TextDecoder().decode(body), version, freeBytesMin, need);
   }
 
   /** The platform holds back the result, and each call of a provider, until the preceding writes are durable. */
   async perform(stamp: string, work: Work): Promise<Performed> {
-    this.#load.noteCall(Date.now());
+    // A stranger goes last, and does not make the object decline other work.
+    if (isRationed(work)) await nextTurn();
+    else this.#load.noteCall(Date.now());
     if (stamp !== (await stampOf(this.env))) return { declined: 'other_deployment' };
     const handlers = await wholeInstance();
     // The Worker migrates, so that each script has its own call and time limit.
     if (!this.#engine.hasVersion(handlers.schemaVersion())) return { declined: 'schema_behind' };
-    const isSend = work.kind === 'request' && work.isSend;
-    if (this.#eventRuns.isSlow && !isSend) return { declined: 'slow_app' };
+    if (isRationed(work) && this.#budget) {
+      this.#rations ??= new Rations(this.ctx.storage, this.#budget, stamp, () => this.#capacity.canSave);
+      const context = this.#context(0, () => undefined);
+      const run = () => runRequest(handlers, work, this.env, context);
+      if (work.visit === 'health') return { response: await this.#rations.health(Date.now(), run) };
+      // The core then shows its page for a failure, in the recipient's language.
+      if (!this.#rations.admitsResubscription(Date.now()))
+        context.runInside = async () => ({
+          body: new TextEncoder().encode(OVER_BUDGET_RESPONSE),
+          ...this.#capacity.report(),
+        });
+      context.startEventRun = () => this.#startEventRun(true);
+      return { response: await run() };
+    }
+    const eventsCanWait = work.kind === 'request' && (work.isSend || work.visit !== undefined);
+    if (this.#eventRuns.isSlow && !eventsCanWait) return { declined: 'slow_app' };
     const need = this.#needOf(work);
     if (!need) return { declined: 'large' };
-    const release = this.#load.take(need, Date.now());
+    const release = isFreePlan(this.env) ? await this.#load.takeSoon(need) : this.#load.take(need, Date.now());
     if (!release) return { declined: 'busy' };
 
     const afterResponse: Promise<unknown>[] = [];
-    // A tick can run many transactions. Awaiting each commit lets other calls in, and lets the clock advance.
-    const giveWay = () => (work.kind === 'tick' ? this.ctx.storage.sync().then(nextTurn) : undefined);
+    // Ticks and files take a while. Awaiting each commit lets other calls in, and lets the clock advance.
+    const isLong = work.kind === 'tick' || (work.kind === 'request' && !work.need);
+    const giveWay = () => (isLong ? this.ctx.storage.sync().then(nextTurn) : undefined);
     const context = this.#context(need.connections, giveWay);
     context.waitUntil = (task) => afterResponse.push(task);
-    context.startEventRun = () => {
-      // A new mail's queue message follows, and starts a run in the Worker while an app is slow.
-      if (!(isSend && this.#eventRuns.isSlow)) this.ctx.waitUntil(this.#eventRuns.start());
-    };
+    context.startEventRun = () => this.#startEventRun(eventsCanWait);
     const performed = runHandler(handlers, work, this.env, context);
     // The work goes on even if the Worker is gone.
     this.ctx.waitUntil(
@@ -78,18 +113,43 @@ export class SealpostDatabase extends DurableObject implements Database {
     this.#capacity.prepare(body.length);
     if (!this.#engine.hasVersion(version)) return undefined;
     // Migrations pass version 0. They skip the rules for mails, whose tables may not exist yet.
-    return version > 0 ? this.#capacity.run(body, freeBytesMin) : this.#capacity.runLeaving(body, freeBytesMin);
+    return version > 0 ? this.#capacity.run(body, freeBytesMin) : this.#migrations.runLeaving(body, freeBytesMin);
   }
 
-  async #respond(body: string, version: number, freeBytesMin?: number): Promise<ObjectResponse> {
-    const text = await this.transact(body, version, freeBytesMin);
-    return { body: text === undefined ? undefined : new TextEncoder().encode(text), ...this.#capacity.report() };
+  async #respond(body: string, version: number, freeBytesMin?: number, need?: RowNeed): Promise<ObjectResponse> {
+    const isRefused =
+      need && this.#budget && this.#engine.hasVersion(version) && !this.#budget.admits(need, Date.now());
+    const text = isRefused ? OVER_BUDGET_RESPONSE : await this.transact(body, version, freeBytesMin);
+    return {
+      body: text === undefined ? undefined : new TextEncoder().encode(text),
+      ...this.#capacity.report(),
+      dayRows: this.#reportRows(version),
+    };
+  }
+
+  /** If Cloudflare's own limit strikes here, the transaction's response must still reach its caller. */
+  #reportRows(version: number): DayRows | undefined {
+    let dayRows: DayRows | undefined;
+    try {
+      dayRows = this.#budget?.report(Date.now(), version > 0 && this.#engine.hasVersion(DEMAND_VERSION));
+      if (this.#capacity.canSave) this.#budget?.save();
+    } catch (error) {
+      if (!isDailyLimit(error)) throw error;
+    }
+    return dayRows;
+  }
+
+  /** While an app is slow, a new mail's queue message or the next tick starts a run in the Worker. */
+  #startEventRun(canWait: boolean): void {
+    if (!(canWait && this.#eventRuns.isSlow)) this.ctx.waitUntil(this.#eventRuns.start());
   }
 
   #needOf(work: Work): Need | undefined {
-    if (work.kind === 'request') return work.need;
+    if (work.kind === 'request') return work.need ?? needOfSend(work, isFreePlan(this.env));
     const { sql } = this.ctx.storage;
-    return work.kind === 'batch' ? needOfBatch(sql, work, Date.now()) : needOfTick(sql, Date.now());
+    return work.kind === 'batch'
+      ? needOfBatch(sql, work, Date.now(), isFreePlan(this.env))
+      : needOfTick(sql, Date.now(), isFreePlan(this.env));
   }
 
   /** Each transaction first awaits `giveWay`. */
@@ -97,10 +157,10 @@ export class SealpostDatabase extends DurableObject implements Database {
     return {
       connections,
       waitUntil: (task) => this.ctx.waitUntil(task),
-      runInside: async (body, version, limitBytes, freeBytesMin) => {
+      runInside: async (body, version, limitBytes, freeBytesMin, need) => {
         await giveWay();
         if (limitBytes) this.#capacity.settingBytes = limitBytes;
-        return this.#respond(body, version, freeBytesMin);
+        return this.#respond(body, version, freeBytesMin, need);
       },
     };
   }

@@ -13,6 +13,7 @@ export interface Database {
    * @param wasRefused Whether Cloudflare refused the caller's last commit because the database is too large.
    * @param freeBytesMin The free space that the transaction must leave, which follows from its `TransactionKind`
    * in src/ports/database.rs. Workers up to 0.5.0 do not send it.
+   * @param need What the transaction asks of the day's rows, if it can wait.
    */
   run(
     body: string | Uint8Array,
@@ -21,6 +22,7 @@ export interface Database {
     limitBytes?: number,
     wasRefused?: boolean,
     freeBytesMin?: number,
+    need?: RowNeed,
   ): Promise<ObjectResponse>;
 
   /**
@@ -33,6 +35,8 @@ export interface Database {
 /** The limits of small work: its mails or messages, and the size of a request or a mail. */
 export const SMALL_MAILS_MAX = 10;
 export const SMALL_BYTES_MAX = 128 * 1024;
+/** On the free plan, files add to that size: 300 KiB, in base64. */
+export const WITH_FILES_BYTES_MAX = SMALL_BYTES_MAX + 400 * 1024;
 
 export type Work = RequestWork | BatchWork | { kind: 'tick' };
 
@@ -46,8 +50,18 @@ export interface RequestWork {
   app: string | undefined;
   /** Whether it submits mails. */
   isSend: boolean;
-  need: Need;
-  ids: IdSource;
+  /** Undefined if the body is too long for the Worker to parse. The object then decides whether it is small. */
+  need: Need | undefined;
+  ids?: IdSource;
+  visit?: Visit;
+}
+
+/** The ration that a request for `/health` or an unsubscribe link draws on: see visits.ts. */
+export type Visit = 'health' | 'resubscription' | 'unlimited';
+
+/** Such work is never left to the Worker because the object is busy. */
+export function isRationed(work: Work): work is RequestWork & { visit: 'health' | 'resubscription' } {
+  return work.kind === 'request' && work.visit !== undefined && work.visit !== 'unlimited';
 }
 
 /** What the ids of a request's new mails are derived from. */
@@ -80,12 +94,20 @@ export interface Batch {
 export interface Need {
   isUrgent: boolean;
   connections: number;
+  /** Whether it is a lone mail through Resend's API, which does not say what is urgent. */
+  mayBeCode?: boolean;
+}
+
+export interface PlainResponse {
+  status: number;
+  headers: [string, string][];
+  body: ArrayBuffer;
 }
 
 export interface Performed {
   declined?: 'other_deployment' | 'schema_behind' | 'slow_app' | 'large' | 'busy';
   /** The result of a request. */
-  response?: { status: number; headers: [string, string][]; body: ArrayBuffer };
+  response?: PlainResponse;
   /** The result of a batch, in the order of its messages. */
   decisions?: Decision[];
   /** The result of a tick: whether the apps' events need a run in the Worker. */
@@ -95,6 +117,27 @@ export interface Performed {
 export interface ObjectResponse extends SpaceReport {
   /** The response in Turso's protocol. Undefined if the schema is too old, in which case nothing has run. */
   body: Uint8Array | undefined;
+  /** Only on the free plan. */
+  dayRows?: DayRows | undefined;
+}
+
+/** This and the next two are described in src/mail/row_budget.rs. A rank is its position in `Rank`. */
+export interface RowCount {
+  written: number;
+  read: number;
+}
+
+export interface RowNeed extends RowCount {
+  rank: number;
+  mails: number;
+  dueAt: number;
+}
+
+export interface DayRows {
+  used: RowCount;
+  isLow: boolean;
+  bulkMails: number;
+  spare: RowCount[];
 }
 
 export interface SpaceReport {

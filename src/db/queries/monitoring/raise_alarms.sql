@@ -24,6 +24,7 @@ measured (code, figure) AS MATERIALIZED (
   UNION ALL SELECT * FROM ({service_alarms})
   UNION ALL SELECT * FROM ({operator_alarms})
   UNION ALL SELECT * FROM ({undelivered_alarms})
+  UNION ALL SELECT 'day_rows_low', 1 WHERE :are_rows_low
 ),
 raised AS (
   SELECT
