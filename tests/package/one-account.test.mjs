@@ -89,7 +89,7 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     await assertCommand(
       withTypedInput(project, ['Ada <ada@Example.org>'], check),
       1,
-      /^recorded .*ada@Example\.org/m,
+      /recorded .*to Ada <ada@Example\.org>/,
       /no event came\. The events of acme\.example are subscribed/,
     );
 
