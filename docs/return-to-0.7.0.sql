@@ -10,6 +10,9 @@ WHERE status = 'retry' AND cause = 'quota_backlog';
 DROP INDEX outbox_quota_backlog;
 DROP TABLE outbox_quotas;
 ALTER TABLE outbox DROP COLUMN quota_turn_at;
+ALTER TABLE relay_health DROP COLUMN counts_due_at;
+ALTER TABLE relay_health DROP COLUMN counts_until;
+ALTER TABLE relay_health DROP COLUMN counts_after;
 ALTER TABLE pauses DROP COLUMN credentials_hash;
 ALTER TABLE pace DROP COLUMN next_call_at;
 

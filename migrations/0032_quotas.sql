@@ -6,6 +6,11 @@ ALTER TABLE pace ADD COLUMN next_call_at INTEGER;
 -- A hash of the credentials with which a mail met the fault.
 ALTER TABLE pauses ADD COLUMN credentials_hash TEXT;
 
+-- The pass that prunes outbox_recipient_counts: the ids that bound its last page, and when the next pass is due.
+ALTER TABLE relay_health ADD COLUMN counts_after TEXT;
+ALTER TABLE relay_health ADD COLUMN counts_until TEXT;
+ALTER TABLE relay_health ADD COLUMN counts_due_at INTEGER;
+
 CREATE TABLE outbox_quotas (
   -- It has a row once it has refused a mail for a quota.
   provider TEXT NOT NULL PRIMARY KEY,

@@ -161,13 +161,13 @@ impl Alarm {
             }
             // Turso is the hosted alternative to the Durable Object's database.
             Self::DatabaseLarge => {
-                "The database has this many megabytes. The dashboard says how long its free space lasts. Lower RETENTION_MS, set DELETE_AFTER_DAYS, or move to Turso."
+                "The database has this many megabytes. The dashboard says how long its free space lasts. Set DELETE_AFTER_DAYS or lower RETENTION_MS, and deploy. On Cloudflare's free plan, deletion uses only the rows that mail leaves over, so it can take weeks. Workers Paid ($5 a month) has ten times the space, and allows a move to Turso."
             }
             Self::DayRowsLow => {
                 "Today's work needs more than 85% of the database rows that Cloudflare's free plan allows in a day. Until 00:00 UTC, bulk mail and retries of events may wait, and new mail that is not urgent may be refused. The rest is kept for urgent mail; the overview shows the use. Workers Paid has no daily limit and costs $5 a month: after changing to it, run sealpost deploy."
             }
             Self::DatabaseFull => {
-                "The database refuses new mails, bulk mails first and urgent ones last. Accepted mails go out while their outcomes can be stored, which frees space. If it lasts, set DELETE_AFTER_DAYS. If sending has stopped too, move to Turso, where the waiting mails go on."
+                "The database refuses new mails, bulk mails first and urgent ones last. Accepted mails go out while their outcomes can be stored, which frees space. If it lasts, set DELETE_AFTER_DAYS and deploy; on Cloudflare's free plan, that can take days. If sending has stopped too, change from the free plan to Workers Paid ($5 a month) and run sealpost deploy. On the paid plan, move to Turso. The waiting mails then go on."
             }
         }
     }

@@ -22,6 +22,9 @@ export async function addOldMails(sql: (text: string) => Promise<unknown>, age: 
     const count = Math.min(PAGE_MAILS, age.mails - done);
     for (const statement of [insertMails(age, done, count), ...insertTheirRows(count)]) await sql(statement);
   }
+  await sql(`INSERT OR IGNORE INTO reconciliations (day, at, recorded, counted, sent, heard, strays, owed)
+    SELECT day * ${DAY_MS}, (day + 1) * ${DAY_MS}, sum(sent) OVER so_far, sum(sent) OVER so_far, sent, sent, 0, 0
+    FROM outbox_rates WHERE day BETWEEN 0 AND ${Math.floor(age.now / DAY_MS) - 2} WINDOW so_far AS (ORDER BY day)`);
   await sql('UPDATE outbox_rates_position SET counted = (SELECT max(seq) FROM events)');
   await sql(`INSERT OR REPLACE INTO outbox_feed (id, kept_after, webhook_after, webhook_since, dated_until)
     SELECT 1, coalesce(max(seq) FILTER (WHERE at <= ${age.now - RETENTION_MS}), 0),

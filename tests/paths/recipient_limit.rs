@@ -325,3 +325,25 @@ async fn a_replay_is_limited_as_its_dry_run_says() {
         (2, 3)
     );
 }
+
+#[tokio::test]
+async fn counts_go_when_their_window_has_passed() {
+    let mut world = TestWorld::with(config_with_hourly_limit(1)).await;
+    world.record(&to_ada(0..2)).await;
+    world.record_one(notice_to("two", json!([ADA, "bo@example.com"]))).await;
+    world.consume_all_once().await;
+    // An earlier release has left more than a page of them.
+    let old = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 1500)
+      INSERT INTO outbox_recipient_counts SELECT 'old' || i, 'h', 'notice', 1, NULL FROM n";
+    world.sql(old, vec![]).await;
+    world.config = limited_with(1, |family| {
+        family.max_per_recipient.as_mut().unwrap().window_s = 86_400;
+    });
+    // The longer window keeps the four new rows. The one that stays for good says why Ada was left out.
+    for (wait, rows) in [(23 * HOUR, 504), (MINUTE, 4), (DAY, 1)] {
+        world.clock.advance(wait);
+        world.tick().await;
+        let counts = world.sql("SELECT 1 FROM outbox_recipient_counts", vec![]).await;
+        assert_eq!(counts.len(), rows);
+    }
+}

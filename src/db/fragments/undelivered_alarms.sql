@@ -79,6 +79,8 @@ SELECT
       0,
       -- `recorded` is all mails ever stored, and `counted` those that exist or were deleted on purpose.
       recorded - counted - coalesce(
+        -- The earlier days are read only if mails are missing.
+        iif(recorded > counted, NULL, 0),
         (SELECT accepted FROM reconciliations WHERE accepted IS NOT NULL ORDER BY day DESC LIMIT 1), 0
       )
     )

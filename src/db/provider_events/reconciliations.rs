@@ -44,7 +44,7 @@ fn last_day(now: Millis) -> [i64; 2] {
     [today.saturating_sub(DAY_MS), today]
 }
 
-/// The statement that returns a row if a day is due for reconciliation. A day before the first mail is not.
+/// The statement that returns the number of mails to count if a day is due. A day before the first mail is not.
 pub(in crate::db) fn due(now: Millis) -> Statement {
     let [day, end] = last_day(now);
     query!("provider_events/reconciliation_due", day, end)

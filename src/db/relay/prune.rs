@@ -9,6 +9,7 @@
 //! - Quarantine entries (unreadable input) are deleted a retention period after they were closed. Open entries remain,
 //!   but an unreadable provider event loses its body, because it contains addresses.
 
+use super::allowance::PruningPage;
 use crate::config::policy::Policy;
 use crate::db::monitoring::rates;
 use crate::db::row::{derive_with, row};
@@ -40,7 +41,7 @@ const OPERATION_ID_KEPT_MS: i64 = 2 * 86_400_000;
 /// weeks later.
 const UNMATCHED_BOUNCE_KEPT_MS: i64 = 90 * 86_400_000;
 
-/// Prunes up to `mails_max` mails that were finished by `cutoff`. If more is due, returns the `mails_max` for
+/// Prunes a page of the mails that were finished by `cutoff`. If more is due, returns the `mails_max` for
 /// the next call.
 ///
 /// # Errors
@@ -50,10 +51,10 @@ pub async fn prune(
     policy: &Policy,
     now: Millis,
     cutoff: Millis,
-    mails_max: i64,
+    page: PruningPage,
 ) -> Result<Option<i64>, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
-    let remaining = prune_page(&mut transaction, policy, now, cutoff, mails_max);
+    let remaining = prune_page(&mut transaction, policy, now, cutoff, page);
     remaining.next_mails_max(&transaction.run(database).await?)
 }
 
@@ -106,14 +107,15 @@ pub(super) fn prune_page(
     policy: &Policy,
     now: Millis,
     cutoff: Millis,
-    mails_max: i64,
+    page: PruningPage,
 ) -> RemainingWork {
-    prune_event_feed(transaction, now, cutoff);
+    let PruningPage { mails_max, rows_max } = page;
+    prune_event_feed(transaction, now, cutoff, rows_max);
     prune_mails(transaction, now, cutoff, mails_max);
     let provider_events = transaction.fetch(query!(
         "relay/prune_provider_events",
         received_until = cutoff,
-        rows_max = PROVIDER_EVENTS_MAX,
+        rows_max = rows_max.min(PROVIDER_EVENTS_MAX),
         unmatched_bounces_until = now.get().saturating_sub(UNMATCHED_BOUNCE_KEPT_MS)
     ));
     prune_resolved_mails(transaction, policy.urgent_names(), cutoff);
@@ -121,22 +123,22 @@ pub(super) fn prune_page(
         query!(
             "relay/prune_quarantine",
             closed_until = cutoff,
-            rows_max = SMALL_ROWS_MAX
+            rows_max = rows_max.min(SMALL_ROWS_MAX)
         ),
         query!(
             "relay/prune_quarantined_bodies",
             seen_until = cutoff,
-            rows_max = QUARANTINED_BODIES_MAX
+            rows_max = rows_max.min(QUARANTINED_BODIES_MAX)
         ),
         query!(
             "relay/prune_operations",
             given_until = now.get().saturating_sub(OPERATION_ID_KEPT_MS),
-            rows_max = SMALL_ROWS_MAX
+            rows_max = rows_max.min(SMALL_ROWS_MAX)
         ),
         query!(
             "relay/prune_refused_mails",
             refused_until = cutoff,
-            rows_max = SMALL_ROWS_MAX
+            rows_max = rows_max.min(SMALL_ROWS_MAX)
         ),
     ]);
     let due = transaction.fetch(query!(
@@ -198,14 +200,13 @@ fn prune_resolved_mails(transaction: &mut TransactionBuilder, urgent_families: &
 
 /// Advances the start of the event feed that apps read, and deletes the events and webhook deliveries before it.
 /// Deliveries that began within `FAILING_FOR` stay, because an alarm still counts them.
-fn prune_event_feed(transaction: &mut TransactionBuilder, now: Millis, settled_until: Millis) {
+fn prune_event_feed(transaction: &mut TransactionBuilder, now: Millis, settled_until: Millis, rows_max: i64) {
+    let (events_max, deliveries_max) = (rows_max.min(FEED_ROWS_MAX), rows_max.min(WEBHOOK_DELIVERIES_MAX));
+    let tried_until = now.minus(FAILING_FOR);
     transaction.add_all([
-        query!("relay/move_feed", settled_until, rows_max = FEED_ROWS_MAX),
-        query!("relay/prune_feed_events", rows_max = FEED_ROWS_MAX),
-        query!(
-            "relay/prune_deliveries",
-            tried_until = now.minus(FAILING_FOR),
-            rows_max = WEBHOOK_DELIVERIES_MAX
-        ),
+        query!("relay/prune_feed_events", settled_until, rows_max = events_max),
+        query!("relay/move_feed", settled_until, rows_max = events_max),
+        query!("relay/prune_undelivered_events", tried_until, rows_max = deliveries_max),
+        query!("relay/prune_deliveries", tried_until, rows_max = deliveries_max),
     ]);
 }

@@ -1,7 +1,8 @@
 //! The last transaction of a *tick*, one run of the relay, which queues due mails every minute. It records that the
 //! tick ran, for `/health`, and does a bounded amount of each housekeeping task in the same round trip.
 
-use super::{delete, prune};
+use super::allowance::Allowance;
+use super::{counts, delete, prune};
 use crate::config::Config;
 use crate::db::backup;
 use crate::db::monitoring::alarms::{ActiveAlarm, AlarmCheck, AlarmSettings};
@@ -32,6 +33,8 @@ pub struct TickRecord {
     pub queue_error: Option<&'static str>,
     /// The inputs of the alarm check.
     pub alarm_settings: AlarmSettings,
+    /// What the housekeeping may use. The tick and its alarms are always recorded.
+    pub allowance: Allowance,
 }
 
 /// The removal of old data that is left for further transactions. *Pruning* removes a mail's content and history, and
@@ -40,8 +43,8 @@ pub struct TickRecord {
 pub struct Cleanup {
     /// How many mails the next transaction may prune; `None` if nothing is past its retention.
     pub mails_to_prune: Option<i64>,
-    /// Whether this tick should run the deletion of old mails (`DELETE_AFTER_DAYS`).
-    pub deletes: bool,
+    /// Set if this tick should run the deletion of old mails (`DELETE_AFTER_DAYS`).
+    pub deletion: Option<delete::Turn>,
 }
 
 /// The follow-up work that the transaction found for its caller.
@@ -50,7 +53,7 @@ pub struct TickFollowUp {
     pub remaining: i64,
     /// What is left to remove.
     pub cleanup: Cleanup,
-    /// Whether the daily consistency check (reconciliation) is due.
+    /// Whether the daily consistency check (reconciliation) is due, and fits into today's rows.
     pub is_reconciliation_due: bool,
     /// Alarms that are new, and those that `ALARM_URL` has not accepted yet.
     pub alarms: Vec<ActiveAlarm>,
@@ -103,18 +106,23 @@ pub async fn record_tick(
         transaction.add(query!("app_events/stop_webhook"));
     }
     // Remove the content and history of mails whose retention period is over.
-    let pruned = prune::prune_page(
-        &mut transaction,
-        config.policy,
-        now,
-        now.minus(config.timing.retention),
-        prune::FEW_MAILS,
-    );
+    let allowance = &tick.allowance;
+    let pruned = allowance.pruning_page(prune::FEW_MAILS).map(|page| {
+        counts::prune_page(&mut transaction, config.policy, now, allowance.counts_max());
+        prune::prune_page(
+            &mut transaction,
+            config.policy,
+            now,
+            now.minus(config.timing.retention),
+            page,
+        )
+    });
     // This statement returns a row if a round of deletion is due, and reserves that round for this tick.
     let deletion = config
         .timing
         .delete_after
-        .map(|_| transaction.fetch(delete::reserve_pass(now)));
+        .filter(|_| allowance.may_delete())
+        .map(|_| transaction.fetch(delete::reserve_pass(now, allowance)));
 
     // Delete the pauses of providers that are no longer in use, and those that were lifted. Without a fallback
     // provider, `scopes` is empty, so every provider's pause is deleted.
@@ -143,17 +151,15 @@ pub async fn record_tick(
 
     let results = transaction.run(database).await?;
     let (alarms, over) = alarms.read(&results)?;
-    let is_deletion_due = match deletion {
-        Some(reservation) => results.count(&reservation)? > 0,
-        None => false,
-    };
     Ok(TickFollowUp {
         remaining: results.one(&remaining)?,
         cleanup: Cleanup {
-            mails_to_prune: pruned.next_mails_max(&results)?,
-            deletes: is_deletion_due,
+            mails_to_prune: pruned.map_or(Ok(None), |pruned| pruned.next_mails_max(&results))?,
+            deletion: results.all_or_empty(deletion)?.pop(),
         },
-        is_reconciliation_due: results.count(&reconciliation_due)? > 0,
+        is_reconciliation_due: results
+            .first(&reconciliation_due)?
+            .is_some_and(|rows| allowance.may_read(rows)),
         alarms,
         over,
         unlinked: results.all(&unlinked)?,

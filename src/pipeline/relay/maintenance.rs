@@ -11,6 +11,7 @@ use core::time::Duration;
 
 use crate::config::Config;
 use crate::db::provider_events::look_up::due;
+use crate::db::relay::allowance::Allowance;
 use crate::db::relay::delete::delete_page;
 use crate::db::relay::prune::{FEW_MAILS, prune, prune_early};
 use crate::db::relay::tick::Cleanup;
@@ -39,6 +40,17 @@ const SHORT_RETENTION: Duration = Duration::from_secs(3_600);
 /// Above this share of its size limit, the Durable Object is about to refuse new mails, so finished mails are pruned at
 /// once.
 const PRESSING_PERCENT: u64 = 85;
+
+/// What housekeeping may use now. On the free plan, that is nothing until a transaction has reported the day's rows.
+pub(super) fn allowance(world: &impl World, config: &Config) -> Allowance {
+    let space = world.database_object().map(|object| object.space());
+    Allowance {
+        day: space
+            .filter(|_| config.is_free_plan)
+            .map(|space| space.day_rows.unwrap_or_default()),
+        needs_space: space.is_some_and(|space| space.is_short),
+    }
+}
 
 /// Looks up the next unknown mail at the provider. One in each tick is enough, and leaves most of the rate limit for
 /// sending.
@@ -82,7 +94,8 @@ pub(super) async fn look_up_unknown_mail(
 /// Alternates between deleting and pruning until nothing is due. If one of the two fails, the other continues.
 ///
 /// Then, if the database is a Durable Object that is short of space, it prunes content before its retention ends. That
-/// part does not depend on `pending_work`, so it runs even if the database was too full to record the tick.
+/// part does not depend on `pending_work`, so it runs even if the database was too full to record the tick. It
+/// makes room for new mail, so it does not wait for spare rows either.
 pub(super) async fn clean_up(
     world: &impl World,
     config: &Config,
@@ -108,22 +121,28 @@ pub(super) async fn clean_up(
         Some(last_turn_at)
     };
 
-    // Deleting is optional. If no age is set for it, nothing in the loop would clear `deletes`, and it would never end.
-    if config.timing.delete_after.is_none() {
-        pending_work.deletes = false;
-    }
-    while pending_work.deletes || pending_work.mails_to_prune.is_some() {
-        if pending_work.deletes
+    while pending_work.deletion.is_some() || pending_work.mails_to_prune.is_some() {
+        if let Some(turn) = pending_work.deletion.take()
             && let Some(age) = config.timing.delete_after
         {
             let Some(now) = wait_for_turn().await else {
                 return;
             };
-            let has_more = delete_page(world.database(), now, age, mails_per_transaction).await;
-            pending_work.deletes = world.ok_or_warn(LogCode::PruneFailed, has_more).unwrap_or(false);
+            let has_more = delete_page(
+                world.database(),
+                now,
+                age,
+                mails_per_transaction,
+                &turn,
+                &allowance(world, config),
+            )
+            .await;
+            pending_work.deletion = (world.ok_or_warn(LogCode::PruneFailed, has_more) == Some(true)).then_some(turn);
         }
         // `mails_to_prune` is how many mails the next transaction may prune, and `None` once none is left.
-        if let Some(mails_max) = pending_work.mails_to_prune {
+        if let Some(mails_max) = pending_work.mails_to_prune.take()
+            && let Some(page) = allowance(world, config).pruning_page(mails_max.min(mails_per_transaction))
+        {
             let Some(now) = wait_for_turn().await else {
                 return;
             };
@@ -132,7 +151,7 @@ pub(super) async fn clean_up(
                 config.policy,
                 now,
                 now.minus(config.timing.retention),
-                mails_max.min(mails_per_transaction),
+                page,
             )
             .await;
             pending_work.mails_to_prune = world.ok_or_warn(LogCode::PruneFailed, next).flatten();

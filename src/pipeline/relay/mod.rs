@@ -307,6 +307,7 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
             published: self.tick.published,
             moved: self.tick.moved,
             queue_error: self.queue_error,
+            allowance: maintenance::allowance(world, config),
             alarm_settings: AlarmSettings {
                 quarantined_alarm_at: config.quarantined_alarm_at,
                 stuck_messages: stuck.map_or(0, |backlog| backlog.messages),

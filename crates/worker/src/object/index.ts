@@ -9,6 +9,7 @@ import { Capacity } from './capacity.ts';
 import { isDailyLimit } from './daily-limit.ts';
 import { Engine } from './engine.ts';
 import { EventRuns } from './event-runs.ts';
+import { forbidsForeignKeys, withoutForeignKeys } from './foreign-keys.ts';
 import { nextTurn, runEvents, runHandler, runRequest } from './handlers.ts';
 import { CONNECTIONS_MAX, Load } from './load.ts';
 import { MigrationGuard } from './migration-guard.ts';
@@ -119,7 +120,9 @@ export class SealpostDatabase extends DurableObject implements Database {
   async #respond(body: string, version: number, freeBytesMin?: number, need?: RowNeed): Promise<ObjectResponse> {
     const isRefused =
       need && this.#budget && this.#engine.hasVersion(version) && !this.#budget.admits(need, Date.now());
-    const text = isRefused ? OVER_BUDGET_RESPONSE : await this.transact(body, version, freeBytesMin);
+    const transact = () => this.transact(body, version, freeBytesMin);
+    const run = need && forbidsForeignKeys(body) ? () => withoutForeignKeys(this.ctx.storage, transact) : transact;
+    const text = isRefused ? OVER_BUDGET_RESPONSE : await run();
     return {
       body: text === undefined ? undefined : new TextEncoder().encode(text),
       ...this.#capacity.report(),

@@ -14,11 +14,12 @@ SET
   next_attempt_at = :now, relay_at = :now, updated_at = :now
 WHERE seq IN (
   SELECT o.seq
-  FROM json_each(:known_templates) deployed
+  -- The list is not read in the usual case that there are no such mails. `> ''` only makes SQLite use an index.
+  FROM json_each((
+    SELECT :known_templates FROM outbox WHERE status = 'dead_letter' AND dead_class = 'pipeline' AND family > ''
+  )) deployed
   CROSS JOIN outbox o ON o.family = deployed.value ->> 'family' AND o.template IS deployed.value ->> 'template'
-  -- Skip the join in the usual case that there are no such mails. `> ''` only makes SQLite use an index.
-  WHERE EXISTS (SELECT 1 FROM outbox WHERE status = 'dead_letter' AND dead_class = 'pipeline' AND family > '')
-    AND o.status = 'dead_letter'
+  WHERE o.status = 'dead_letter'
     AND o.dead_class = 'pipeline'
     -- The mail has yet to be rendered into a request to the provider.
     AND o.request_sha256 IS NULL

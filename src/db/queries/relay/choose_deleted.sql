@@ -6,7 +6,23 @@
 -- - `after_seq` is the sequence number after which the next page begins.
 -- - `deleted` counts all mails deleted so far, and `highest_seq` is their highest sequence number. Without these, the
 --   daily check for lost mails would report them as missing.
-WITH page AS MATERIALIZED (
+WITH costs AS (
+  -- The most rows that a mail's deletion writes. The 3 are its own row, its link and its recipient's count.
+  SELECT
+    seq,
+    3 + :keys_per_mail + (SELECT count(*) FROM events WHERE outbox_id = o.id)
+      + 2 * (SELECT count(*) FROM outbox_recipients WHERE outbox_id = o.id) AS written
+  FROM outbox o
+  WHERE seq > (SELECT after_seq FROM outbox_deletion WHERE id = 1)
+  ORDER BY seq
+  LIMIT iif(:written_max IS NULL, 0, :rows_max)
+),
+-- The page has :rows_max mails, or ends with the one that reaches :written_max.
+size AS MATERIALIZED (
+  SELECT iif(max(total) > :written_max, 1 + sum(total <= :written_max), :rows_max) AS mails
+  FROM (SELECT sum(written) OVER (ORDER BY seq) AS total FROM costs)
+),
+page AS MATERIALIZED (
   SELECT
     o.seq, o.id, o.created_at,
     -- `is_deletable` is whether the mail can be deleted. Each WHEN is a reason to keep it.
@@ -23,10 +39,10 @@ WITH page AS MATERIALIZED (
       -- Its provider request is still stored, so another mail of that batch is unfinished. This row is evidence of what
       -- happened to the request.
       WHEN EXISTS (SELECT 1 FROM provider_requests WHERE id = o.request_id) THEN 0
-      -- A stored invitation, pledge or application refers to it.
-      WHEN EXISTS (SELECT 1 FROM invitations WHERE outbox_id = o.id)
-        OR EXISTS (SELECT 1 FROM pledges WHERE outbox_id = o.id)
-        OR EXISTS (SELECT 1 FROM applications WHERE outbox_id = o.id)
+      -- A stored invitation, pledge or application refers to it. Without an index, IN reads each table only once.
+      WHEN o.id IN (SELECT outbox_id FROM invitations)
+        OR o.id IN (SELECT outbox_id FROM pledges)
+        OR o.id IN (SELECT outbox_id FROM applications)
         THEN 0
       -- It still has provider events, such as a bounce.
       WHEN EXISTS (SELECT 1 FROM receipts WHERE outbox_id = o.id) THEN 0
@@ -51,7 +67,7 @@ WITH page AS MATERIALIZED (
     -- Nothing is deleted during a backup, which would have to track each deletion.
     AND (SELECT reading FROM outbox_backup WHERE id = 1) IS NULL
   ORDER BY o.seq
-  LIMIT :rows_max
+  LIMIT (SELECT mails FROM size)
 )
 UPDATE outbox_deletion
 SET
@@ -62,5 +78,7 @@ SET
   ),
   -- A short page is the last one, and a page of only recent mails is followed by more recent ones. In both cases the
   -- position is reset to 0, which ends the walk.
-  after_seq = (SELECT iif(count(*) = :rows_max AND min(created_at) <= :ended_until, max(seq), 0) FROM page)
+  after_seq = (
+    SELECT iif(count(*) = (SELECT mails FROM size) AND min(created_at) <= :ended_until, max(seq), 0) FROM page
+  )
 WHERE id = 1

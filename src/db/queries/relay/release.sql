@@ -1,7 +1,7 @@
 -- Runs every minute, and resumes the mails that were waiting for a change of the settings. It searches by family and by
 -- provider account, so mails that still have to wait cost nothing.
 WITH RECURSIVE held_families (name) AS (
-  SELECT ''
+  SELECT min(family) FROM outbox INDEXED BY outbox_held WHERE status = 'retry' AND cause = 'held' AND family > ''
   UNION ALL
   SELECT (
     SELECT min(family) FROM outbox INDEXED BY outbox_held WHERE status = 'retry' AND cause = 'held' AND family > name
@@ -20,7 +20,8 @@ WHERE seq IN (
     FROM held_families
     LEFT JOIN json_each(:is_held_by_family) h ON h.key = name
     CROSS JOIN outbox o INDEXED BY outbox_held ON o.status = 'retry' AND o.cause = 'held' AND o.family = name
-    WHERE h.value IS NOT 1
+    WHERE name IS NOT NULL
+      AND h.value IS NOT 1
       -- If the family has been removed, only a mail with a frozen request that is not in doubt stays on hold.
       AND (h.value = 0 OR o.request_sha256 IS NULL OR {ambiguous_attempts} > 0)
     LIMIT :rows_max
