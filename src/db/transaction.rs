@@ -206,3 +206,14 @@ pub(super) async fn read_first<T: FromRow>(
 pub(super) async fn read_rows(database: &impl Database, statement: Statement) -> Result<Rows, DatabaseError> {
     TransactionBuilder::read().query(database, statement).await
 }
+
+/// Like [`read_rows`], for a search or list that gives way if the free plan cannot spare these `rows`.
+pub(super) async fn read_if_spare(
+    database: &impl Database,
+    rows: RowCount,
+    statement: Statement,
+) -> Result<Rows, DatabaseError> {
+    let mut transaction = TransactionBuilder::read();
+    transaction.can_wait(Rank::Optional, rows);
+    transaction.query(database, statement).await
+}

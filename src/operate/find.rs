@@ -18,13 +18,14 @@ use super::causes::refused::RefusedMail;
 use super::handler::{Context, Failure, time};
 use super::search::{FoundMail, Matches, SearchArguments, exact_matches, search_result};
 use crate::db::monitoring::refusals;
-use crate::db::operate::search::{Filter, candidates, log_and_bound_scan, read_found, store_search_texts};
+use crate::db::operate::search::{Filter, ScanRange, candidates, log_and_bound_scan, read_found, store_search_texts};
 use crate::http::lists::{Page, query_invalid};
 use crate::http::responses::{Time, responses};
 use crate::mail::search::query::words_of;
 use crate::mail::sorting::StableSort as _;
 use crate::pipeline::view::MailView;
 use crate::ports::World;
+use crate::ports::database::DatabaseError;
 
 /// How many mails one round trip reads: a full page, plus one to detect a next page. With content that is at most 4 MB.
 const ROUND_ROWS: u8 = 101;
@@ -46,13 +47,21 @@ pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<WordSear
         return Err(Failure::invalid_query("Send q with at least one word."));
     }
     let attribution = context.attribution(arguments.note.as_deref())?;
-    // `scan_floor` is the lowest `seq` that this page may scan. `filter.before` is `scan_below` as a number.
-    let scan_floor = log_and_bound_scan(world.database(), filter.before, &attribution).await?;
+    // `filter.before` is `scan_below` as a number.
+    let range = log_and_bound_scan(world.database(), filter.before, &attribution).await?;
 
     // Read two pages of exact matches, because the first page of results may already have listed up to a page of them.
     let rows_max = 2 * i64::from(ROUND_ROWS);
     let exact = exact_matches(world, config, text, Filter { rows_max, ..filter }).await?;
-    let mut listed = scan(&context, &words, filter, scan_floor, &exact, page.limit).await?;
+    let has_exact_result = is_first_page && (!exact.rows.is_empty() || exact.recipient_hash.is_some());
+    let mut listed = match scan(&context, &words, filter, range, &exact, page.limit).await {
+        // An id or address is found even if the day has no rows for a scan. That is left to the next page.
+        Err(DatabaseError::OverBudget) if has_exact_result => Listed {
+            seqs: Vec::new(),
+            scanned_down_to: filter.before,
+        },
+        listed => listed?,
+    };
     // Add the exact matches that no earlier page has listed. Only the first page looks below its scanned range.
     let lowest_exact = if is_first_page { 0 } else { listed.scanned_down_to };
     let exact_range = lowest_exact..exact_listed_from.unwrap_or(i64::MAX);
@@ -99,7 +108,7 @@ fn parse_cursor(cursor: &str) -> Option<(&str, Option<i64>)> {
 struct Listed {
     /// Their sequence numbers, highest first.
     seqs: Vec<i64>,
-    /// The lowest `seq` that the scan has covered, which is the next page's `scan_below`. It stays above `scan_floor`
+    /// The lowest `seq` that the scan has covered, which is the next page's `scan_below`. It stays above the range's end
     /// if the scan stopped early.
     scanned_down_to: i64,
 }
@@ -125,23 +134,23 @@ impl Listed {
     }
 }
 
-/// Scans from `filter.before` down to `scan_floor` for mails that have all the words and are not among `exact`. It
+/// Scans from `filter.before` through `range` for mails that have all the words and are not among `exact`. It
 /// stops early once it has more than `limit` of them. Each word has two spellings, so that `Müller` finds `mueller`.
 async fn scan(
     context: &Context<'_, impl World>,
     words: &[[String; 2]],
     mut filter: Filter<'_>,
-    scan_floor: i64,
+    range: ScanRange,
     exact: &Matches,
     limit: usize,
-) -> Result<Listed, Failure> {
+) -> Result<Listed, DatabaseError> {
     let Context { world, config, .. } = *context;
     // These are the families whose content operators may see.
     let readable_families = config.policy.readable_families();
     filter.rows_max = ROUND_ROWS.into();
     let mut seqs = Vec::new();
     for _ in 0..ROUNDS_MAX {
-        let rows = candidates(world.database(), words, &readable_families, filter, scan_floor).await?;
+        let rows = candidates(world.database(), words, &readable_families, filter, range).await?;
         let mut new_texts = Vec::new();
         for row in &rows {
             // SQL has either matched the mail's stored search text, or the mail has none and is matched here.
@@ -162,7 +171,7 @@ async fn scan(
         }
         let is_range_exhausted = rows.len() != usize::from(ROUND_ROWS);
         if is_range_exhausted {
-            filter.before = scan_floor;
+            filter.before = range.lowest_seq;
             break;
         }
         if seqs.len() > limit {

@@ -29,6 +29,8 @@ pub(crate) struct Context<'a, W> {
     pub(crate) path_parameter: &'a str,
     /// The id under which the operation runs at most once, if the request has one.
     pub(crate) operation_id: Option<&'a str>,
+    /// Whether its transactions are rolled back.
+    pub(crate) is_dry_run: bool,
 }
 
 impl<W: World> Context<'_, W> {

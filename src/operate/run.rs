@@ -55,6 +55,7 @@ pub(crate) async fn operate(
         operator,
         path_parameter,
         operation_id: options.id.as_deref(),
+        is_dry_run: options.dry,
     };
     let done = handle(operation, context).await.map_err(|failure| match failure {
         Failure::Refused(refusal) => refusal.uncached(),

@@ -10,10 +10,11 @@ use crate::db::row::{derive_with, row, words};
 use crate::db::transaction::{TransactionBuilder, read_all, read_first};
 use crate::mail::codes::Cause;
 use crate::mail::explain::INVALID_DATA_CAUSES;
+use crate::mail::row_budget::{Need, Rank, RowCount};
 use crate::mail::status::Status;
 use crate::mail::string_enum::string_enum;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError};
+use crate::ports::database::{Database, DatabaseError, TransactionKind};
 
 string_enum! {
     /// The kind of fault that made a mail a dead letter.
@@ -190,6 +191,9 @@ pub struct RetryDecision {
     pub status: Option<Status>,
 }
 
+/// What it takes to make a mail wait again, without its sending.
+const RETRIED_MAIL: RowCount = RowCount::new(20, 100);
+
 /// Applies the decisions and records them in the operator log. Returns the ids of the mails that it changed; a mail
 /// that has left its expected state is skipped.
 pub async fn retry_dead(
@@ -197,8 +201,16 @@ pub async fn retry_dead(
     decisions: &[RetryDecision],
     by: &Attribution<'_>,
 ) -> Result<Vec<String>, DatabaseError> {
-    let decisions = &json(&decisions);
     let mut transaction = TransactionBuilder::write();
+    if decisions.len() > 1 {
+        transaction.set_kind(TransactionKind::CanWait(Need {
+            rank: Rank::Large,
+            rows: RETRIED_MAIL.times(decisions.len()),
+            mails: az::saturating_cast(decisions.len()),
+            due_at: 0,
+        }));
+    }
+    let decisions = &json(&decisions);
     transaction.add(log_query!(
         "operate/log_retry_dead",
         by,

@@ -1,10 +1,14 @@
 //! The paginated lists behind `GET /v1/mails`: waiting mails, sent mails, and mails that did not reach their recipient.
 
 use crate::db::row::{derive_with, row};
-use crate::db::transaction::read_all;
+use crate::db::transaction::{read_all, read_if_spare};
 use crate::mail::recipient_results::RecipientResults;
+use crate::mail::row_budget::RowCount;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
+
+/// Reading as many mails as a Durable Object holds on the free plan.
+pub(in crate::db) const ALL_MAILS: RowCount = RowCount::new(0, 600_000);
 
 /// The list to read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -102,5 +106,9 @@ pub async fn mails(
             until
         ),
     };
+    // No index leads to a family's finished mails.
+    if family.is_some() && which != MailList::Waiting {
+        return read_if_spare(database, ALL_MAILS, list).await?.decode();
+    }
     read_all(database, list).await
 }

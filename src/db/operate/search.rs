@@ -14,8 +14,9 @@ use super::operator_log::{Attribution, log_entry};
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::stored_mail::StoredMail;
-use crate::db::transaction::{TransactionBuilder, read_all};
+use crate::db::transaction::{TransactionBuilder, read_all, read_if_spare};
 use crate::mail::recipient_results::RecipientResults;
+use crate::mail::row_budget::{Rank, RowCount};
 use crate::mail::search::{UNFOLDED_LETTERS, UNFOLDED_MARKS};
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
@@ -24,6 +25,9 @@ use crate::provider;
 /// How many mails one page scans at most. The filters have no indexes, because each index would add a write to every
 /// mail.
 const WINDOW_ROWS: i64 = 100_000;
+/// What a scan takes for each mail, and the storing of a search text.
+const SCANNED_MAIL: RowCount = RowCount::new(0, 3);
+const STORED_TEXT: RowCount = RowCount::new(1, 5);
 
 /// One mail.
 #[derive_with(row)]
@@ -63,6 +67,24 @@ pub struct Filter<'a> {
     pub before: i64,
     /// The maximum number of mails.
     pub rows_max: i64,
+}
+
+impl Filter<'_> {
+    const fn skips_mails(&self) -> bool {
+        let has_period = self.from.get() > 0 || self.until.get() < i64::MAX;
+        has_period || self.family.is_some() || self.apps.is_some() || self.state.is_some()
+    }
+}
+
+/// The mails that one page of a text search covers.
+#[derive(Clone, Copy, Debug)]
+pub struct ScanRange {
+    /// The oldest of them.
+    pub lowest_seq: i64,
+    /// Up to this `seq`, only mails with content are read.
+    pruned_until: i64,
+    /// About how many are read.
+    mails: i64,
 }
 
 /// Like `query!`, for a statement that lists a page of mails. The fields of a [`Filter`] become further parameters.
@@ -123,6 +145,9 @@ pub async fn newest(
     filter: Filter<'_>,
 ) -> Result<(Vec<FoundRow>, Option<i64>), DatabaseError> {
     let mut transaction = TransactionBuilder::read();
+    if filter.skips_mails() {
+        transaction.can_wait(Rank::Optional, SCANNED_MAIL.times(az::saturating_cast(WINDOW_ROWS)));
+    }
     let mails = transaction.fetch(filtered_query!(
         "operate/newest_mails",
         filter,
@@ -151,20 +176,33 @@ pub struct Candidate {
     pub is_match: bool,
 }
 
-/// Records the search in the operator log, without the words. Returns the lowest `seq` that this page may scan. The
+/// Records the search in the operator log, without the words. Returns the range that this page may scan. The
 /// page starts just below the `seq` in `before`.
 pub async fn log_and_bound_scan(
     database: &impl Database,
     before: i64,
     by: &Attribution<'_>,
-) -> Result<i64, DatabaseError> {
+) -> Result<ScanRange, DatabaseError> {
+    #[derive_with(row)]
+    struct Contents {
+        pruned_until: i64,
+        newest: i64,
+    }
     let mut transaction = TransactionBuilder::write();
     transaction.add(log_entry(by, "mails_searched", "mails", "shown"));
     let end = transaction.fetch(query!("operate/window_end", before, window = WINDOW_ROWS));
-    transaction.run(database).await?.one(&end)
+    let contents = transaction.fetch(query!("operate/pruned_until"));
+    let results = transaction.run(database).await?;
+    let Contents { pruned_until, newest } = results.one(&contents)?;
+    let end: i64 = results.one(&end)?;
+    Ok(ScanRange {
+        lowest_seq: if end <= pruned_until { 1 } else { end },
+        pruned_until,
+        mails: newest.saturating_sub(pruned_until).clamp(1, WINDOW_ROWS),
+    })
 }
 
-/// Returns the newest candidates down to `lowest_seq`. The scan is read-only, so it does not block sending.
+/// Returns the newest candidates in `range`. The scan is read-only, so it does not block sending.
 ///
 /// Each of `words` is a search word in two spellings, such as `muller` and `mueller`. `readable` lists, as JSON, the
 /// families whose content operators may see.
@@ -173,7 +211,7 @@ pub async fn candidates(
     words: &[[String; 2]],
     readable: &str,
     filter: Filter<'_>,
-    lowest_seq: i64,
+    range: ScanRange,
 ) -> Result<Vec<Candidate>, DatabaseError> {
     // SQL tests the longest word separately, in both spellings (`longest`, `respelled`), as it is the most selective.
     let longest = words.iter().max_by_key(|[word, _]| word.len());
@@ -188,16 +226,25 @@ pub async fn candidates(
         // These two patterns detect search texts that release 0.4.0 normalised less thoroughly.
         unfolded_letters = UNFOLDED_LETTERS,
         unfolded_marks = UNFOLDED_MARKS,
-        lowest_seq,
+        lowest_seq = range.lowest_seq,
+        pruned_until = range.pruned_until,
         data_bytes_max = LISTED_DATA_BYTES_MAX,
         recipient_hash = None::<&str>
     );
-    read_all(database, statement).await
+    read_if_spare(
+        database,
+        SCANNED_MAIL.times(az::saturating_cast(range.mails)),
+        statement,
+    )
+    .await?
+    .decode()
 }
 
 /// Stores search texts, each with the `seq` of its mail.
 pub async fn store_search_texts(database: &impl Database, texts: &[(i64, String)]) -> Result<(), DatabaseError> {
-    TransactionBuilder::repeatable_write()
+    let mut transaction = TransactionBuilder::repeatable_write();
+    transaction.can_wait(Rank::Optional, STORED_TEXT.times(texts.len()));
+    transaction
         .execute(database, query!("operate/keep_search_texts", texts = json(&texts)))
         .await
 }

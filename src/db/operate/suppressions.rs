@@ -13,6 +13,7 @@ use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::facts::Suppression;
+use crate::mail::row_budget::{Rank, RowCount};
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Statement};
 
@@ -22,6 +23,8 @@ const HISTORY_ROWS_MAX: i64 = 200;
 const MAILS_MAX: i64 = 20;
 /// The most grounds that a row tracks separately. Without a limit, a nightly import would grow its rows for ever.
 const GROUNDS_MAX: i64 = 8;
+/// What one suppression of an import takes, with its history.
+const IMPORTED: RowCount = RowCount::new(4, 30);
 
 /// One suppression: a recipient, and a family or `*`.
 #[allow(
@@ -219,21 +222,29 @@ pub struct ImportCounts {
 
 /// Suppresses a list of recipients permanently. With an `id`, the import can be [undone](undo_import).
 ///
-/// Repeating an import changes nothing.
+/// Repeating an import changes nothing. A dry run only counts, since rows that are rolled back are billed too.
 pub async fn import(
     database: &impl Database,
     list: NewSuppressions<'_>,
     id: Option<&str>,
     by: &Attribution<'_>,
+    is_dry_run: bool,
 ) -> Result<ImportCounts, DatabaseError> {
     let (hashes, families) = (&json(&list.hashes), &json(&list.families));
     let mut transaction = TransactionBuilder::write();
+    transaction.can_wait(
+        Rank::Large,
+        IMPORTED.times(list.hashes.len()).times(list.families.len()),
+    );
     let counts = transaction.fetch(query!(
         "operate/import_counts",
         hashes,
         families,
         exempts_requested = list.spares_requested
     ));
+    if is_dry_run {
+        return transaction.run(database).await?.one(&counts);
+    }
     transaction.add(log_query!(
         "operate/log_import",
         by,
@@ -271,8 +282,9 @@ pub async fn undo_import(
     id: &str,
     by: &Attribution<'_>,
 ) -> Result<(i64, i64), DatabaseError> {
-    let hashes = &json(&hashes);
     let mut transaction = TransactionBuilder::write();
+    transaction.can_wait(Rank::Large, IMPORTED.times(hashes.len()));
+    let hashes = &json(&hashes);
     let undone = transaction.fetch(log_query!("operate/log_undo_import", by, hashes, import = id));
     transaction.add(query!("operate/undo_import_history", hashes, import = id, now = by.now));
     // Delete the suppressions that have no other ground, and recompute the others from their remaining grounds.

@@ -2,10 +2,12 @@
 //! them: it checks that every recorded mail still exists, and that every sent mail has a provider event.
 
 use crate::config::policy::Policy;
+use crate::db::operate::mails::ALL_MAILS;
 use crate::db::operate::mails::ListedMail;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::TransactionBuilder;
+use crate::mail::row_budget::Rank;
 use crate::mail::time::{DAY_MS, Millis};
 use crate::ports::database::{Database, DatabaseError};
 use crate::provider::providers_without_events;
@@ -53,6 +55,8 @@ pub async fn differences(
 ) -> Result<Option<Differences>, DatabaseError> {
     let end = day.get().saturating_add(DAY_MS);
     let mut transaction = TransactionBuilder::read();
+    // The search for gaps reads each mail, and looks for the next.
+    transaction.can_wait(Rank::Optional, ALL_MAILS.times(2));
     let reconciled = transaction.fetch(query!("provider_events/is_reconciled", day));
     let missing = transaction.fetch(query!("provider_events/missing", day, rows_max));
     let overdue = transaction.fetch(query!(

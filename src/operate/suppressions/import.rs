@@ -78,7 +78,7 @@ pub(crate) async fn import<W: World>(context: Context<'_, W>) -> Result<Imported
         // The import must not block it again, so it skips the address and reports it as `lifted`.
         overrides_lifts: false,
     };
-    let counts = suppressions::import(world.database(), list, id, &attribution).await?;
+    let counts = suppressions::import(world.database(), list, id, &attribution, context.is_dry_run).await?;
     let lifted_hashes: Vec<&str> = counts.lifted.split(',').collect();
     Ok(ImportedSuppressions {
         families: families.into_iter().map(str::to_owned).collect(),

@@ -5,32 +5,30 @@
 --
 -- - Matches (`is_match`): the mail's cached `search_text` contains all :words.
 -- - Mails without a valid cached text. These come with their content, so that Rust can search it.
-SELECT
-  -- {stored_mail} is the columns needed to display the mail `o`, such as its id and template.
-  {stored_mail}, o.seq,
-  -- {has_search_text} is true if the mail has a stored `search_text` that is valid under the current settings.
-  -- {listed_content} is the content `l` without HTML, text and oversized template data.
-  iif({has_search_text}, NULL, (SELECT {listed_content} FROM letters l WHERE l.outbox_id = o.id)) AS content,
-  {has_search_text} AS is_match
-FROM outbox o
-WHERE o.seq >= :lowest_seq
-  -- Skip mails whose content (in `letters`) has been deleted.
-  AND o.pruned_at IS NULL
-  -- {passes_filter} applies the operator's filters (kind of mail, app, state and time) and the page cursor :before.
-  AND {passes_filter}
-  AND CASE
-    WHEN NOT {has_search_text} THEN 1
-    -- :longest and :respelled are the two spellings of the longest word. Testing them first saves the subquery for most
-    -- rows.
-    WHEN instr(o.search_text, :longest) OR (:respelled <> :longest AND instr(o.search_text, :respelled))
-      THEN NOT EXISTS (
-        -- The mail matches unless some word is missing in both spellings.
-        SELECT 1
-        FROM json_each(:words) word
-        WHERE instr(o.search_text, word.key) = 0 AND instr(o.search_text, word.value) = 0
+--
+-- Nearly all mails up to :pruned_until have lost their content. The last page finds the exceptions through indexes.
+SELECT *
+FROM ({text_candidates} AND o.seq >= max(:lowest_seq, :pruned_until + 1) ORDER BY o.seq DESC LIMIT :rows_max)
+UNION ALL
+SELECT *
+FROM (
+  {text_candidates}
+    AND o.seq IN (
+      SELECT seq
+      FROM (
+        SELECT seq FROM outbox INDEXED BY outbox_prunable WHERE settled_at >= 0 AND pruned_at IS NULL
+        UNION ALL
+        SELECT seq FROM outbox INDEXED BY outbox_due WHERE relay_at IS NOT NULL
+        UNION ALL
+        SELECT seq FROM outbox INDEXED BY outbox_dead WHERE status = 'dead_letter'
+        UNION ALL
+        SELECT seq FROM outbox INDEXED BY outbox_unknown WHERE status = 'unknown' AND resolved_at IS NULL
+        UNION ALL
+        SELECT seq FROM outbox INDEXED BY outbox_resolved WHERE resolved_at IS NOT NULL AND letter_gone = 0
       )
-    ELSE 0
-  END
-  AND EXISTS (SELECT 1 FROM letters WHERE outbox_id = o.id)
-ORDER BY o.seq DESC
+      WHERE seq <= :pruned_until
+    )
+  ORDER BY o.seq DESC
+  LIMIT iif(:lowest_seq <= :pruned_until, :rows_max, 0)
+)
 LIMIT :rows_max
