@@ -141,10 +141,11 @@ fn remedy_button(visit: &Visit<'_>, remedy: Remedy, group: &[Holdup]) -> Option<
         Remedy::Resolve => (url("unknown", &[]), "See the mails"),
         // The group covers several pauses, such as one for each family of a provider.
         Remedy::LiftPause if group.len() > 1 => (url("pauses", &[]), "See the pauses"),
-        Remedy::LiftPause => (
-            url("lift_pause", &[("scope", or_empty(&first.paused_for))]),
-            "Lift the pause",
-        ),
+        Remedy::LiftPause => match &first.paused_for {
+            Some(scope) => (url("lift_pause", &[("scope", scope)]), "Lift the pause"),
+            // No pause holds a quota's backlog, but lifting `*` releases it.
+            None => (url("lift_pause", &[("scope", "*")]), "Release the backlog"),
+        },
         Remedy::RetryDead if !group.iter().all(cannot_be_retried) => (
             url("retry_dead", &[("class", or_empty(&first.dead_class))]),
             "Retry the mails",

@@ -157,7 +157,7 @@ pub(super) fn describe(visit: &Visit<'_>, response: &OperationResponse, tense: T
                 }
             }
             OperationResponse::LiftPause(done) => {
-                "The pause for " (scope_text(&done.scope)) " " (was) " lifted."
+                @if done.pause.is_some() { "The pause for " (scope_text(&done.scope)) " " (was) " lifted." }
                 @let waiting = done.remaining.saturating_add(done.woken.saturating_as());
                 @if waiting > 0 { " " (count_sentence(waiting, "waiting mail", "released")) }
             }

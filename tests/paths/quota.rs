@@ -3,6 +3,8 @@
 
 use sealpost_testkit::{DAY, HOUR, MINUTE, OPERATOR, TestWorld, config_with, notice_with_key, policy_with, text};
 
+use crate::browser::Browser;
+
 /// The provider takes 24 mails, refuses a batch of the next five and each of them, and then has room again. Returns a
 /// mail that still waits.
 async fn backlog(deadline_in: Option<std::time::Duration>) -> (TestWorld, String) {
@@ -41,17 +43,42 @@ async fn new_mail_passes_the_backlog_which_is_explained_and_leaves_with_a_lift()
             .is_empty()
     );
     let cause = &world.get("/v1/causes", OPERATOR).await.body["items"][0];
-    assert_eq!((&cause["mails"], &cause["pausedFor"]), (&4.into(), &"*".into()));
+    assert_eq!((&cause["mails"], &cause["pausedFor"]), (&4.into(), &().into()));
+    assert!(cause["text"].as_str().unwrap().contains("sealpost lift-pause '*'"));
+    let mut browser = Browser::sign_in(&world).await;
+    let (before_button, _) = browser.page.split_once("Release the backlog").unwrap();
+    let (_, link) = before_button.rsplit_once("href=\"").unwrap();
+    let url = link.split('"').next().unwrap().to_owned();
+    let page = browser.open(&url).await;
+    assert!(
+        page.contains("4 waiting mails") && !page.contains("The pause for"),
+        "{page}"
+    );
 
     world.pause("*", HOUR).await;
+    let lifted = world.lift_pause("*").await;
     assert_eq!(
-        world.lift_pause("*").await.woken,
-        0,
+        (lifted.woken, lifted.remaining),
+        (0, 0),
         "an operator's own pause says nothing about the quota"
     );
     assert_eq!(world.lift_pause("*").await.woken, 4);
     world.run_with_redelivery_for(2 * MINUTE, MINUTE).await;
     assert_eq!(world.mailer.accepted_count(), 30);
+}
+
+#[tokio::test]
+async fn a_lift_counts_the_backlog_that_it_leaves_to_the_next_tick() {
+    let (world, _) = backlog(None).await;
+    for request in 0..10 {
+        let mails = Vec::from_iter((0..100).map(|number| notice_with_key(&format!("m{request}-{number}"))));
+        world.record(&mails).await;
+    }
+    let join_backlog = "UPDATE outbox SET status = 'retry', cause = 'quota_backlog', next_attempt_at = created_at
+        WHERE status NOT IN ('sent', 'retry')";
+    world.sql(join_backlog, vec![]).await;
+    let lifted = world.lift_pause("*").await;
+    assert_eq!((lifted.woken, lifted.remaining), (1_000, 4));
 }
 
 #[tokio::test]

@@ -179,7 +179,7 @@ pub struct Lifted {
     pub pause: Option<Pause>,
     /// The number of mails woken.
     pub woken: usize,
-    /// Mails that only this pause held back and that are still to be woken, counted up to a thousand.
+    /// Mails that only this pause or a forgotten quota held back and that are still to be woken, up to a thousand.
     pub remaining: i64,
 }
 

@@ -108,7 +108,7 @@ fn group_entry(group: HeldGroup, config: &Config) -> Holdup {
         .clone()
         .filter(|scope| scope != EVERYTHING && !scope.starts_with(PAUSE_PREFIX));
     // A family on hold has a scope too, but no reason.
-    let is_pause = group.reason.is_some() || group.category == "quota";
+    let is_pause = group.reason.is_some();
     Holdup {
         mails: group.mails,
         family: group.family.or(family_of_scope),

@@ -79,10 +79,7 @@ affected AS (
   FROM (SELECT * FROM open_mails ORDER BY relay_at, seq LIMIT :rows_max)
   WHERE cause = 'held'
   UNION ALL
-  -- Lifting '*' releases a quota's backlog.
-  SELECT
-    category, cause, iif(category = 'quota', '*', NULL) AS scope, NULL AS reason, NULL AS until, family, id, since,
-    NULL AS failed_at
+  SELECT category, cause, NULL AS scope, NULL AS reason, NULL AS until, family, id, since, NULL AS failed_at
   FROM more_affected
 )
 SELECT
