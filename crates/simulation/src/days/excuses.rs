@@ -55,9 +55,11 @@ pub fn named_waits_ms(record: &Record, number: usize, mail: Mail) -> i64 {
         .fold(rest_ms, |sum, _| sum + RETRY_AFTER_MS)
 }
 
-/// Whether the provider has refused the account for its quota while the mail was trying.
+/// Whether the provider has refused the account for its quota while the mail was trying. A batch that does not fit
+/// says nothing about one mail.
 fn is_quota_refused(record: &Record, mail: Mail, deadline: i64) -> bool {
     primary_calls(record)
+        .filter(|call| call.mails.len() <= 1)
         .any(|call| call.outcome == Outcome::OverQuota && (mail.asked_at..=deadline).contains(&call.at))
 }
 

@@ -79,6 +79,9 @@ pub fn check_rival() {
         "R1",
         [0, 1].map(|room| beside_rival(&ses.clone().limit(Limit::PerHour(room)), &[])),
     );
+    let [single, mut batch] = [(); 2].map(|()| beside_rival(&resend, &[(0, Outcome::OverQuota)]));
+    batch.sealpost.calls[0].mails.push(1);
+    tells_apart("R1", [single, batch]);
     let new_key = Day {
         new_key_at: Some(0),
         ..ses.clone()
