@@ -43,6 +43,9 @@ After a rollback or a failed upload, run ${deploy()} again, with that database i
 export const upgradeFirst = ({ deploy }: Commands): string =>
   `Nothing was changed: the Worker is of an earlier release. Run ${deploy()} first, with the database in wrangler.toml that had the mails last.`;
 
+export const paidPlanAdvice = (deployCommand: string): string =>
+  `Workers Paid has no daily limit and costs $5 a month: after changing to it, run ${deployCommand}.`;
+
 const HOUR_MS = 3_600_000;
 
 export function backupAge(savedAt: number | null, { command }: Commands): string {

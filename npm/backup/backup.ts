@@ -10,6 +10,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Failure, Refusal, say, sayPart, WrongArguments } from '../lib/say.mjs';
 import { closedAdvice, counted, upgradeFirst } from './advice.ts';
+import { nextPageRows, ROWS_MAX } from './batch-size.ts';
+import { noteRestoreCost } from './budget.ts';
 import type { BackupFile } from './file.ts';
 import { ignore } from './git.ts';
 import { beginWithSchema, requireCopyable } from './newer-schema.ts';
@@ -79,6 +81,7 @@ export async function backup(options: Record<string, string>): Promise<void> {
   const summary = `${counted(file.count('outbox'), 'mail')} and ${counted(file.count('backup_files'), 'large file')}`;
   const missingFiles = file.missingFiles().length;
   sayPart('backup', `${path} has ${summary}. It holds personal data: keep it safe.`);
+  noteRestoreCost(state, file);
   if (missingFiles > 0) sayPart('warning', `${counted(missingFiles, 'file')} of its mails could not be found in R2`);
   if (state.newerSchema)
     sayPart(
@@ -139,7 +142,9 @@ async function copyDatabase(copy: Copy, close?: () => Promise<void>): Promise<vo
   // The two secrets are only hashes, by which a restore checks that its Worker has the same ones.
   const { keySecrets, recipientSecret } = state;
   beginWithSchema(file, state);
-  await worker.step('begin');
+  const { rowsToRead } = await worker.step<{ rowsToRead?: number | null }>('begin');
+  if (rowsToRead)
+    sayPart('rows', `the backup reads about ${counted(rowsToRead, 'row')}, which the free plan can spare today`);
   sayPart('backup', `reading ${worker.url}`);
   await copyTables(copy);
   // Files and changes are copied before closing too, so that the database is closed as briefly as possible.
@@ -167,14 +172,16 @@ async function copyTables({ worker, state, file }: Copy): Promise<void> {
   for (const [index, [table, key]] of tables.entries()) {
     let after: Cell[] = [];
     let count = 0;
+    let rowsMax = ROWS_MAX;
     while (true) {
-      const page: Rows = await worker.step('page', { table, after });
+      const page: Rows = await worker.page(table, after, rowsMax);
       // The first row holds the column names.
       if (page.length === 1) break;
       file.write(table, page);
       // The next page starts after the primary key of this page's last row.
       after = key.split(',').map((column) => page.at(-1)?.[page[0].indexOf(column)] ?? null);
       count += page.length - 1;
+      rowsMax = nextPageRows(rowsMax, page.length - 1);
       worker.progress('backup', `table ${index + 1} of ${tables.length}, ${table}: ${counted(count, 'row')}`);
     }
   }

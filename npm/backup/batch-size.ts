@@ -1,9 +1,17 @@
 // Adapts the number of rows in a request to what the Worker can handle, because Cloudflare's free plan limits CPU time.
 // Repeated failures halve the number, and a run of successes doubles it.
 
-const ROWS_MAX = 1_000;
+export const ROWS_MAX = 1_000;
 const ROWS_MIN = 10;
 const SUCCESSES_TO_GROW_MAX = 8;
+
+/**
+ * The Worker measures as many rows as it is asked for, but returns only those that fit a page's bytes. So the next
+ * request asks for about as many as have come, or long rows would be read many times.
+ */
+export function nextPageRows(asked: number, received: number): number {
+  return Math.ceil(received < asked ? Math.max(received, asked / 4) : Math.min(asked * 1.25, ROWS_MAX));
+}
 
 export class BatchSize {
   rows = ROWS_MAX;

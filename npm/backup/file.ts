@@ -113,9 +113,9 @@ export class BackupFile {
     return this.column(`SELECT name FROM pragma_table_info('${table}')`).map(String);
   }
 
-  *rows(table: string, columns: string[]): Generator<Cell[]> {
+  *rows(table: string, columns: string[], offset = 0): Generator<Cell[]> {
     // Rows are read as JSON, because the library truncates a text at a NUL.
-    const select = this.#engine.prepare(`SELECT json_array(${columns}) FROM ${table}`);
+    const select = this.#engine.prepare(`SELECT json_array(${columns}) FROM ${table} LIMIT -1 OFFSET ${offset}`);
     for (const [row] of select.raw().iterate([]) as Iterable<[string]>) yield JSON.parse(row);
   }
 

@@ -1,7 +1,9 @@
 // Uploads a backup into the closed database of a Worker, as the last stage of `sealpost restore`. `worker.step(NAME)`
 // posts to `/v1/backup/NAME`, with retries.
 import { counted } from './advice.ts';
+import { FREE_BATCH_ROWS_MAX } from './budget.ts';
 import type { BackupFile } from './file.ts';
+import { formatPosition, type Position } from './position.ts';
 import type { State } from './state.ts';
 import type { Cell, Worker } from './worker.ts';
 
@@ -9,26 +11,29 @@ import type { Cell, Worker } from './worker.ts';
 const REQUEST_CHARS_MAX = 500_000;
 
 /**
- * Replaces all rows, uploads the attachments and reopens the database. Returns whether the Worker has paused sending.
+ * Replaces all rows from `start` on, uploads the attachments and reopens the database. Returns whether the Worker has
+ * paused sending.
  */
-export async function load(worker: Worker, { tables }: State, file: BackupFile): Promise<boolean> {
-  // In reverse order, rows are deleted before those that they refer to.
-  for (const [table] of tables.toReversed()) {
-    while ((await worker.step<{ deleted: number }>('clear', { table })).deleted > 0)
-      worker.progress('restore', `emptying ${table}`);
-  }
-  const counts = Object.fromEntries(tables.map(([table]) => [table, file.count(table)]));
+export async function load(worker: Worker, state: State, file: BackupFile, start: Position): Promise<boolean> {
+  if (start.rows === 0) await clearTables(worker, state);
+  const counts = Object.fromEntries(state.tables.map(([table]) => [table, file.count(table)]));
   const total = Object.values(counts).reduce((sum, count) => sum + count, 0);
-  let rowsDone = 0;
-  for (const [table] of tables) {
+  const rowsMax = () => Math.min(worker.batchSize.rows, state.dayRows ? FREE_BATCH_ROWS_MAX : Infinity);
+  let rowsDone = start.rows;
+  let tableStart = 0;
+  const positionAfter = (count: number) => formatPosition({ ...start, rows: rowsDone + count });
+  for (const [table, count] of Object.entries(counts)) {
     const columns = file.columnNames(table);
-    for (const batch of batchesOf(file.rows(table, columns), worker)) {
+    for (const batch of batchesOf(file.rows(table, columns, rowsDone - tableStart), rowsMax)) {
       // `batchSize` shrinks when a request fails, so one batch may take several requests.
-      for (let inserted = 0; inserted < batch.length; )
-        inserted += await worker.insert(table, columns, batch.slice(inserted));
-      rowsDone += batch.length;
+      while (batch.length > 0) {
+        const inserted = await worker.insert(table, columns, batch, positionAfter);
+        batch.splice(0, inserted);
+        rowsDone += inserted;
+      }
       worker.progress('restore', `${Math.floor((rowsDone * 100) / total)} % of ${counted(total, 'row')}`);
     }
+    tableStart += count;
   }
   const keys = file.attachmentKeys();
   for (const [index, key] of keys.entries()) {
@@ -53,13 +58,21 @@ export async function load(worker: Worker, { tables }: State, file: BackupFile):
   }
 }
 
+async function clearTables(worker: Worker, { tables }: State): Promise<void> {
+  // In reverse order, rows are deleted before those that they refer to.
+  for (const [table] of tables.toReversed()) {
+    while ((await worker.step<{ deleted: number }>('clear', { table })).deleted > 0)
+      worker.progress('restore', `emptying ${table}`);
+  }
+}
+
 /** Groups rows into batches that fit into one request. */
-function* batchesOf(rows: Iterable<Cell[]>, worker: Worker): Generator<Cell[][]> {
+function* batchesOf(rows: Iterable<Cell[]>, rowsMax: () => number): Generator<Cell[][]> {
   let batch: Cell[][] = [];
   let chars = 0;
   for (const row of rows) {
     const rowChars = row.reduce<number>((sum, cell) => sum + (typeof cell === 'string' ? cell.length : 0), 0);
-    if (batch.length >= worker.batchSize.rows || (batch.length > 0 && chars + rowChars > REQUEST_CHARS_MAX)) {
+    if (batch.length >= rowsMax() || (batch.length > 0 && chars + rowChars > REQUEST_CHARS_MAX)) {
       yield batch;
       batch = [];
       chars = 0;

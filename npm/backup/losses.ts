@@ -66,7 +66,7 @@ export async function undoneOperations(worker: Worker, state: State, file: Backu
  * Whether nothing has happened since this backup. `backup --close` stops the database and marks the file `isFinal`, and
  * the database remembers that backup's id.
  */
-function lacksNothing(state: State, file: BackupFile): boolean {
+export function lacksNothing(state: State, file: BackupFile): boolean {
   const info = file.info();
   return info?.isFinal === true && info.id === losslessBackupId(state);
 }

@@ -1,19 +1,20 @@
 // `sealpost restore`: replaces a deployment's database with a backup file.
 //
-// 1. The file is checked: it must be intact, and fit the Worker's schema and secrets.
+// 1. The file is checked: it must be intact, and fit the Worker's schema, its secrets and the day's rows.
 // 2. If the database is in use (open, and not empty), or with `--dry-run`, the command only prints what would be lost.
 //    The user must first close a database in use with `backup --close`. A closed database accepts no mail.
-// 3. The tables are emptied and filled. The database stays closed, so an interrupted restore can be run again.
+// 3. The tables are emptied and filled. The database stays closed, so an interrupted restore can go on later.
 // 4. The Worker opens the database. Unless the backup is up to date, it pauses sending, because mails that are waiting
 //    in the backup may have gone out since.
 //
 // `worker.step(NAME)` posts to `/v1/backup/NAME`, with retries. `State` is the Worker's report on its database.
 import { Failure, Refusal, say, sayPart } from '../lib/say.mjs';
 import { type Commands, closedAdvice, counted, upgradeFirst } from './advice.ts';
+import { checkBudget } from './budget.ts';
 import type { BackupFile } from './file.ts';
 import { load } from './load.ts';
 import { losses, undoneOperations } from './losses.ts';
-import { newId } from './scratch.ts';
+import { findPosition, type Position } from './position.ts';
 import { losslessBackupId, needsRestore, phaseOf, reportsMoves, type State } from './state.ts';
 import { checkFits, openBackup } from './validate.ts';
 import { Worker } from './worker.ts';
@@ -27,16 +28,19 @@ export async function restore(options: Record<string, string>): Promise<void> {
   if (options.reopen === 'true') return reopen(worker, state);
 
   let file: BackupFile;
+  let start: Position;
   try {
     file = openBackup(path, state);
     checkFits(file, state, options, worker.commands);
+    start = await findPosition(state, file, path);
+    await checkBudget(worker, state, file, start.rows);
   } catch (error) {
     throw new Refusal(`${(error as Error).message}\n${unchangedNotice(worker, state)}`);
   }
   const isDryRun = options['dry-run'] === 'true';
   // Closing stops all mail, so the user is asked to do it only after the file has passed every check.
   const mustClose = phaseOf(state) === 'in_use';
-  if (!isDryRun && !mustClose) return replaceDatabase(worker, state, file);
+  if (!isDryRun && !mustClose) return replaceDatabase(worker, state, file, start);
 
   await printLosses(worker, state, file, path);
   const howToClose = `The database is in use and holds mails. Only if you mean to replace them at that cost, save them and stop all mail with ${worker.commands.command('backup --close --file present.db')}, and then restore. `;
@@ -79,17 +83,21 @@ async function printLosses(worker: Worker, state: State, file: BackupFile, path:
     say(alternativesToRestore(worker.commands));
 }
 
-async function replaceDatabase(worker: Worker, state: State, file: BackupFile): Promise<void> {
+async function replaceDatabase(worker: Worker, state: State, file: BackupFile, start: Position): Promise<void> {
   const { url, commands } = worker;
   const summary = summaryOf(file);
   // Mails that were canceled or erased since the backup come back with it. Print those operations now, because the
   // restore deletes the record of them.
   for (const line of await undoneOperations(worker, state, file)) say(line);
-  // Every later request carries this id. A file that `sealpost backup` did not write has none, so it gets a new one.
-  worker.backup = file.info()?.id ?? newId();
-  await worker.step('begin-restore', { checkedSchema: state.newerSchema?.version });
+  worker.backup = start.backup;
+  const begin = () =>
+    worker.step('begin-restore', { checkedSchema: state.newerSchema?.version, isBudgetChecked: true });
+  if (start.rows === 0) await begin();
+  else sayPart('restore', `going on after ${counted(start.rows, 'row')}`);
   sayPart('restore', `loading ${summary} into ${url}`);
-  const isPaused = await load(worker, state, file).catch(async ({ message }: Error) => {
+  const isPaused = await load(worker, state, file, start).catch(async ({ message, cause }: Error) => {
+    // The stored rows are not the file's. Beginning anew drops the position, so that the next run starts over.
+    if (cause === 'restore_incomplete') await begin().catch(() => {});
     throw new Failure(`${message}\n${await adviceAfterFailedLoad(worker)}`);
   });
   sayPart('database', `is open, and has ${countedMails(file)}`);

@@ -58,6 +58,18 @@ interface Progress {
   expects: string | null;
 }
 
+/** Rows as Cloudflare counts them, which includes the entries of indexes. */
+export type RowCount = { written: number; read: number };
+
+/** Today's budget of a Durable Object on the free plan. */
+export interface DayRows {
+  used: RowCount;
+  /** What a large job may take beside the mail that is still expected. */
+  spare: RowCount;
+  /** The Worker stops a restore once the day has used this much. */
+  restoreCeiling: RowCount;
+}
+
 /** The whole report. Here too, a Worker of an earlier release may lack the optional members. */
 export interface State extends Progress, SecretHashes {
   /** Whether mails have attachments in R2. */
@@ -68,6 +80,11 @@ export interface State extends Progress, SecretHashes {
   createdAt?: string;
   /** When the last backup was saved, in Unix ms. */
   lastBackupAt?: number | null;
+  /** Whether `DELETE_AFTER_DAYS` is set, for which a restore indexes the idempotency keys. */
+  deletesOldMails?: boolean;
+  dayRows?: DayRows | null;
+  /** How far an interrupted restore has come; see position.ts. */
+  restorePosition?: string | null;
   /** Whether a restore keeps the present suppressions, and the Worker can list what else it would undo. */
   keepsSuppressions?: true;
   /** The hash of the Worker's `APP_WEBHOOK_SECRETS`. */

@@ -61,14 +61,25 @@ export class Worker {
     return this.post(`backup/${name}`, () => ({ backup: this.backup, limit: this.batchSize.rows, ...parameters }));
   }
 
+  /** Reads up to `rowsMax` rows of a table that follow the key `after`. */
+  async page(table: string, after: Cell[], rowsMax: number): Promise<Rows> {
+    const limit = () => Math.min(this.batchSize.rows, rowsMax);
+    return this.post('backup/page', () => ({ backup: this.backup, limit: limit(), table, after }));
+  }
+
   /** Inserts the first rows, as many as one request may hold. Returns their number. */
-  async insert(table: string, columns: string[], rows: Cell[][]): Promise<number> {
+  async insert(
+    table: string,
+    columns: string[],
+    rows: Cell[][],
+    positionAfter: (count: number) => string,
+  ): Promise<number> {
     let limit = 0;
     await this.post('backup/insert', () => {
-      limit = this.batchSize.rows;
-      return { backup: this.backup, limit, table, columns, rows: rows.slice(0, limit) };
+      limit = Math.min(this.batchSize.rows, rows.length);
+      return { backup: this.backup, table, columns, rows: rows.slice(0, limit), position: positionAfter(limit) };
     });
-    return Math.min(limit, rows.length);
+    return limit;
   }
 
   /**

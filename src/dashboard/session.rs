@@ -68,6 +68,14 @@ pub(super) fn cookie_value<'a>(cookies: &'a str, name: &str) -> Option<&'a str> 
     cookies.find(|(other, _)| *other == name).map(|(_, value)| value)
 }
 
+/// Whether this is a local stack, which alone is reached without HTTPS.
+pub(super) fn is_local(config: &Config) -> bool {
+    config
+        .public_url
+        .as_deref()
+        .is_some_and(|url| url.starts_with("http://"))
+}
+
 impl Cookie {
     pub(super) fn value_in<'a>(&self, cookies: &'a str) -> Option<&'a str> {
         cookie_value(cookies, self.name)
@@ -87,11 +95,7 @@ impl Cookie {
     /// `SameSite=Lax` lets links from other sites, such as a ticket system, work. That is safe because opening a link
     /// changes nothing.
     fn header(&self, config: &Config, value: &str, seconds: u64) -> String {
-        let is_local = config
-            .public_url
-            .as_deref()
-            .is_some_and(|url| url.starts_with("http://"));
-        let secure = if is_local { "" } else { "; Secure" };
+        let secure = if is_local(config) { "" } else { "; Secure" };
         format!(
             "{}={value}; Path=/dashboard; Max-Age={seconds}; HttpOnly; SameSite=Lax{secure}",
             self.name

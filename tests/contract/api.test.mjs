@@ -30,7 +30,7 @@ const ELSEWHERE = {
   'settings.test.mjs': 'not_allowed door_closed receipt_door_closed receipt_secret_invalid setting_missing setting_invalid setting_out_of_bounds settings_contradict',
   'they need other settings: tests/paths/resend_proxy.rs': 'resend_rule_missing resend_key_missing resend_closed resend_would_send resend_pace_full resend_unreachable',
   'the app is down: tests/paths/resend_handlers.rs': 'event_not_forwarded',
-  'tests/object and tests/paths/backups.rs': 'no_letterbox database_full database_plan_used_up backup_replaced database_in_use database_moved restore_incomplete',
+  'tests/object and tests/paths/backups.rs': 'no_letterbox database_full database_plan_used_up backup_replaced database_in_use database_moved restore_incomplete job_over_budget',
   'SNS does not answer: tests/providers/ses.test.mjs': 'provider_not_reached',
   'tests/paths/recipient_limit.rs': 'recipient_limit',
   'tests/paths/roles.rs': 'role_too_low',

@@ -4,12 +4,13 @@
 //!
 //! - A backup is `begin`, `page` through each table, `changes` until none is left, and `end`.
 //! - A restore is `begin-restore`, `clear` and `insert` for each table, and `finish`. Beforehand, `mails`, `canceled`
-//!   and `erasures` list what it would lose.
+//!   and `erasures` list what it would lose, and `count` what it would delete.
 //! - A move to another database adds `close` and `retire`, which `reopen` and `unretire` undo.
 //!   `src/api/backup/phase.rs` explains moves.
 //!
 //! Each command first reads `state`, to decide what is safe.
 
+mod budget;
 mod moves;
 mod phase;
 mod restore;
@@ -32,7 +33,7 @@ use crate::mail::id::is_outbox_id;
 use crate::mail::proof::keys::{Secret, emails_fingerprint};
 use crate::operate::handler::Failure;
 use crate::ports::World;
-use crate::ports::database::{Database, DatabaseError};
+use crate::ports::database::{Database, DatabaseError, DatabaseObject};
 
 /// The longest request (10 MiB): a row of 5 MB, each of whose characters is escaped.
 pub(super) const BODY_BYTES_MAX: usize = 10 * 1024 * 1024;
@@ -51,7 +52,7 @@ pub(super) async fn respond<W: World>(
     let arguments: Arguments = serde_json::from_slice(request.body.unwrap_or_default()).map_err(|_| invalid())?;
     let needs_backup_id = !matches!(
         name,
-        "state" | "mails" | "canceled" | "erasures" | "reopen" | "retire" | "unretire"
+        "state" | "count" | "mails" | "canceled" | "erasures" | "reopen" | "retire" | "unretire"
     );
     // A backup's id has the same format as a mail's.
     let has_backup_id = is_outbox_id(&arguments.backup);
@@ -61,6 +62,7 @@ pub(super) async fn respond<W: World>(
     let by = operator.attribution(None, world.now());
     let mut step = StepContext {
         database: world.database(),
+        object: world.database_object(),
         config,
         by,
         arguments,
@@ -70,6 +72,7 @@ pub(super) async fn respond<W: World>(
     }
     let result = match name {
         "state" => describe(&step, world.file_store().is_some()).await,
+        "count" => step.count().await,
         "mails" => step.mails().await,
         "canceled" => step.canceled().await,
         "erasures" => step.erasures().await,
@@ -109,6 +112,10 @@ struct Arguments {
     backup: String,
     /// The newer schema of which the command has checked that it can copy everything.
     checked_schema: i64,
+    /// Set by a command that has compared its restore with the day's rows.
+    is_budget_checked: Option<bool>,
+    /// For `insert`: how far the restore has come with these rows.
+    position: Option<String>,
     /// The table to read, clear or insert into.
     table: String,
     /// The cursor: the primary key of the last row that was read, or the number of the last change, mail or erasure.
@@ -140,6 +147,7 @@ struct Arguments {
 /// The context of one request. `by` names the operator and the time, for the operator log.
 struct StepContext<'a, D> {
     database: &'a D,
+    object: Option<&'a dyn DatabaseObject>,
     config: &'a Config,
     by: Attribution<'a>,
     arguments: Arguments,
@@ -275,6 +283,8 @@ async fn describe(step: &StepContext<'_, impl Database>, has_file_store: bool) -
         "isInUse": state.holds_data && !state.is_closed,
         // Whether a restore has begun and not finished.
         "isLoading": view.is_restoring(),
+        "restorePosition": state.restore_position,
+        "dayRows": step.describe_budget(),
         "mayReopen": phase == Phase::Closed,
         // Set if another database has replaced this one.
         "move": view.newer_move(),
@@ -285,6 +295,7 @@ async fn describe(step: &StepContext<'_, impl Database>, has_file_store: bool) -
         "keepsSuppressions": true,
         // A hash of the secrets that sign the apps' webhooks.
         "appWebhookSha256": config.app_webhook_sha256,
+        "deletesOldMails": config.timing.delete_after.is_some(),
         "hasFileStore": has_file_store,
         "keySecrets": Vec::from_iter(config.keys.accepted().map(secret_proof)),
         "recipientSecret": secret_proof(&config.recipient_secret),

@@ -26,6 +26,7 @@ impl<D: Database> StepContext<'_, D> {
     pub(super) async fn begin_restore(&self) -> Result<Json, Failure> {
         let state = self.unmoved_view().await?.state;
         self.require_checked_schema(state.version)?;
+        self.require_checked_budget()?;
         load::begin(self.database, &state, &self.arguments.backup).await?;
         Ok(json!({}))
     }
@@ -45,11 +46,13 @@ impl<D: Database> StepContext<'_, D> {
         if table.outlasts_restore() && !self.is_up_to_date_backup(&self.view().await?) {
             return Ok(json!({ "deleted": 0 }));
         }
+        self.require_below_ceiling().await?;
         let deleted = load::clear(self.database, &self.arguments.backup, table).await?;
         Ok(json!({ "deleted": deleted }))
     }
 
     pub(super) async fn insert(&mut self) -> Result<Json, Failure> {
+        self.require_below_ceiling().await?;
         let (table, arguments) = (self.table()?, core::mem::take(&mut self.arguments));
         // The column names are interpolated into SQL.
         let is_plain = |name: &String| {
@@ -64,6 +67,7 @@ impl<D: Database> StepContext<'_, D> {
         load::insert(
             self.database,
             &arguments.backup,
+            arguments.position.as_ref(),
             table,
             &arguments.columns,
             arguments.rows,

@@ -38,6 +38,7 @@ impl<D: Database> StepContext<'_, D> {
             let detail = "The database waits for a backup to be restored. Run sealpost restore first.";
             return Err(Failure::refused(RefusalCode::RestoreIncomplete, detail));
         }
+        let rows_to_read = self.admit_backup().await?;
         // Storing this id lets the Worker reopen the database if this backup closes it; see `src/api/backup/phase.rs`.
         let leave_mails_id = view.unrecorded_leave_mails_id();
         read::begin(
@@ -48,7 +49,7 @@ impl<D: Database> StepContext<'_, D> {
             &self.by,
         )
         .await?;
-        Ok(json!({}))
+        Ok(json!({ "rowsToRead": rows_to_read }))
     }
 
     /// Returns the next rows of a table. `after` is the primary key of the last row read, with one value for each key
@@ -70,9 +71,9 @@ impl<D: Database> StepContext<'_, D> {
         if !last_key.is_empty() && last_key.len() != table.key.split(',').count() {
             return Err(invalid());
         }
-        Ok(rows_to_json(
-            read::page(self.database, self.read_options(), table, last_key).await?,
-        ))
+        let rows = read::page(self.database, self.read_options(), table, last_key).await?;
+        self.require_reads_left()?;
+        Ok(rows_to_json(rows))
     }
 
     /// Returns the next rows that have changed since the backup began.

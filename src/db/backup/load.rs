@@ -83,9 +83,12 @@ pub async fn clear(database: &impl Database, backup: &str, table: &Table) -> Res
 ///
 /// `deletes_old_mails` says that the Worker is set to delete old mails, for which it needs an index. That is created
 /// before the rows, because one transaction could not build it on a large table.
+///
+/// `position` is stored with the rows, and tells a later command where to go on.
 pub async fn insert(
     database: &impl Database,
     backup: &str,
+    position: Option<&String>,
     table: &Table,
     columns: &[String],
     mut rows: Vec<Vec<Json>>,
@@ -127,6 +130,7 @@ pub async fn insert(
         transaction.add(list.bind(Statement::new(sql.clone(), Vec::new()), parameter_names));
     }
     transaction.add(serve_from(CLOSED));
+    transaction.add(query!("backup/set_position", position));
     transaction.run(database).await.map(drop)
 }
 

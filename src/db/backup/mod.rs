@@ -12,6 +12,7 @@ pub mod load;
 pub mod losses;
 pub mod moves;
 pub mod read;
+pub mod size;
 mod tables;
 
 pub use tables::{TABLES, Table};
@@ -60,6 +61,8 @@ pub struct State {
     pub closed_by: Option<String>,
     /// The backup that is being restored.
     pub restoring_from: Option<String>,
+    /// How far that restore has come, in the command's own notation.
+    pub restore_position: Option<String>,
     /// The ids of the backups, and the values of the Worker's `AWAITED_BACKUP`, since whose creation the database has
     /// been open. `src/api/backup/phase.rs` explains what they decide.
     pub open_since_ids: Vec<String>,

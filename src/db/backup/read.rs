@@ -108,39 +108,45 @@ pub async fn page(
     table: &Table,
     after: Vec<Value>,
 ) -> Result<Rows, DatabaseError> {
+    #[derive_with(row)]
+    struct Sizes {
+        bytes: Vec<usize>,
+    }
+    let mut count = reading.rows_max;
+    // A running total in SQL would read each row five times, so long texts are measured in a transaction of their own.
+    if let Some(size_sql) = table.size_sql {
+        let sizes = select_page(table, &format!("coalesce({size_sql}, 0) AS bytes"), &after, count);
+        let list = Statement::new(
+            format!("SELECT json_group_array(bytes) AS bytes FROM ({sizes})"),
+            after.clone(),
+        );
+        let sizes: Option<Sizes> = read_as_stored(database, list).await?;
+        count = rows_in_page(&sizes.ok_or(DatabaseError::Shape)?.bytes);
+    }
     let mut transaction = while_running(Job::Backup, reading.backup);
     transaction.add(query!("backup/touch", now = reading.now));
-    let rows = transaction.fetch(select_page(table, after, reading.rows_max));
+    let rows = transaction.fetch(Statement::new(select_page(table, table.columns, &after, count), after));
     transaction.run(database).await?.take(&rows)
 }
 
-fn select_page(table: &Table, after: Vec<Value>, rows_max: usize) -> Statement {
-    let Table {
-        name,
-        key,
-        size_sql,
-        columns,
-        ..
-    } = table;
-    let placeholders = table.join_key_columns(&|_, _| "?".to_owned());
+/// How many of the rows with these sizes begin within a page. At least one, since an empty page ends the table.
+fn rows_in_page(sizes: &[usize]) -> usize {
+    let mut bytes = 0_usize;
+    let last = sizes.iter().position(|size| {
+        bytes = bytes.saturating_add(*size);
+        bytes >= PAGE_BYTES_MAX
+    });
+    last.map_or(sizes.len().max(1), |last| last + 1)
+}
+
+fn select_page(table: &Table, columns: &str, after: &[Value], count: usize) -> String {
+    let Table { name, key, .. } = table;
     let condition = if after.is_empty() {
         "true".to_owned()
     } else {
-        format!("({key}) > ({placeholders})")
+        format!("({key}) > ({})", table.join_key_columns(&|_, _| "?".to_owned()))
     };
-    let from_clause = format!("FROM {name} t WHERE {condition} ORDER BY {key} LIMIT {rows_max}");
-    let sql = match size_sql {
-        None => format!("SELECT * {from_clause}"),
-        // The table has long texts. From the inside out: measure each row, sum the sizes of the rows before it, and
-        // read in full only the rows that begin within the limit. So the first row always fits, however large.
-        Some(size_sql) => format!(
-            "SELECT {columns} FROM (SELECT {key}, sum(bytes) OVER (ORDER BY {key}) - bytes AS bytes_before \
-             FROM (SELECT {key}, coalesce({size_sql}, 0) AS bytes {from_clause})) AS page \
-             CROSS JOIN {name} t USING ({key}) WHERE page.bytes_before < {PAGE_BYTES_MAX} ORDER BY {}",
-            table.prefixed_key("page.")
-        ),
-    };
-    Statement::new(sql, after)
+    format!("SELECT {columns} FROM {name} t WHERE {condition} ORDER BY {key} LIMIT {count}")
 }
 
 /// Reads the schema's definitions and the rows of `schema_migrations`, in that order.
@@ -158,6 +164,11 @@ pub async fn stored_schema(database: &impl Database) -> Result<(Rows, Rows), Dat
 /// When the last backup was written to its file (Unix ms).
 pub async fn last_saved_at(database: &impl Database) -> Result<Option<i64>, DatabaseError> {
     read_as_stored(database, query!("backup/last_saved")).await
+}
+
+/// Whether any backup has been written to its file.
+pub async fn was_saved(database: &impl Database) -> Result<bool, DatabaseError> {
+    Ok(read_as_stored(database, query!("backup/was_saved")).await? == Some(1_i64))
 }
 
 /// The command's progress through the list of changed rows.

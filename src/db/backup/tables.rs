@@ -22,8 +22,8 @@ const REQUEST_BYTES: &str = "(SELECT sum(request_bytes) FROM outbox WHERE reques
 
 /// Every table with data, each after those that it refers to.
 pub const TABLES: &[Table] = &[
-    // One row for each mail, with its state and the lease of the Worker that is sending it.
-    table("outbox", "seq").with_bytes("length(t.search_text)"),
+    // One row for each mail, with its state and the lease of the Worker that is sending it. No text exceeds 2 kB.
+    table("outbox", "seq"),
     // The hashed keys that identify a repeated request.
     table("intent_keys", "key"),
     // A mail's recipients and content, including one-time codes.

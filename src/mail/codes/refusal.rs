@@ -64,6 +64,8 @@ codes! {
         409 => NoLetterbox = "no_letterbox";
         /// A step of a [backup or restore](backups.md) does not fit the state of the database. `detail` says what to do.
         409 => BackupReplaced = "backup_replaced", DatabaseInUse = "database_in_use", RestoreIncomplete = "restore_incomplete";
+        /// A backup or restore does not fit into [the free plan's rows for the day](backups.md#on-the-free-plan). `detail` says what to do.
+        409 => JobOverBudget = "job_over_budget";
         /// The mails have moved to another database, and a version from before the move has responded. Wait for the new version, or after a [rollback](reference-deployment.md#a-rollback-past-a-move) deploy again.
         409 => DatabaseMoved = "database_moved";
         /// The mail is being sent at this moment. Ask again in a few minutes.

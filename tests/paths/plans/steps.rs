@@ -633,7 +633,8 @@ impl Tour {
         let contents = TABLES.iter().find(|table| table.name == "letters").unwrap();
         let columns = ["outbox_id", "body"].map(String::from);
         let row = vec![json!("id"), json!("{}")];
-        let loaded = load::insert(self.world.database(), "bkp_1", contents, &columns, vec![row], false).await;
+        let database = self.world.database();
+        let loaded = load::insert(database, "bkp_1", None, contents, &columns, vec![row], false).await;
         assert_eq!(loaded.unwrap_err().refused_by(), Some(REPLACED));
         self.collect_statements().await;
     }

@@ -3,6 +3,8 @@ SELECT
   -- The backup that made the database refuse new mail.
   closed_by,
   loading AS restoring_from,
+  -- A position begins with its backup's id, so it no longer counts once a move has aborted the restore.
+  iif(instr(reading, loading || ' ') = 1, reading, NULL) AS restore_position,
   -- The ids of the backups and deployments since which the database has been open; see src/api/backup/phase.rs.
   restored AS open_since_ids,
   -- The triggers that were dropped for a restore, and the moves away from this database since it was last open.
