@@ -13,12 +13,14 @@ import { isCi } from './ci.ts';
 import { readTurso } from './database.ts';
 import { findEnvironment, loadEnvFiles, refuseUnnamed } from './environment.ts';
 import { type Facts, readFacts } from './facts.ts';
+import { judgeLargeJob, largeJobOf } from './job-rows.ts';
 import { printCloudflarePlan, printNextSteps, printProviderSteps } from './next-steps.ts';
 import { makePlan, type Plan } from './plan.ts';
 import { promptForSecret } from './prompts.ts';
 import { MissingSecret } from './secret-plan.ts';
 import { checkNoSecretInVars, checkPlaceholders, checkWiring, readSettings } from './settings.ts';
 import { type Deploying, STEPS } from './steps.ts';
+import { estimateStoredMails } from './stored-mails.ts';
 import { untilItWorks } from './upload.ts';
 import { obstacleOf } from './worker.ts';
 
@@ -68,6 +70,8 @@ async function planAndAct({ environment: name = '', wait = '0', ...flags }: Reco
   const obstacle = obstacleOf(facts.health);
   if (obstacle) sayPart('warning', `the Worker's address ${obstacle}`);
   if (facts.planDoubt) sayPart(...facts.planDoubt);
+  // This precedes the plan, which would advise closing the database for a move that cannot end.
+  if (largeJobOf(facts)) sayPart(...judgeLargeJob(facts, await estimateStoredMails(facts)));
   const plan = await planWithPrompts(facts);
   const settings = readSettings(environment);
   checkWiring(environment, settings);

@@ -26,6 +26,11 @@ export function printNextSteps(deploying: Deploying, troubles: string[]): void {
       'warning',
       'the database is nearly full, and may refuse or hold mail. See "A full database" in docs/runbook.md',
     );
+  if (lacksBackup(deploying))
+    sayPart(
+      'backup',
+      `none is recorded, and a lost Durable Object cannot be recovered without one. \`npx sealpost backup --file mail.db --env ${environment.title}\` takes one, and docs/ci.md has a nightly job`,
+    );
   printTokenLocation(deploying, troubles);
   printProviderSteps(deploying);
   if (troubles.includes('database_closed') && awaitsBackup(databasePlan.startCondition))
@@ -36,6 +41,12 @@ export function printNextSteps(deploying: Deploying, troubles: string[]): void {
 export function printCloudflarePlan(facts: Facts, settings: Settings): void {
   const usesEmailService = providersInUse(settings).some((setup) => setup === PROVIDER_SETUPS.cloudflare);
   for (const line of planLines(facts, usesEmailService)) sayPart(...line);
+}
+
+/** Turso keeps backups itself. Without an admin's token, only a new object is known to have none. */
+function lacksBackup({ environment, running, databasePlan }: Deploying): boolean {
+  if (!environment.durableObjectBinding || awaitsBackup(databasePlan.startCondition)) return false;
+  return running?.database !== environment.database || running.databaseReport?.lastBackupAt === null;
 }
 
 export function printProviderSteps({ manualSteps }: Deploying): void {

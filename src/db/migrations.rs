@@ -200,7 +200,8 @@ pub async fn migrate<T: Transport, C: Clock>(
         is_newer: found > known,
     };
     for migration in migrations {
-        if !is_applied(database, migration).await? {
+        let is_in_history = history.iter().any(|applied| applied.version == migration.version);
+        if !is_in_history && !is_applied(database, migration).await? {
             // The kind matters in a nearly full Durable Object. A `Migration` is refused unless it leaves space to take
             // a backup. But no backup is possible before the schema `BACKUP_SCHEMA_MIN`, so the migrations that lead
             // there count as preparing a `Backup`, which may use all the space.
@@ -279,7 +280,7 @@ pub struct Applied {
 
 /// The migrations that the database has had, in order; none if it was never migrated.
 pub async fn applied(database: &impl Database) -> Result<Vec<Applied>, DatabaseError> {
-    let exists = "SELECT name FROM sqlite_schema WHERE type = 'table' AND name = 'schema_migrations'";
+    let exists = "SELECT name FROM sqlite_schema WHERE type = 'table' AND name = 'schema_migrations' LIMIT 1";
     if read::<()>(database, Statement::new(exists, Vec::new()))
         .await?
         .is_empty()

@@ -8,7 +8,7 @@ import { printNextSteps } from '../../npm/deploy/next-steps.ts';
 import { STEPS } from '../../npm/deploy/steps.ts';
 import { faultOf, readHealth } from '../../npm/deploy/worker.ts';
 import { serve } from '../../npm/local/serve.ts';
-import { deployedWith, newMachine, PASSED_SECRETS, planOf, World } from './deploy-world.mjs';
+import { deployedWith, newMachine, PASSED_SECRETS, planOf, TURSO_ONE, World } from './deploy-world.mjs';
 
 test('the check after a deployment waits for a probe or a brief pause, and stops at a lasting one', async (context) => {
   let body = { pausedFor: null, items: [] };
@@ -115,6 +115,18 @@ test('a deployment warns of a full database', (context) => {
   assert.doesNotMatch(closingOutput(context, facts), /warning/);
 });
 
+test('a deployment says when its Durable Object is known to have no backup', (context) => {
+  const saysSo = (facts) => /^backup +none is recorded/m.test(closingOutput(context, facts));
+  const afterBackupAt = (lastBackupAt) => {
+    const facts = deployedWith({});
+    Object.assign(facts.running.databaseReport, { lastBackupAt });
+    return facts;
+  };
+  assert.deepEqual([null, 1, undefined].map(afterBackupAt).map(saysSo), [true, false, false]);
+  const first = (vars) => new World().facts({ ...newMachine(PASSED_SECRETS), vars });
+  assert.deepEqual([{}, TURSO_ONE].map(first).map(saysSo), [true, false]);
+});
+
 test('a deployment warns of saved secrets that the Worker never got', (context) => {
   const world = new World();
   const interrupted = newMachine(PASSED_SECRETS);
@@ -144,6 +156,8 @@ test("a used-up plan is named with its end, also if only Cloudflare's own page s
   for (const [status, body, expected] of [
     [429, 'error code: 1027', /daily requests are used up.*00:00 UTC/],
     [429, '<h1><span>Error</span>\n<span>1027</span></h1>', /daily requests are used up/],
+    [503, 'error code: 1102', /error 1102.*CPU time.*runbook.md$/],
+    [503, '<span class="cf-error-type">Error</span>\n<span class="cf-error-code">1102</span>', /CPU time/],
     [429, 'error code: 1015', /not as Sealpost does/],
     [503, '{"status":"troubled","planLimit":{"detail":"Until midnight."}}', /its database. Until midnight$/],
   ]) {

@@ -1,0 +1,85 @@
+// Decides whether the migrations or the move that a deployment brings fit into a day of Cloudflare's free plan. A Durable
+// Object takes no mail until they are done, so they can be refused only before the upload. It does no IO.
+import { counted, paidPlanAdvice } from '../backup/advice.ts';
+import { phaseOf, type State, schemaVersionOf } from '../backup/state.ts';
+import { Failure } from '../lib/say.mjs';
+import type { Facts } from './facts.ts';
+
+/** How often each migration since release 0.5.0 reads all mails. tests/object/migration-rows.test.mjs measures it. */
+export const PASSES: Record<number, number> = { 22: 2, 24: 1, 25: 1, 28: 1, 30: 4, 32: 1 };
+
+const DAY_MS = 86_400_000;
+/** Workers up to 0.7.0 do not count rows. This is the plan's limit, less a margin and a day of 1,000 mails. */
+const ASSUMED_SPARE_READS = 3_450_000;
+/** What the backup of such a Worker reads. */
+const BACKUP_READS_PER_MAIL = 8;
+
+/** What a restore may write in a day, and what it writes for a pruned mail and for one with its content. */
+const RESTORE_WRITTEN_MAX = 90_000;
+const WRITTEN_PER_MAIL = { pruned: 10, whole: 32 };
+
+type JobFacts = Pick<Facts, 'environment' | 'running' | 'cloudflarePlan' | 'abandonFlag' | 'now'>;
+
+function passesAfter(report: State): number {
+  const missing = Object.entries(PASSES).filter(([version]) => Number(version) > schemaVersionOf(report));
+  return missing.reduce((sum, [, passes]) => sum + passes, 0);
+}
+
+/** The work for all stored mails that this deployment may give to a Durable Object on the free plan. */
+export function largeJobOf({
+  environment,
+  running,
+  cloudflarePlan,
+  abandonFlag,
+}: JobFacts): 'migration' | 'move' | undefined {
+  if (cloudflarePlan !== 'free' || !environment.durableObjectBinding || !running) return undefined;
+  const report = running.databaseReport;
+  if (running.database !== environment.database)
+    return !abandonFlag && ['in_use', 'closed'].includes(phaseOf(report)) ? 'move' : undefined;
+  // Without a report, only the lack of this variable shows an earlier release.
+  const mayMigrate = report ? report.holdsData && passesAfter(report) > 0 : !running.vars.CLOUDFLARE_PLAN;
+  return mayMigrate ? 'migration' : undefined;
+}
+
+type Line = [part: string, text: string];
+
+/** Returns what to print about the job of `largeJobOf`, or throws. `mails` is undefined if it could not be read. */
+export function judgeLargeJob(facts: JobFacts, mails: number | undefined): Line {
+  const job = largeJobOf(facts);
+  const report = facts.running?.databaseReport;
+  if (!report || mails === undefined)
+    return [
+      'rows',
+      `nothing shows whether a ${job} fits the free plan's daily rows, since the Worker has not told an admin's token how many mails it has`,
+    ];
+  return job === 'move' ? judgeMove(facts, report, mails) : judgeMigration(facts, report, mails);
+}
+
+function judgeMigration({ environment, now }: JobFacts, report: State, mails: number): Line {
+  const reads = mails * passesAfter(report);
+  const wasBackedUpToday = (report.lastBackupAt ?? 0) >= now - (now % DAY_MS);
+  const backupReads = wasBackedUpToday ? mails * BACKUP_READS_PER_MAIL : 0;
+  const spare = report.dayRows?.spare.read ?? Math.max(ASSUMED_SPARE_READS - backupReads, 0);
+  const figures = `reads about ${counted(reads, 'row')}, and Cloudflare's free plan can spare about ${spare.toLocaleString('en')} today`;
+  if (reads <= spare) return ['rows', `the migration of the stored mails ${figures}`];
+  const wayOut =
+    reads <= ASSUMED_SPARE_READS
+      ? "Deploy after 00:00 UTC, before that day's backup."
+      : 'It may fit if you upgrade by one release a day, without a backup on those days.';
+  throw new Failure(`The migration of ${counted(mails, 'stored mail')} ${figures}. Beyond the day's limit, every mail would be refused. Nothing was uploaded.
+${wayOut} ${paidPlanAdvice(`\`${environment.deployCommand}\``)}`);
+}
+
+function judgeMove({ environment }: JobFacts, report: State, mails: number): Line {
+  const [least, most] = [mails * WRITTEN_PER_MAIL.pruned, mails * WRITTEN_PER_MAIL.whole];
+  const figures = `of ${counted(mails, 'mail')} writes ${least.toLocaleString('en')} to ${counted(most, 'row')}, and a day of Cloudflare's free plan can spare at most ${RESTORE_WRITTEN_MAX.toLocaleString('en')}`;
+  if (most <= RESTORE_WRITTEN_MAX) return ['rows', `the move ${figures}`];
+  if (least <= RESTORE_WRITTEN_MAX)
+    return [
+      'warning',
+      `the move ${figures}. If \`restore\` finds too many, you have to pay $5 a month or give the move up`,
+    ];
+  const reopen = report.isClosed ? `, and run \`npx sealpost restore --reopen --env ${environment.title}\`` : '';
+  throw new Failure(`The move ${figures}. Nothing was uploaded.
+${paidPlanAdvice(`\`${environment.deployCommand}\``)} To stay instead, put wrangler.toml back${reopen}.`);
+}
