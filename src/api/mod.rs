@@ -29,5 +29,5 @@ mod uploads;
 pub use backup::{authorise_file_transfer, secret_proof};
 pub use bodies::{Body, BodyReader};
 pub use endpoints::{Access, ROUTES, Route};
-pub use routes::{not_configured, respond};
+pub use routes::{in_doubt, not_configured, respond};
 pub use uploads::with_body;

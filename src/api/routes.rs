@@ -148,6 +148,11 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
     })
 }
 
+/// The response to a request that may have been recorded elsewhere.
+pub fn in_doubt(world: &impl World, request: &Request<'_>) -> Response {
+    for_caller(request, Failure::from(DatabaseError::Ambiguous).respond(world))
+}
+
 /// The response of every endpoint while the configuration is invalid. For public forms it has CORS headers, so that the
 /// page can read it.
 pub fn not_configured(error: &SettingError, settings: &dyn Lookup, request: &Request<'_>) -> Response {

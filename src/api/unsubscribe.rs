@@ -11,7 +11,7 @@ use super::unsubscribe_page::{Step, page};
 use crate::config::Config;
 use crate::db::operate::suppressions::SuppressionKey;
 use crate::db::resubscribe::{Subscriber, resubscribe};
-use crate::db::unsubscribe::{family_of, unsubscribe};
+use crate::db::unsubscribe::{subscription_of, unsubscribe};
 use crate::http::message::{Request, Response};
 use crate::mail::codes::LogCode;
 use crate::mail::family;
@@ -35,8 +35,8 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
         // The page names the mail's family. An ordinary id starts with its family's prefix, but a UUID, which the
         // Resend-compatible API can give a mail, needs a lookup. If that fails, the page only lacks the family's title.
         Some(id) if is_uuid(id) => {
-            let name = family_of(world.database(), subscriber).await;
-            name.ok().flatten().and_then(|name| family::find(&name))
+            let found = subscription_of(world.database(), subscriber).await;
+            found.ok().flatten().and_then(|found| family::find(&found.family))
         }
         id => id.and_then(family::of_outbox_id),
     };
@@ -60,6 +60,20 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
             Ok(Some(_reason)) => page(Step::Blocked),
             Err(error) => failure_page(Step::ResubscribingFailed, error),
         };
+    }
+    // Anybody who has a link can repeat it, and must not use up the day's rows that way.
+    if config.is_free_plan {
+        match subscription_of(world.database(), subscriber).await {
+            Ok(Some(found)) if found.has_ended => {
+                return Response {
+                    is_repeat: true,
+                    ..page(Step::Done)
+                };
+            }
+            Ok(Some(_)) => {}
+            Ok(None) => return page(Step::Invalid),
+            Err(error) => return failure_page(Step::Failed, error),
+        }
     }
     match unsubscribe(world.database(), subscriber, world.now()).await {
         Ok(Some(done)) => {

@@ -61,8 +61,20 @@ pub async fn unsubscribe(
     }))
 }
 
-/// Returns the family that an unsubscribe link is for, or `None` if the link's mail cannot be found.
-pub async fn family_of(database: &impl Database, subscriber: Subscriber<'_>) -> Result<Option<String>, DatabaseError> {
+/// A recipient's subscription to a family.
+#[derive_with(row)]
+pub struct Subscription {
+    /// The family's name.
+    pub family: String,
+    /// Whether the recipient has a permanent suppression for it.
+    pub has_ended: bool,
+}
+
+/// Returns the subscription that an unsubscribe link is for, or `None` if the link's mail cannot be found.
+pub async fn subscription_of(
+    database: &impl Database,
+    subscriber: Subscriber<'_>,
+) -> Result<Option<Subscription>, DatabaseError> {
     read_first(database, find(subscriber)).await
 }
 

@@ -144,6 +144,8 @@ pub struct Response {
     /// Whether the request made existing mails due. They are then queued after the response, instead of being left
     /// to the next cron run.
     pub publishes_due: bool,
+    /// Whether the request is known to have changed nothing.
+    pub is_repeat: bool,
 }
 
 /// A body that is not our own JSON.
@@ -172,6 +174,7 @@ impl Response {
             content: None,
             to_publish: Vec::new(),
             publishes_due: false,
+            is_repeat: false,
         }
     }
 
@@ -287,7 +290,7 @@ impl Response {
     /// Whether to start delivering events to the app after this response. A successful POST may have written events,
     /// but if it only queued mails, the queue consumer starts the delivery instead.
     pub fn starts_webhook(&self, method: &str) -> bool {
-        method == "POST" && self.status < 400 && !are_all_left_to_queue(&self.to_publish)
+        method == "POST" && self.status < 400 && !self.is_repeat && !are_all_left_to_queue(&self.to_publish)
     }
 
     pub(crate) fn with_header(mut self, name: &'static str, value: impl Into<String>) -> Self {

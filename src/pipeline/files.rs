@@ -33,6 +33,12 @@ const SWEEP_OBJECTS_MAX: usize = 200;
 /// Keys that the store deletes in one request.
 const DELETED_KEYS_MAX: usize = 1_000;
 
+/// How many files are written or read at once.
+pub(crate) fn connections(world: &impl World) -> usize {
+    let granted = world.file_store().and_then(FileStore::connections);
+    granted.unwrap_or(CONNECTIONS_MAX).max(1)
+}
+
 /// The key of a file's object. It begins with the environment, so that environments never delete each other's files.
 pub(crate) fn object_key(config: &Config, mail_id: &str, file_index: usize) -> String {
     format!("{}/{mail_id}/{file_index}", config.sender.environment)
@@ -60,7 +66,7 @@ pub(crate) async fn write(world: &impl World, intents: &[NewIntent]) -> Result<(
     }
     let began = world.now();
     let puts = stream::iter(intents.iter().flat_map(objects)).map(|(key, bytes)| store.put(key, bytes));
-    let written: Result<(), StoreError> = puts.buffer_unordered(CONNECTIONS_MAX).try_collect().await;
+    let written: Result<(), StoreError> = puts.buffer_unordered(connections(world)).try_collect().await;
     if written.is_ok() && world.now().since(began) <= WRITING_TIME_MAX {
         return Ok(());
     }

@@ -16,12 +16,15 @@ const BINDING: &str = "FILES";
 /// How long one request to R2 may take. It may carry up to 20 MiB.
 const TIMEOUT: Duration = Duration::from_secs(30);
 
-pub(super) struct EdgeFileStore(Bucket);
+pub(super) struct EdgeFileStore {
+    bucket: Bucket,
+    connections: Option<usize>,
+}
 
 impl EdgeFileStore {
     /// `None` where the Worker has no such binding.
-    pub(super) fn new(env: &Env) -> Option<Self> {
-        env.bucket(BINDING).ok().map(Self)
+    pub(super) fn new(env: &Env, connections: Option<usize>) -> Option<Self> {
+        env.bucket(BINDING).ok().map(|bucket| Self { bucket, connections })
     }
 }
 
@@ -30,9 +33,13 @@ async fn with_timeout<T>(request: impl Future<Output = worker::Result<T>>) -> Re
 }
 
 impl FileStore for EdgeFileStore {
+    fn connections(&self) -> Option<usize> {
+        self.connections
+    }
+
     async fn put(&self, key: &str, bytes: &Bytes) -> Result<(), StoreError> {
         let put = with_stream(bytes.len(), bytes.pieces(), async |stream| {
-            with_timeout(self.0.put(key, stream).execute()).await
+            with_timeout(self.bucket.put(key, stream).execute()).await
         });
         // `None` means that the stream could not be created.
         put.await.ok_or(StoreError)?.map(drop)
@@ -41,7 +48,7 @@ impl FileStore for EdgeFileStore {
     /// Stops reading once the file exceeds `bytes_max`, so the caller can recognise an oversized file by its length.
     async fn get(&self, key: &str, bytes_max: usize) -> Result<Option<Bytes>, StoreError> {
         with_timeout(async {
-            let Some(object) = self.0.get(key).execute().await? else {
+            let Some(object) = self.bucket.get(key).execute().await? else {
                 return Ok(None);
             };
             let mut stream = object.body().ok_or(worker::Error::BodyUsed)?.stream()?;
@@ -57,11 +64,11 @@ impl FileStore for EdgeFileStore {
     }
 
     async fn delete(&self, keys: &[String]) -> Result<(), StoreError> {
-        with_timeout(self.0.delete_multiple(keys.to_vec())).await
+        with_timeout(self.bucket.delete_multiple(keys.to_vec())).await
     }
 
     async fn list(&self, prefix: &str, after: &str, limit: usize) -> Result<Listing, StoreError> {
-        let mut list = self.0.list().prefix(prefix).limit(limit.saturating_as::<u32>());
+        let mut list = self.bucket.list().prefix(prefix).limit(limit.saturating_as::<u32>());
         if !after.is_empty() {
             list = list.start_after(after);
         }

@@ -21,6 +21,11 @@ pub(super) fn is_in_object(context: &JsValue) -> bool {
     connections(context).is_some()
 }
 
+/// Whether the object may have recorded this request's mails, and no transaction has asked about that since.
+pub(super) fn is_in_doubt(context: &JsValue) -> bool {
+    member(context, "fault").is_truthy() && member(context, "idSeed").is_truthy()
+}
+
 /// The source of new mails' ids. For a forwarded request it gives the same ids in the object and in the Worker.
 pub(super) struct IdSource {
     pub(super) at: Option<Millis>,

@@ -14,8 +14,8 @@ use super::charset::in_utf8;
 use super::clock::EdgeClock;
 use super::stream::{Chunks, RequestBody};
 use super::world::EdgeWorld;
-use super::{script, settings, webhook};
-use sealpost::api::{Body, authorise_file_transfer, not_configured, respond, with_body};
+use super::{forwarded, script, settings, webhook};
+use sealpost::api::{Body, authorise_file_transfer, in_doubt, not_configured, respond, with_body};
 use sealpost::db::publish::InlineSend;
 use sealpost::http::{RawBody, Request, Response};
 use sealpost::mail::message::attachment::FileContent;
@@ -85,6 +85,10 @@ pub(super) async fn handle(
         respond(&world, &config, &request_with_body).await
     };
     let mut response = with_body(&world, &config, &core_request, body_chunks, respond_to_body).await;
+    // A failure before the database, as of R2, would say that nothing was written.
+    if response.status >= 500 && forwarded::is_in_doubt(&context_handle) {
+        response = in_doubt(&world, &core_request);
+    }
 
     // The response is the download of an attachment in R2: stream it from there.
     if let Some(RawBody::File(file)) = response.content.as_deref()

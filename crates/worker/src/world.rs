@@ -10,7 +10,7 @@ use super::alarms::EdgeAlarmSink;
 use super::clock::{EdgeClock, EdgeRandom};
 use super::database::{DatabaseTransport, Object};
 use super::files::EdgeFileStore;
-use super::forwarded::{IdSource, is_in_object};
+use super::forwarded::{IdSource, connections, is_in_object};
 use super::gate::EdgeGate;
 use super::log::EdgeLog;
 use super::memory;
@@ -88,7 +88,7 @@ impl EdgeWorld {
             ids: IdSource::new(context),
             zones: EdgeZones::default(),
             gate: EdgeGate(env.clone()),
-            file_store: EdgeFileStore::new(env),
+            file_store: EdgeFileStore::new(env, connections(context)),
             memory: memory::budget(),
             groups: None,
             webhook_sender: EdgeWebhookSender(env.clone()),

@@ -26,7 +26,7 @@ codes! {
         "alarm" => MessageIdConflict = "message_id_conflict", PayloadConflict = "payload_conflict";
         /// A bounce or complaint does not say which of several recipients it is about. Nobody was suppressed; look it up at the provider.
         "alarm" => ProviderEventRecipientUnclear = "receipt_recipient_unclear";
-        /// The Worker could not bring its Durable Object's schema up to date. It retries with each request; `error` says what failed.
+        /// The Worker could not bring its Durable Object's schema up to date. It retries with each request, or on the free plan [after a wait](reference-deployment.md#a-migration-on-the-free-plan); `error` says what failed.
         "alarm" => MigrationFailed = "migration_failed";
         /// A message came from a queue that no setting names.
         "alarm" => QueueUnknown = "queue_unknown";
@@ -42,6 +42,8 @@ codes! {
         "warn" => DatabaseOverloaded = "database_overloaded";
         /// The Durable Object was restarted during a request, as at each deployment, or the connection to it broke. The request is repeated if that is safe.
         "warn" => DatabaseReset = "database_reset";
+        /// The Durable Object has left this `work` to the Worker, for a [`reason`](architecture.md#small-work). On the free plan it is a warning, because the Worker may [run out of CPU time](runbook.md#error-1102).
+        "warn, info" => WorkDeclined = "work_declined";
         /// A request to the database, the queue or R2 failed, and `error` says how. The step is repeated automatically.
         "warn" =>
             DatabaseFailed = "database_failed",

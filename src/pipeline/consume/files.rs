@@ -20,7 +20,7 @@ use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::mail::time::backoff::doubled;
 use crate::mail::wait::Wait;
-use crate::pipeline::files::{CONNECTIONS_MAX, log_failure};
+use crate::pipeline::files::{connections, log_failure};
 use crate::ports::file_store::FileStore;
 use crate::ports::memory::{MemoryReservation, holding};
 use crate::ports::{Clock as _, World};
@@ -127,7 +127,7 @@ async fn read_all(
         }
         Err(Cause::FilesUnavailable)
     };
-    let reads = reads.buffered(CONNECTIONS_MAX).try_collect();
+    let reads = reads.buffered(connections(world)).try_collect();
     let (files, _) = select(pin!(reads), pin!(time_limit)).await.factor_first();
     files
 }

@@ -8,6 +8,7 @@ import {
   type Context,
   type Env,
   type Fault,
+  isFreePlan,
   isTroubled,
   noteFault,
   objectOf,
@@ -15,7 +16,7 @@ import {
   type WorkContext,
 } from './calls.ts';
 import type { Incoming } from './incoming.ts';
-import { type Batch, type Performed, SMALL_MAILS_MAX, type Work } from './protocol.ts';
+import { type Batch, isRationed, type Performed, SMALL_MAILS_MAX, type Work } from './protocol.ts';
 import { asSmallWork } from './small-request.ts';
 
 /** The default of `DATABASE_TIMEOUT_MS`, which bounds the wait for a request's response. */
@@ -36,20 +37,27 @@ function mayForward(env: Env): boolean {
 }
 
 async function forward(env: Env, work: Work, timeoutMs: number): Promise<Performed & { fault?: Fault }> {
-  const urgency = work.kind === 'request' && work.need.isUrgent ? 'urgent' : 'ordinary';
-  if (work.kind !== 'tick' && Date.now() < busyUntil[urgency]) return { declined: 'busy' };
+  const urgency = work.kind === 'request' && work.need?.isUrgent ? 'urgent' : 'ordinary';
+  if (work.kind !== 'tick' && !isRationed(work) && Date.now() < busyUntil[urgency]) return { declined: 'busy' };
   const stamp = await stampOf(env);
   const { promise: timeout, reject } = Promise.withResolvers<never>();
   const timer = setTimeout(reject, timeoutMs);
   try {
     const performed = await Promise.race([objectOf(env).perform(stamp, work), timeout]);
     if (performed.declined === 'busy') busyUntil[urgency] = Date.now() + BUSY_MS;
+    if (performed.declined) logDecline(env, work, performed.declined);
     return performed;
   } catch (error) {
     return METHOD_MISSING.test(String(error)) ? { declined: 'other_deployment' } : { fault: noteFault(error) };
   } finally {
     clearTimeout(timer);
   }
+}
+
+/** Writes `LogCode::WorkDeclined`, before the work that may exceed the Worker's CPU time. */
+function logDecline(env: Env, { kind }: Work, reason: string): void {
+  const level = isFreePlan(env) ? 'warn' : 'info';
+  console[level](JSON.stringify({ code: 'work_declined', level, reason, work: kind }));
 }
 
 /** Returns the object's response, or else the context in which the Worker has to handle the request. */
@@ -65,7 +73,7 @@ export async function forwardRequest(
   const { response, fault } = await forward(env, work, Number(env.DATABASE_TIMEOUT_MS) || REQUEST_TIMEOUT_MS);
   if (response) {
     if (!incoming.request.bodyUsed) incoming.request.body?.cancel().catch(() => {});
-    return new Response(response.body, response);
+    return new Response(incoming.request.method === 'HEAD' ? null : response.body, response);
   }
   if (!fault) return context;
   return { waitUntil: (task) => context.waitUntil(task), exports: context.exports, ...work.ids, fault };

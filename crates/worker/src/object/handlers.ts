@@ -1,7 +1,18 @@
 // Presents forwarded work to the Rust handlers as the platform would, and turns their results into plain data.
 import type * as Handlers from 'wasm-bindings';
 import type { Env, WorkContext } from './calls.ts';
-import type { Batch, Decision, Performed, Work } from './protocol.ts';
+import {
+  type Batch,
+  type Decision,
+  type Performed,
+  type PlainResponse,
+  type RequestWork,
+  SMALL_BYTES_MAX,
+  type Work,
+} from './protocol.ts';
+
+/** Resolves after whatever else waits for the thread. */
+export const nextTurn = () => new Promise((resolve) => setTimeout(resolve, 0));
 
 export async function runHandler(
   handlers: typeof Handlers,
@@ -10,14 +21,8 @@ export async function runHandler(
   context: WorkContext,
 ): Promise<Performed> {
   switch (work.kind) {
-    case 'request': {
-      const { url, method, headers, body, app } = work;
-      const request = new Request(url, { method, headers, body: method === 'GET' ? null : body });
-      const response = await respond(handlers, request, app, env, { ...context, ...work.ids });
-      return {
-        response: { status: response.status, headers: [...response.headers], body: await response.arrayBuffer() },
-      };
-    }
+    case 'request':
+      return { response: await runRequest(handlers, work, env, context) };
     case 'batch': {
       const decisions: Decision[] = [];
       const messages: Batch['messages'] = work.messages.map((message, index) => ({
@@ -36,6 +41,31 @@ export async function runHandler(
       await handlers.scheduled(undefined, env, context);
       return {};
   }
+}
+
+export async function runRequest(
+  handlers: typeof Handlers,
+  { url, method, headers, body, app, ids }: RequestWork,
+  env: Env,
+  context: WorkContext,
+): Promise<PlainResponse> {
+  const content = body.length > SMALL_BYTES_MAX ? inTurns(body) : body;
+  const request = new Request(url, { method, headers, body: method === 'POST' ? content : null });
+  const response = await respond(handlers, request, app, env, { ...context, ...ids });
+  return { status: response.status, headers: [...response.headers], body: await response.arrayBuffer() };
+}
+
+/** Hands over a long body in parts, so that a code need not wait until its files are decoded. */
+function inTurns(body: Uint8Array): ReadableStream<Uint8Array> {
+  let start = 0;
+  return new ReadableStream({
+    async pull(controller) {
+      await nextTurn();
+      controller.enqueue(body.subarray(start, start + SMALL_BYTES_MAX));
+      start += SMALL_BYTES_MAX;
+      if (start >= body.length) controller.close();
+    },
+  });
 }
 
 /** Delivers a few events, and returns whether the run has asked for a successor, which it does by calling the Worker. */

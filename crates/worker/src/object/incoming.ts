@@ -1,5 +1,4 @@
 // Reads a small body for the Durable Object, and keeps the request usable in case the Worker has to handle it.
-import { SMALL_BYTES_MAX } from './protocol.ts';
 
 type Bytes = Uint8Array<ArrayBuffer>;
 
@@ -12,15 +11,15 @@ export class Incoming {
   }
 
   /** Returns undefined if the body is not small. */
-  async smallBody(): Promise<Bytes | undefined> {
+  async smallBody(bytesMax: number): Promise<Bytes | undefined> {
     const length = this.request.headers.get('content-length');
     // A copy of the stream costs much CPU time, so it is made only if the body may turn out to be large.
-    if (length === null || !this.request.body) return readIfSmall(this.request.clone());
-    if (!(Number(length) <= SMALL_BYTES_MAX)) return undefined;
-    // A body that breaks off counts as empty, which every forwarded route refuses.
+    if (length === null || !this.request.body) return readIfSmall(this.request.clone(), bytesMax);
+    if (!(Number(length) <= bytesMax)) return undefined;
+    // A body that breaks off counts as empty, which submits no mail or event.
     this.#usedBody = new Uint8Array(await this.request.arrayBuffer().catch(() => new ArrayBuffer(0)));
     // Through a service binding, the header can be wrong.
-    return this.#usedBody.length <= SMALL_BYTES_MAX ? this.#usedBody : undefined;
+    return this.#usedBody.length <= bytesMax ? this.#usedBody : undefined;
   }
 
   /** The request with its whole body. */
@@ -29,14 +28,14 @@ export class Incoming {
   }
 }
 
-async function readIfSmall({ body }: Pick<Request, 'body'>): Promise<Bytes | undefined> {
+async function readIfSmall({ body }: Pick<Request, 'body'>, bytesMax: number): Promise<Bytes | undefined> {
   const reader = body?.getReader();
   const parts = [];
   let bytes = 0;
   for (let part = await reader?.read(); part?.value; part = await reader?.read()) {
     parts.push(part.value);
     bytes += part.value.length;
-    if (bytes > SMALL_BYTES_MAX) {
+    if (bytes > bytesMax) {
       // This may settle only when the original body has been read.
       reader?.cancel().catch(() => {});
       return undefined;

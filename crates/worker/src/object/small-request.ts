@@ -1,11 +1,13 @@
-// Decides in the Worker whether an HTTP request is small work for the Durable Object.
+// Decides whether an HTTP request is small work for the Durable Object.
 //
 // Only routes that are safe to handle twice may be listed here, because the Worker repeats a request whose response the
 // object has lost.
+import { isFreePlan } from './calls.ts';
 import { isFromApp, isFromResend } from './credentials.ts';
 import type { Incoming } from './incoming.ts';
 import { CONNECTIONS_MAX } from './load.ts';
-import { type Need, type RequestWork, SMALL_MAILS_MAX } from './protocol.ts';
+import { type Need, type RequestWork, SMALL_BYTES_MAX, SMALL_MAILS_MAX, WITH_FILES_BYTES_MAX } from './protocol.ts';
+import { asVisit } from './visits.ts';
 
 const SEND = /^POST (\/v1\/(intents|outbox)|\/\/?emails(\/batch)?\/?)$/;
 const STATUS = /^GET \/v1\/intents(\/[\w-]+)?$/;
@@ -13,10 +15,13 @@ const OUTBOX = 'POST /v1/outbox';
 const RESEND_EVENT = 'POST /v1/receipts/resend';
 
 /**
- * A larger request may have a file for R2 (`SMALL_FILE_BYTES_MAX` in the core), and the object cannot check that it
- * has the same bucket as the Worker.
+ * A larger request may have a file for R2 (`SMALL_FILE_BYTES_MAX` in the core), which only the free plan forwards. There
+ * the stamp includes the id of the upload, so the object has the Worker's bucket.
  */
-const WITH_FILES_BYTES_MAX = 64 * 1024;
+const WITHOUT_R2_BYTES_MAX = 64 * 1024;
+/** Some of Resend's SDKs write a file as a list of numbers, which is up to four times as long as base64. */
+const NUMBER_LIST = /\[[\d,\s]{1024,}\]/g;
+const NUMBER_LIST_FACTOR = 4;
 const SEED_BYTES = 32;
 
 /** The members of a mail in either API that matter here. Nothing has validated them. */
@@ -29,41 +34,65 @@ interface Mail {
 
 type Document = Mail & { intents?: Mail[]; rows?: { intent: string }[] };
 
-/** Returns the request as work, if it is small. It rejects if the body is malformed. */
+/** Returns the request as work, if it is small. It rejects if the body breaks off, or a secret is malformed. */
 export async function asSmallWork(
   incoming: Pick<Incoming, 'request' | 'smallBody'>,
   app: string | undefined,
   env: Record<string, unknown>,
 ): Promise<RequestWork | undefined> {
   const { method, url, headers } = incoming.request;
-  const route = `${method} ${new URL(url).pathname}`;
+  const route = routeOf(incoming.request);
+  const isFree = isFreePlan(env);
+  const visit = isFree && (await asVisit(incoming, route, app, env));
+  if (visit) return visit;
   const isEvent = route === RESEND_EVENT && app === undefined;
   const isSend = SEND.test(route);
   if (!isEvent && !((isSend || STATUS.test(route)) && (await isFromApp(env, headers, app)))) return undefined;
-  const body = await incoming.smallBody();
+  const body = await incoming.smallBody(isFree && isSend ? WITH_FILES_BYTES_MAX * NUMBER_LIST_FACTOR : SMALL_BYTES_MAX);
   if (!body) return undefined;
-  const text = new TextDecoder().decode(body);
-  if (isEvent && !(await isFromResend(env, headers, text))) return undefined;
+  if (isEvent && !(await isFromResend(env, headers, new TextDecoder().decode(body)))) return undefined;
   // An event about other mail is posted to the app before the response.
   const mayPost = isEvent && String(env.APP_WEBHOOK_FORWARD).trim() === 'on';
-  const need = isSend
-    ? needOf(route, JSON.parse(text), body.length)
-    : { isUrgent: false, connections: Number(mayPost) };
-  if (!need) return undefined;
+  let need: Need | undefined;
+  if (body.length <= SMALL_BYTES_MAX) {
+    need = isSend ? needOfSend({ method, url, body }, isFree) : { isUrgent: false, connections: Number(mayPost) };
+    if (!need) return undefined;
+  }
   const ids = { idSeed: crypto.getRandomValues(new Uint8Array(SEED_BYTES)), idTime: Date.now() };
   return { kind: 'request', method, url, headers: [...headers], body, app, isSend, need, ids };
 }
 
+function routeOf({ method, url }: Pick<Request, 'method' | 'url'>): string {
+  return `${method} ${new URL(url).pathname}`;
+}
+
+/** Returns undefined if the request is not small, or is malformed, which the core explains in the Worker. */
+export function needOfSend(request: Pick<RequestWork, 'method' | 'url' | 'body'>, isFree: boolean): Need | undefined {
+  try {
+    return needOf(routeOf(request), request.body, isFree);
+  } catch {
+    return undefined;
+  }
+}
+
 /** Every urgent mail of a request leaves at once. Of the others, only a lone one does. */
-function needOf(route: string, document: Document, bytes: number): Need | undefined {
+function needOf(route: string, body: Uint8Array, isFree: boolean): Need | undefined {
+  const text = new TextDecoder().decode(body);
+  const outline = text.replace(NUMBER_LIST, '[]');
+  const listBytes = text.length - outline.length;
+  if (body.length - listBytes + listBytes / NUMBER_LIST_FACTOR > WITH_FILES_BYTES_MAX) return undefined;
+  const document: Document = JSON.parse(outline);
   const rows = route === OUTBOX ? document.rows : undefined;
   const mails = rows?.map(({ intent }): Mail => JSON.parse(intent)) ?? [document.intents ?? document].flat();
   if (mails.length > SMALL_MAILS_MAX) return undefined;
+  const withFiles = mails.some(hasFiles);
+  if (!withFiles && body.length > SMALL_BYTES_MAX) return undefined;
   // The files of an outbox's rows never go to R2.
-  if (!rows && bytes > WITH_FILES_BYTES_MAX && mails.some(hasFiles)) return undefined;
+  if (withFiles && !isFree && !rows && body.length > WITHOUT_R2_BYTES_MAX) return undefined;
   const urgent = mails.filter(isUrgent).length;
   if (urgent > CONNECTIONS_MAX.urgent) return undefined;
-  return { isUrgent: urgent > 0, connections: Math.max(urgent, 1) };
+  const mayBeCode = route.includes('/emails') && mails.length === 1 && !withFiles;
+  return { isUrgent: urgent > 0, connections: Math.max(urgent, 1), mayBeCode };
 }
 
 function hasFiles({ attachments }: Mail): boolean {

@@ -3,7 +3,7 @@ import { stampOf } from './calls.ts';
 import { asSmallWork } from './small-request.ts';
 
 export function warmUpForwarding(): void {
-  const env = { BINDING_APPS: 'a', WEBHOOK_SECRETS: 'whsec_AAAA' };
+  const env = { BINDING_APPS: 'a', WEBHOOK_SECRETS: 'whsec_AAAA', RECIPIENT_SECRET: 'AAAA', CLOUDFLARE_PLAN: 'free' };
   const headers = { 'svix-timestamp': String(Date.now() / 1_000), 'svix-signature': 'a' };
   const sample = (path: string) => ({
     request: new Request(`https://sealpost.invalid${path}`, { method: 'POST', headers }),
@@ -14,5 +14,6 @@ export function warmUpForwarding(): void {
     stampOf(env),
     asSmallWork(sample('/v1/intents'), 'a', env),
     asSmallWork(sample('/v1/receipts/resend'), undefined, env),
+    asSmallWork(sample('/v1/unsubscribe/a.a'), undefined, env),
   ]);
 }
