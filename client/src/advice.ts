@@ -19,15 +19,23 @@ const NO_ENTRYPOINT =
   'To send without a token, the service binding needs "entrypoint": "SealpostBinding" and "props": { "app": "my-app" }.';
 const NO_TOKEN = "Pass an app's token for this environment to createClient; `npx sealpost token add` makes one.";
 const LOOK_UP = "Look up this code in Sealpost's docs/errors.md.";
+const OVER_LIMIT =
+  'Cloudflare ended the Worker for its CPU time or memory (error 1102). The free plan allows 10 ms: send at most 10 mails and 300 kB of files in one call, or change to Workers Paid. See "Error 1102" in Sealpost\'s docs/runbook.md.';
 const REPEAT = 'The request may have been recorded. Repeat the same call: it is recorded only once.';
+
+/** Recognises Cloudflare's error 1102, as a page, as text or JSON, or as the exception of a service binding. */
+export function isOverLimit(text: string): boolean {
+  return /error(?:code|<[^<>]*>|[\s_":])*1102\b|Worker exceeded (?:CPU time|memory|resource) limit/i.test(text);
+}
 
 export function adviceFor(
   status: number,
   problem: Problem | undefined,
   mayHaveHappened: boolean,
   call: Circumstances,
+  cause?: unknown,
 ): string {
-  const sentences = problem ? forRefusal(problem, call) : forNoResponse(status, call);
+  const sentences = problem ? forRefusal(problem, call) : forNoResponse(status, call, cause);
   return [...sentences, ...(mayHaveHappened ? [REPEAT] : [])].join(' ');
 }
 
@@ -36,8 +44,9 @@ export function adviceForRefusal(problem: Problem): string {
   return forRefusal(problem, {}).join(' ');
 }
 
-function forNoResponse(status: number, call: Circumstances): string[] {
+function forNoResponse(status: number, call: Circumstances, cause: unknown): string[] {
   if (call.isAborted) return [ABORTED];
+  if (cause instanceof Error && isOverLimit(cause.message)) return [OVER_LIMIT];
   if (status === 0) return [NO_ANSWER, NOT_RUNNING];
   return call.hasBinding && status === 503 ? [UNREADABLE, NOT_RUNNING] : [UNREADABLE];
 }

@@ -35,7 +35,7 @@ export class SealpostError extends Error {
   constructor(status: number, problem: Problem | undefined, mayHaveHappened: boolean, cause?: unknown, call: Circumstances = {}) {
     const code = problem?.code ?? (status === 0 ? 'no_answer' : 'answer_unreadable');
     const errors = Array.isArray(problem?.errors) ? problem.errors : [];
-    super(`Sealpost: ${status === 0 ? '' : `${status} `}${code}. ${adviceFor(status, problem, mayHaveHappened, call)}`, { cause });
+    super(`Sealpost: ${status === 0 ? '' : `${status} `}${code}. ${adviceFor(status, problem, mayHaveHappened, call, cause)}`, { cause });
     this.status = status;
     this.code = code;
     this.errors = errors;

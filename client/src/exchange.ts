@@ -1,4 +1,5 @@
 // One call to the Worker: the same bytes again and again, until there is an answer that settles it or the time is up.
+import { isOverLimit } from './advice.js';
 import { SealpostError, type Problem } from './error.js';
 import { pauseMs, retryAfterMs } from './pause.js';
 import { NOTHING_WRITTEN } from './schema.js';
@@ -106,7 +107,9 @@ async function once(fetcher: Fetcher, { url, ...init }: Request, ms: number, wor
     // A redirect would turn an order into a question.
     const answer = await fetcher.fetch(url, { ...init, redirect: 'manual', signal: controller.signal });
     const wait = retryAfterMs(answer.headers.get('retry-after'), world.now());
-    return { status: answer.status, body: parsed(await answer.text()), retryAfterMs: wait };
+    const text = await answer.text();
+    const cause = answer.status >= 500 && isOverLimit(text) ? new Error('Cloudflare responded with error 1102') : undefined;
+    return { status: answer.status, body: parsed(text), retryAfterMs: wait, cause };
   };
   try {
     return await Promise.race([answered(), late]);

@@ -134,7 +134,7 @@ export async function followMail(deployment: Deployment, id: string, recipient: 
       }
       await sleep(POLL_MS);
       const { status, body, error } = await getAsOperator<Mail>(deployment, `intents/${id}`);
-      if (error === OVER_LIMIT)
+      if (error === OVER_LIMIT && Date.now() - started > waitMs)
         throw new StageFailure(
           'worker',
           `The state of the mail ${id} cannot be read (${error}). ${OVER_LIMIT_ADVICE}.`,

@@ -49,6 +49,18 @@ test("wrangler's 503 for a binding without its Worker says what to start", async
   await assert.rejects(sealpost.send(mail), { code: 'answer_unreadable', message: /npx sealpost dev/ });
 });
 
+test("Cloudflare's error 1102 is named, over HTTP and through a binding", async () => {
+  for (const [reply, code] of [
+    [response(503, 'error code: 1102'), 'answer_unreadable'],
+    [response(503, '<title>Worker exceeded resource limits</title>'), 'answer_unreadable'],
+    [response(500, { error_code: 1102 }), 'answer_unreadable'],
+    [() => Promise.reject(new Error('Worker exceeded CPU time limit.')), 'no_answer'],
+  ]) {
+    const { sealpost } = clientWithResponses([reply]);
+    await assert.rejects(sealpost.send(mail), { code, message: /error 1102.*Workers Paid.*may have been recorded/ });
+  }
+});
+
 test('a mail to a suppressed recipient is reported as waiting until its final state is stored', async () => {
   const recorded = response(202, { intents: [{ id: 'a', status: 'pending', waitsFor: 'recipient_suppressed' }] });
   const statusResponse = (status) => response(200, { intents: [{ status }] });
