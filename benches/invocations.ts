@@ -1,6 +1,8 @@
 // Measures the CPU time of the Worker's start-up and of single invocations, both of which Cloudflare limits. The
 // outboxes compared are Sealpost on Turso, Sealpost on a Durable Object, and the minimal "peer" in peer/.
 // Invocations are those of the small app, whose Durable Object gets a process of its own.
+import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
 import { appendFileSync, cpSync, mkdtempSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -24,6 +26,8 @@ const FREE_PLAN_BATCH = 5;
 const LARGE_TEMPLATES = 40;
 const LANGUAGES = 'cs da el es fi fr hu it ja ko nb nl pl pt ro sv tr uk'.split(' ');
 
+const SMALL_APP = { app: { hasHandler: true, isObjectApart: true }, variables: { PACE_PER_SECOND: '0' } };
+
 interface Invocation {
   name: string;
   what: string;
@@ -31,8 +35,8 @@ interface Invocation {
   /** The bench plays the app in the Worker's process, so that part must be subtracted. */
   isFromApp?: boolean;
   /** Does what must come first, while the queue is held. */
-  prepare?(outbox: Outbox): Promise<void>;
-  invoke(outbox: Outbox): Promise<void>;
+  prepare?(outbox: Outbox): Promise<unknown>;
+  invoke(outbox: Outbox): Promise<unknown>;
 }
 
 function invocationsWith(provider: Provider): Invocation[] {
@@ -68,26 +72,113 @@ function invocationsWith(provider: Provider): Invocation[] {
       what: `a queue batch of ${FREE_PLAN_BATCH} mails`,
       hasPeer: true,
       prepare: (outbox) => outbox.post(provider.mails(FREE_PLAN_BATCH, 'ordinary')),
-      invoke: async (outbox) => {
-        await outbox.queue.hold(false);
-        await outbox.queue.flush();
-      },
+      invoke: deliver,
     },
     { name: 'tick', what: 'an idle tick', invoke: (outbox) => outbox.tick() },
   ];
 }
 
-/** Measures each kind of invocation cold and warm, minus the runtime's overhead for an empty request. */
+/** What only the free plan forwards, and then what stays in its Worker. A code comes first, for comparison. */
+function freePlanInvocationsWith(provider: Provider): Invocation[] {
+  const file = (kB: number) => randomBytes(kB * 1_000);
+  const intents = (count: number, more: object) =>
+    provider.mails(count, 'single').map((mail) => ({ ...mail, ...more }));
+  const invoice = (kB: number) =>
+    intents(1, { family: 'notice', attachments: [{ filename: 'a.pdf', content: file(kB).toString('base64') }] });
+  const email = (content: string | Buffer) => {
+    const [mail] = provider.mails(1, 'single');
+    return { to: mail?.to, ...mail?.content, attachments: [{ filename: 'a.pdf', content }] };
+  };
+  const post = (what: string, path: string, body: () => object): Invocation => ({
+    name: what.replace(/\W+/g, '-'),
+    what,
+    isFromApp: true,
+    invoke: (outbox) => outbox.call('POST', path, body()),
+  });
+  let link = '';
+  const sendLink = async (outbox: Outbox) => {
+    await outbox.call('POST', '/v1/intents', { intents: intents(1, { family: 'mailing' }) });
+    await outbox.tick();
+    await outbox.queue.hold(false);
+    await outbox.untilIdle();
+    await provider.untilAllAccepted();
+    const { headers } = (await provider.control.accepted()).at(-1);
+    link = /\/v1\/unsubscribe\/[^>]+/.exec(JSON.stringify(headers))?.[0] ?? '';
+  };
+  let loadOverview = async () => {};
+  return [
+    ...invocationsWith(provider).filter(({ name }) => name === 'code'),
+    post('a file of 60 kB', '/v1/intents', () => ({ intents: invoice(60) })),
+    post('a file of 300 kB', '/v1/intents', () => ({ intents: invoice(300) })),
+    post("300 kB from an app's outbox", '/v1/outbox', () => ({
+      rows: invoice(300).map((mail) => ({ committedAt: Date.now(), intent: JSON.stringify(mail) })),
+    })),
+    post('300 kB to /emails', '/emails', () => email(file(300).toString('base64'))),
+    post('300 kB to /emails, as numbers', '/emails', () => email(file(300))),
+    {
+      name: 'file-delivery',
+      what: 'a queue batch with 300 kB',
+      prepare: (outbox) => outbox.call('POST', '/v1/intents', { intents: [...invoice(300), ...invoice(1)] }),
+      invoke: deliver,
+    },
+    { name: 'health', what: '/health', invoke: (outbox) => outbox.visit('/health') },
+    {
+      name: 'link',
+      what: 'the unsubscribe page',
+      prepare: sendLink,
+      invoke: async (outbox) => assert.equal(await outbox.visit(link), 200),
+    },
+    {
+      name: 'one-click',
+      what: 'unsubscribing',
+      prepare: sendLink,
+      invoke: async (outbox) => assert.equal(await outbox.visit(link, 'POST', 'List-Unsubscribe=One-Click'), 200),
+    },
+    post('a file of 1 MB', '/v1/intents', () => ({ intents: invoice(1_000) })),
+    post('a request with 20 mails', '/v1/intents', () => ({ intents: intents(20, { family: 'notice' }) })),
+    {
+      name: 'overview',
+      what: 'the overview',
+      prepare: async (outbox) => {
+        loadOverview = await outbox.dashboard();
+      },
+      invoke: () => loadOverview(),
+    },
+  ];
+}
+
+async function deliver(outbox: Outbox): Promise<void> {
+  await outbox.queue.hold(false);
+  await outbox.queue.flush();
+}
+
+export async function freePlanCpu(stack: Stack): Promise<Result[]> {
+  const provider = await stack.provider();
+  const variables = { ...SMALL_APP.variables, CLOUDFLARE_PLAN: 'free' };
+  const object = await stack.sealpost(provider, { ...SMALL_APP, variables, isObject: true });
+  return measureEach(stack, provider, freePlanInvocationsWith(provider), { object });
+}
+
 export async function invocationCpu(stack: Stack): Promise<Result[]> {
   const provider = await stack.provider();
-  const overrides = { app: { hasHandler: true, isObjectApart: true }, variables: { PACE_PER_SECOND: '0' } };
-  const onTurso = await stack.sealpost(provider, overrides);
-  const onObject = await stack.sealpost(provider, { ...overrides, isObject: true });
-  const peerOutbox = await stack.peer(provider);
+  return measureEach(stack, provider, invocationsWith(provider), {
+    turso: await stack.sealpost(provider, SMALL_APP),
+    object: await stack.sealpost(provider, { ...SMALL_APP, isObject: true }),
+    peer: await stack.peer(provider),
+  });
+}
+
+/** Measures each kind of invocation cold and warm, minus the runtime's overhead for an empty request. */
+async function measureEach(
+  stack: Stack,
+  provider: Provider,
+  invocations: Invocation[],
+  { turso, object, peer }: { turso?: Outbox; object: Outbox; peer?: Outbox },
+): Promise<Result[]> {
   // The Durable Object migrates its schema on its first request, which must not be measured.
-  for (const outbox of [onTurso, onObject]) await outbox.tick();
+  for (const outbox of [turso, object]) await outbox?.tick();
   const results: Result[] = [];
-  for (const { name, what, hasPeer, isFromApp, prepare, invoke } of invocationsWith(provider)) {
+  for (const { name, what, hasPeer, isFromApp, prepare, invoke } of invocations) {
     /**
      * Returns the CPU times of one invocation. The queue is held, so that no unrelated delivery adds to them. `isFirst`
      * restarts the Worker beforehand, so that the invocation is the first of its isolate.
@@ -117,15 +208,16 @@ export async function invocationCpu(stack: Stack): Promise<Result[]> {
         );
       return { worker: after.worker - before.worker, object: after.object - before.object };
     };
-    if (stack.run.isProfiled) await measureOnce(onTurso, { isFirst: true, isProfiled: true });
-    const outboxes = hasPeer ? [onTurso, onObject, peerOutbox] : [onTurso, onObject];
+    if (stack.run.isProfiled && turso) await measureOnce(turso, { isFirst: true, isProfiled: true });
+    const outboxes = [turso, object, hasPeer && peer].flatMap((outbox) => outbox || []);
     const cold = await inTurns(stack.repetitions(COLD_RUNS), outboxes, (outbox) =>
       measureOnce(outbox, { isFirst: true }),
     );
     const warm = await inTurns(stack.repetitions(WARM_RUNS), outboxes, measureOnce);
     const toResult = (label: string, runs: typeof cold, part: 'worker' | 'object'): Result => {
-      const [sealpost = Number.NaN, object, peer] = runs.map((times) => median(times.map((time) => time[part])));
-      return { what: label, unit: 'ms', sealpost, object, peer };
+      const medians = runs.map((times) => median(times.map((time) => time[part])));
+      const of = (outbox?: Outbox) => outbox && medians[outboxes.indexOf(outbox)];
+      return { what: label, unit: 'ms', sealpost: of(turso) ?? Number.NaN, object: of(object), peer: of(peer) };
     };
     results.push(
       toResult(`The Worker's CPU time for ${what}: first`, cold, 'worker'),

@@ -10,7 +10,7 @@ import { loadBuild } from './build.ts';
 import { outboxInD1 } from './d1.ts';
 import { databaseThroughput, rowsPerMail } from './database.ts';
 import { smallAppsDay } from './day.ts';
-import { invocationCpu, startUpCpu } from './invocations.ts';
+import { freePlanCpu, invocationCpu, startUpCpu } from './invocations.ts';
 import { lateness } from './late.ts';
 import { codeBesideEvents, load } from './load.ts';
 import { loop } from './loop.ts';
@@ -30,6 +30,7 @@ const BENCHMARKS: Record<MeasureName, (stack: Stack) => Promise<Result[]>> = {
   d1: outboxInD1,
   late: lateness,
   first: invocationCpu,
+  'first-free': freePlanCpu,
   day: smallAppsDay,
   rows: rowsPerMail,
   beside: codeBesideWork,

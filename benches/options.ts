@@ -9,6 +9,7 @@ export const ABOUT_SECONDS = {
   d1: 180,
   late: 15,
   first: 90,
+  'first-free': 120,
   day: 20,
   rows: 10,
   beside: 35,

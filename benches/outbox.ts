@@ -195,6 +195,11 @@ export class Outbox {
     if (status >= 300) throw new Error(`${this.name} responded to an event with ${status}`);
   }
 
+  /** Makes a request without a token, and returns its status. */
+  async visit(path: string, method = 'GET', body?: string): Promise<number> {
+    return (await request(new URL(path, this.#url).href, { method, body })).status;
+  }
+
   /** Requests a path that does not exist, which starts the Worker but gives it almost no work. */
   async ping(): Promise<void> {
     await request(`${this.#url}/nothing`);
