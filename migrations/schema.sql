@@ -546,7 +546,9 @@ CREATE TABLE relay_health (
   settled INTEGER NOT NULL,
   remaining INTEGER NOT NULL,
   broker_error TEXT
-) STRICT;
+,
+  counts_after TEXT,
+  counts_until TEXT, counts_due_at INTEGER) STRICT;
 
 CREATE TABLE guards (
   broken TEXT NOT NULL CONSTRAINT guard CHECK (broken IS NULL)

@@ -340,7 +340,7 @@ async fn counts_go_when_their_window_has_passed() {
         family.max_per_recipient.as_mut().unwrap().window_s = 86_400;
     });
     // The longer window keeps the four new rows. The one that stays for good says why Ada was left out.
-    for (wait, rows) in [(23 * HOUR, 504), (MINUTE, 4), (DAY, 1)] {
+    for (wait, rows) in [(23 * HOUR, 4 + (1_500 - 996)), (MINUTE, 4), (DAY, 1)] {
         world.clock.advance(wait);
         world.tick().await;
         let counts = world.sql("SELECT 1 FROM outbox_recipient_counts", vec![]).await;

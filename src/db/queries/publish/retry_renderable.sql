@@ -15,9 +15,8 @@ SET
 WHERE seq IN (
   SELECT o.seq
   -- The list is not read in the usual case that there are no such mails. `> ''` only makes SQLite use an index.
-  FROM json_each((
-    SELECT :known_templates FROM outbox WHERE status = 'dead_letter' AND dead_class = 'pipeline' AND family > ''
-  )) deployed
+  FROM (SELECT 1 FROM outbox WHERE status = 'dead_letter' AND dead_class = 'pipeline' AND family > '' LIMIT 1) AS found
+  CROSS JOIN json_each(:known_templates) deployed
   CROSS JOIN outbox o ON o.family = deployed.value ->> 'family' AND o.template IS deployed.value ->> 'template'
   WHERE o.status = 'dead_letter'
     AND o.dead_class = 'pipeline'
