@@ -29,10 +29,11 @@ function formerPlan({ environment, running, newest }: Versions): CloudflarePlan 
 export async function readCloudflarePlan(
   api: Api,
   queue: Queue | undefined,
-  versions: Versions,
+  versions: Versions & Partial<Pick<Facts, 'loweredLimits'>>,
   isDryRun: boolean,
 ): Promise<Pick<Facts, 'cloudflarePlan' | 'planDoubt'>> {
-  const former = formerPlan(versions);
+  // Releases up to 0.7.0 have left no other sign of the free plan than the limits that they lowered.
+  const former = formerPlan(versions) ?? (queue && versions.loweredLimits?.length ? 'free' : undefined);
   if (isDryRun) {
     const assumed = former ?? planAtCreation(queue);
     const outcome = assumed ? `assumes that it is still ${assumed}` : 'does not know its limits';

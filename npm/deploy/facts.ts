@@ -126,6 +126,7 @@ export async function readFacts(
   const running = await findRunning(api, queues, { environment, saved, bindings, newDomain });
   const newest = running && describeVersion(running.name, (await api.bindings(running.name, 'newest')) ?? []);
   // The main queue holds only ids, so its retention concerns no personal data.
+  const loweredLimits = findLoweredLimits(environment);
   const probedQueue = queues.find((queue) => queue.queue_name === environment.trimmedVariable('QUEUE_NAME'));
   const runningUrl = running && (running.vars.PUBLIC_URL ?? saved.workerUrl);
   const url = trimUrl(runningUrl ?? environment.variable('PUBLIC_URL') ?? '');
@@ -143,8 +144,8 @@ export async function readFacts(
     secretNames,
     running,
     newest,
-    ...(await readCloudflarePlan(api, probedQueue, { environment, running, newest }, isDryRun)),
-    loweredLimits: findLoweredLimits(environment),
+    ...(await readCloudflarePlan(api, probedQueue, { environment, running, newest, loweredLimits }, isDryRun)),
+    loweredLimits,
     health: mayNotExist ? { status: 0, body: {}, error: owner.fault?.why ?? 'ENOTFOUND' } : await readHealth(url),
     shell: Object.fromEntries(Object.entries(process.env).map(([name, value]) => [name, value?.trim() || undefined])),
     ...(await readBucket(environment, api)),

@@ -37,6 +37,7 @@ test('a plan that cannot be read stays as it was, with a warning', async () => {
       [{ running: versionWith('paid'), newest: versionWith('free') }, 'paid'],
       [{ running: versionWith(undefined), newest: versionWith('free') }, 'free'],
       [{ running: versionWith('') }, undefined],
+      [{ running: versionWith(undefined), loweredLimits: ['max_batch_size'] }, 'free'],
     ]) {
       const api = { setRetention: async () => reply };
       const { cloudflarePlan, planDoubt } = await readCloudflarePlan(api, queue, { environment, ...versions }, false);
