@@ -257,6 +257,7 @@ export type AnswerCode =
   | 'hidden_field_filled'
   | 'ids_invalid'
   | 'intents_invalid'
+  | 'job_over_budget'
   | 'json_expected'
   | 'json_invalid'
   | 'key_known_with_other_meaning'

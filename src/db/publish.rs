@@ -26,6 +26,7 @@ use crate::db::shared::{Item, run_batched};
 use crate::db::transaction::TransactionBuilder;
 use crate::db::waits::doubling_waits;
 use crate::mail::facts::Pause;
+use crate::mail::row_budget::{Rank, RowCount};
 use crate::mail::sorting::StableSort;
 use crate::mail::time::{Millis, whole_ms};
 use crate::ports::World;
@@ -44,6 +45,21 @@ const DOMAINS_MAX: i64 = 40;
 const REPUBLISH_BASE: Duration = Duration::from_secs(30);
 /// The longest such wait: an outage's end is noticed within a quarter of an hour.
 const REPUBLISH_CAP: Duration = Duration::from_secs(900);
+
+/// What a tick's tests of the pauses take.
+const PROBES: RowCount = RowCount::new(200, 2_500);
+
+/// Which held mails a page wakes to test their pauses. Doing so each minute of an outage would use up a day of the free
+/// plan in eight hours.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Probes {
+    /// Any.
+    All,
+    /// Any, but the page is refused if the day's rows are short.
+    IfRowsAllow,
+    /// Only urgent ones.
+    Urgent,
+}
 
 /// A mail that is to be published.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -161,7 +177,7 @@ pub async fn reserve_page(
     now: Millis,
     bulk_rows_max: usize,
     is_first_page: bool,
-    wakes: bool,
+    wakes: Option<Probes>,
 ) -> Result<Page, DatabaseError> {
     #[derive_with(row)]
     struct Reserved {
@@ -183,19 +199,23 @@ pub async fn reserve_page(
     let given_up_until = now.get().saturating_sub(RETRY_UNRENDERABLE_AFTER_MS);
 
     let mut transaction = TransactionBuilder::write();
+    if wakes == Some(Probes::IfRowsAllow) {
+        transaction.can_wait(Rank::Optional, PROBES);
+    }
     // Make mails due first, so that this page can include them.
     if is_first_page {
         daily::release(&mut transaction, config, now);
     }
-    let quotas = wakes.then(|| transaction.fetch(query!("quota/uses", now)));
-    let woken = wakes.then(|| {
+    let quotas = wakes.map(|_| transaction.fetch(query!("quota/uses", now)));
+    let woken = wakes.map(|probes| {
         transaction.add(lift_for_new_credentials(&config.credentials.hash, now));
         transaction.add(query!(
             "relay/expire_partial_pauses",
             now,
             tick_ms = whole_ms(config.timing.tick)
         ));
-        transaction.fetch(wake::statement(&config.timing, true, now))
+        let families = (probes == Probes::Urgent).then(|| config.policy.urgent_names());
+        transaction.fetch(wake::statement(&config.timing, true, families, now))
     });
     let retried_dead_letters = transaction.fetch(query!(
         "publish/retry_renderable",

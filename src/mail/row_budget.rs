@@ -3,6 +3,8 @@
 //! The object counts them and decides what fits (`crates/worker/src/object/row-rules.ts`). Work that can wait states
 //! its [`Need`] with its transaction, or looks at [`DayRows::spare`]. Other work is never refused.
 
+use super::time::Millis;
+
 /// What the free plan allows all Durable Objects of an account in one UTC day.
 pub const FREE_DAY: RowCount = RowCount::new(100_000, 5_000_000);
 
@@ -49,7 +51,7 @@ pub enum Rank {
     Deletion,
     /// Pruning, and the daily check.
     Housekeeping,
-    /// Retries of the apps' events, and searches.
+    /// Retries of the apps' events, searches, and a tick's probes with mail that is not urgent.
     Optional,
     /// Sending bulk mails that are recorded.
     BulkSending,
@@ -90,4 +92,9 @@ impl DayRows {
     pub fn spare(&self, rank: Rank) -> RowCount {
         self.spare_by_rank.get(rank as usize).copied().unwrap_or_default()
     }
+}
+
+/// Whether it is the turn of a tick's work that is done only every so many `minutes` while rows are short.
+pub const fn is_every_nth_minute(now: Millis, minutes: i64) -> bool {
+    now.get().div_euclid(60_000).rem_euclid(minutes) == 0
 }

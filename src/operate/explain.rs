@@ -22,6 +22,8 @@ use crate::ports::World;
 /// The advice for a bulk mail that expired before it was ever queued. No reason for its wait is stored in that case.
 const NEVER_QUEUED: &str = "It was a bulk mail, and a pause, a hold or the rate limit kept it out of the queue.";
 
+/// If the day's rows allow fewer bulk mails, they hold a mailing back longer than a rate limit does.
+const BULK_MAILS_MIN: usize = 100;
 const WAITS_FOR_ROWS: &str = "It is due, but the rest of today's database rows on Cloudflare's free plan is kept for more urgent mail. Bulk mail goes on as rows turn out to be left over, and after 00:00 UTC.";
 
 const SENT_AGAIN: &str = "An operator sent it again. Its id now has the state of the new mail, so look at that one.";
@@ -56,8 +58,8 @@ pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Explaine
     let may_be_accepted = row.doubts > 0;
     let deadline = mail.not_after.map(Millis::new);
     let needs_verdict = config.policy.needs_verdict(&mail.family, deadline, now);
-    let waits_for_rows =
-        explanation.why == Why::WaitsForRateLimit && world.day_rows().is_some_and(|rows| rows.bulk_mails == 0);
+    let waits_for_rows = explanation.why == Why::WaitsForRateLimit
+        && world.day_rows().is_some_and(|rows| rows.bulk_mails < BULK_MAILS_MIN);
     let text = if is_replaced {
         SENT_AGAIN
     } else if waits_for_rows {

@@ -23,6 +23,8 @@ pub const RETRY_ROWS_MAX: u32 = 10_000;
 const FIRST_RUN_LOOKBACK: Duration = Duration::from_secs(300);
 /// What one attempt at an event takes.
 const ATTEMPT: RowCount = RowCount::new(5, 20);
+/// About how many events have failed when an operator retries all of them.
+const FAILED_EVENTS: usize = 500;
 
 /// The parameters of `lease`.
 pub struct LeaseRequest<'a> {
@@ -228,7 +230,10 @@ pub async fn retry(
 ) -> Result<u64, DatabaseError> {
     let (outbox_id, seq) = event.unzip();
     let mut transaction = TransactionBuilder::write();
-    transaction.can_wait(Rank::Optional, ATTEMPT);
+    transaction.can_wait(
+        Rank::Optional,
+        ATTEMPT.times(if event.is_some() { 1 } else { FAILED_EVENTS }),
+    );
     let retried = transaction.fetch(query!(
         "app_events/retry",
         now = by.now,

@@ -24,7 +24,12 @@ fn mails_per_waking(timing: &Timing) -> usize {
 
 /// The statement that wakes the next mails whose pause has ended, and with `wakes_probes` one for each pause that has
 /// run out. The relay queues them only if no consumer has claimed them within `pending_grace`.
-pub(in crate::db) fn statement(timing: &Timing, wakes_probes: bool, now: Millis) -> Statement {
+pub(in crate::db) fn statement(
+    timing: &Timing,
+    wakes_probes: bool,
+    probe_families: Option<&str>,
+    now: Millis,
+) -> Statement {
     query!(
         "operate/wake",
         lifted_scope = None::<&str>,
@@ -32,6 +37,7 @@ pub(in crate::db) fn statement(timing: &Timing, wakes_probes: bool, now: Millis)
         relay_at = now.plus(timing.pending_grace),
         rows_max = mails_per_waking(timing),
         wakes_probes,
+        probe_families,
         new_ms = whole_ms(NEW_FOR)
     )
 }
@@ -48,7 +54,7 @@ pub async fn wake(
     now: Millis,
 ) -> Result<Option<String>, DatabaseError> {
     let mut transaction = TransactionBuilder::repeatable_write();
-    transaction.add(statement(timing, wakes_probes, now));
+    transaction.add(statement(timing, wakes_probes, None, now));
     let next = transaction.fetch(query!("consume/next_woken", now, continues));
     transaction.run(database).await?.first(&next)
 }

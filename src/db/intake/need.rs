@@ -8,14 +8,14 @@ const RECORDING: RowCount = RowCount::new(20, 120);
 /// A request with more mails that are not urgent counts as a mailing, whatever their family.
 const FEW_MAILS: usize = 10;
 
-/// `None` if the request must never be refused: it has urgent mail, and at most a few others.
+/// `None` if the request must never be refused: it has a few urgent mails, and at most a few others.
 pub(super) fn need_of(intents: &[NewIntent]) -> Option<Need> {
     let new = || intents.iter().filter(|intent| !intent.skips_insert);
     let is_urgent = |intent: &NewIntent| intent.priority == 0 && !intent.bulk;
     let rank = match new().filter(|intent| !is_urgent(intent)).count() {
-        0 => return None,
         others if others > FEW_MAILS => Rank::Large,
-        _ if new().any(is_urgent) => return None,
+        others if new().count() - others > FEW_MAILS => Rank::Ordinary,
+        others if others == 0 || new().any(is_urgent) => return None,
         _ if new().all(|intent| intent.bulk) => Rank::Large,
         _ => Rank::Ordinary,
     };
@@ -49,7 +49,8 @@ mod tests {
             ]
         };
         for (urgent, ordinary, bulk, expected) in [
-            (50, 0, 0, None),
+            (10, 0, 0, None),
+            (50, 0, 0, Some((Rank::Ordinary, 50))),
             (1, 9, 1, None),
             (1, 11, 0, Some((Rank::Large, 12))),
             (0, 10, 0, Some((Rank::Ordinary, 10))),

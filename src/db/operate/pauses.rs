@@ -208,6 +208,7 @@ pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -
         now,
         relay_at = now,
         rows_max = WAKE_ROWS_MAX,
+        probe_families = None::<&str>,
         wakes_probes = false,
         new_ms = 0_i64
     ));

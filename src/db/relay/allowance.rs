@@ -2,7 +2,8 @@
 
 use az::SaturatingAs as _;
 
-use crate::mail::row_budget::{DayRows, Rank, RowCount};
+use crate::mail::row_budget::{DayRows, Rank, RowCount, is_every_nth_minute};
+use crate::mail::time::Millis;
 
 /// The most rows of each other kind, such as provider events, that are pruned along with one mail.
 const OTHER_ROWS_PER_MAIL: i64 = 10;
@@ -13,6 +14,9 @@ const COUNTS_MAX: i64 = 1_000;
 const FEW_COUNTS: i64 = 10;
 /// The least that is worth a page of the deletion, which reads all keys however few mails it deletes.
 const DELETION_MIN: RowCount = RowCount::new(1_000, 100_000);
+/// Beside large backlogs, the alarms' check reads thousands of rows. With fewer spare ones, it runs only so often.
+const ALARM_READS_MIN: i64 = 500_000;
+const SPARING_ALARM_MINUTES: i64 = 10;
 
 /// What housekeeping may use.
 #[derive(Clone, Copy, Debug)]
@@ -50,6 +54,10 @@ impl Allowance {
     pub(super) fn may_read(&self, rows: i64) -> bool {
         self.day
             .is_none_or(|day| rows <= day.spare(Rank::Housekeeping).read.into())
+    }
+
+    pub(super) fn checks_alarms(&self, now: Millis) -> bool {
+        self.may_read(ALARM_READS_MIN) || is_every_nth_minute(now, SPARING_ALARM_MINUTES)
     }
 
     /// Deletion is as important as pruning once new mail depends on the space that it frees.

@@ -33,7 +33,7 @@ pub struct TickRecord {
     pub queue_error: Option<&'static str>,
     /// The inputs of the alarm check.
     pub alarm_settings: AlarmSettings,
-    /// What the housekeeping may use. The tick and its alarms are always recorded.
+    /// What the housekeeping may use. The tick itself is always recorded.
     pub allowance: Allowance,
 }
 
@@ -145,12 +145,17 @@ pub async fn record_tick(
 
     // Update the dashboard's chart, and raise or end alarms.
     samples::record_sample(&mut transaction, now);
-    let alarms = AlarmCheck::add(&mut transaction, now, tick.alarm_settings, config);
+    let alarms = allowance
+        .checks_alarms(now)
+        .then(|| AlarmCheck::add(&mut transaction, now, tick.alarm_settings, config));
     let unlinked = transaction.fetch(operator_log::unlinked());
     let abandoned = transaction.fetch(backup::read::abandoned(now));
 
     let results = transaction.run(database).await?;
-    let (alarms, over) = alarms.read(&results)?;
+    let (alarms, over) = alarms
+        .map(|check| check.read(&results))
+        .transpose()?
+        .unwrap_or_default();
     Ok(TickFollowUp {
         remaining: results.one(&remaining)?,
         cleanup: Cleanup {

@@ -35,13 +35,14 @@ use crate::db::consume::wake::Woken;
 use crate::db::monitoring::alarms::AlarmSettings;
 use crate::db::operate::operator_log::link_lines;
 use crate::db::provider_events::reconciliations::reconcile;
-use crate::db::publish::{MailToPublish, reserve_page};
+use crate::db::publish::{MailToPublish, Probes, reserve_page};
 use crate::db::quota::give_turns;
 use crate::db::relay::tick::{Cleanup, TickFollowUp, TickRecord, record_tick};
 use crate::mail::alarm::LATE_MAX;
 use crate::mail::codes::LogCode;
 use crate::mail::facts::Pause;
 use crate::mail::providers::PAUSE_PREFIX;
+use crate::mail::row_budget::is_every_nth_minute;
 use crate::mail::sorting::StableSort;
 use crate::mail::time::Millis;
 use crate::pipeline::admission::{admit, bulk_page_size};
@@ -49,6 +50,7 @@ use crate::pipeline::consume::test_pauses;
 use crate::pipeline::letterbox::{RowSelection, adopt_letterbox_rows};
 use crate::pipeline::publish::{Published, Publisher, publish};
 use crate::pipeline::{alarms, files};
+use crate::ports::database::DatabaseError;
 use crate::ports::subrequests::{ADOPTION_COST, PAGE_COST, RECONCILIATION_COST, REQUEST_COST, Subrequests};
 use crate::ports::{Broker, Clock as _, Field, Level, Log as _, World};
 
@@ -73,6 +75,8 @@ const BULK_WAITS: &str = "bulk_mails_wait";
 const BULK_ROWS_MAX: usize = 1_000;
 /// The timeout for reading the queue's backlog.
 const BACKLOG_TIME_MAX: Duration = Duration::from_secs(5);
+/// While the day's rows are short, mail that is not urgent tests a pause only this often.
+const SPARING_PROBE_MINUTES: i64 = 30;
 
 /// The code of why publishing ended before everything was done: an error, or a limit that was reached.
 type StopReason = &'static str;
@@ -199,9 +203,16 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
         let mails_max = BULK_ROWS_MAX.min(budget::affordable_mails(&self.subrequests));
         let bulk_rows_max = bulk_page_size(config, mails_max).min(self.bulk_mails_that_fit());
         let wakes = core::mem::take(&mut self.wakes_held_mails);
-        let page = reserve_page(world.database(), config, now, bulk_rows_max, is_first_page, wakes)
-            .await
-            .map_err(|error| error.code())?;
+        let mut probes = wakes.then_some(match is_every_nth_minute(now, SPARING_PROBE_MINUTES) {
+            true => Probes::All,
+            false => Probes::IfRowsAllow,
+        });
+        let page = loop {
+            match reserve_page(world.database(), config, now, bulk_rows_max, is_first_page, probes).await {
+                Err(DatabaseError::OverBudget) if probes == Some(Probes::IfRowsAllow) => probes = Some(Probes::Urgent),
+                page => break page.map_err(|error| error.code())?,
+            }
+        };
         let bulk = admit(
             &page,
             config,

@@ -133,7 +133,7 @@ pub static ALL: [Planted; 15] = [
             DELIVERY_IS_DUE,
             "endpoint = :endpoint AND next_try_at <= :due_by AND NOT EXISTS (SELECT 1 FROM outbox_deliveries other
                WHERE other.endpoint <> :endpoint AND other.lease_token IS NOT NULL
-                 AND other.next_try_at BETWEEN :now AND :until - 1000)",
+                 AND other.next_try_at BETWEEN :due_by AND :until - 1000)",
         )],
     ),
     // The triggers that copy events for apps run only once the feed or a webhook is in use, which gives `outbox_feed`

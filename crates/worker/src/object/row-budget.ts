@@ -13,6 +13,11 @@ import { bulkMailsThatFit, type Day, fits, isLow, NO_ROWS, RANKS, spare, usualOf
 const KEY = 'rows';
 /** The demand is counted again after so many written rows, since no mail changes without some, or after this time. */
 const RECOUNT = { written: 256, ms: 15 * MINUTE_MS };
+/**
+ * So many requests for ordinary mail within this time are taken for a newsletter that is sent in a loop. It gives way
+ * early, because later ordinary mail may be a code: Resend's API does not tell them apart.
+ */
+const LOOP = { requests: 20, ms: MINUTE_MS, rank: RANKS.indexOf('optional') };
 
 interface Demand extends Pick<Day, 'owed' | 'requests' | 'usual'> {
   /** When it was counted: the time, the day's written rows, and the newest mail. */
@@ -44,6 +49,8 @@ const dayOf = (time: number): number => Math.floor(time / DAY_MS);
 export class RowBudget {
   readonly #storage: Storage;
   readonly #meter: RowMeter;
+  /** When the latest requests for ordinary mail came. */
+  readonly #askedAt: number[] = [];
   #state: State;
   /** Whether the state has changed in a way that cannot wait for the meter's next step. */
   #mustSave = false;
@@ -59,7 +66,8 @@ export class RowBudget {
   admits(need: RowNeed, now: number): boolean {
     const isLater = dayOf(need.dueAt) > dayOf(now);
     const unsentThen = isLater ? countDueOn(this.#storage.sql, dayOf(need.dueAt)) : undefined;
-    if (fits(this.#today(now, true), need, unsentThen)) return true;
+    const rank = RANKS[need.rank] === 'ordinary' && this.#isInLoop(now) ? LOOP.rank : need.rank;
+    if (fits(this.#today(now, true), { ...need, rank }, unsentThen)) return true;
     // Many apps ignore an error, so the team must hear of refused mail.
     if (need.rank >= RANKS.indexOf('large')) this.#markLow();
     return false;
@@ -97,6 +105,11 @@ export class RowBudget {
   /** Counts a write to the key-value storage. */
   countSave(): void {
     this.#meter.add({ written: 1, read: 0 });
+  }
+
+  #isInLoop(now: number): boolean {
+    const oldest = this.#askedAt.push(now) > LOOP.requests ? this.#askedAt.shift() : undefined;
+    return oldest !== undefined && now - oldest < LOOP.ms;
   }
 
   #markLow(): void {

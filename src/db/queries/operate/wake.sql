@@ -2,7 +2,8 @@
 --
 -- - Up to :rows_max from the lines whose pauses are no longer those that held them, or whose pause an operator has
 --   just lifted (:lifted_scope). If another pause still holds such a mail, the consumer puts it into another line.
--- - With :wakes_probes, one mail for each set of pauses of which one has run out, to test it.
+-- - With :wakes_probes, one mail for each set of pauses of which one has run out, to test it. If :probe_families is
+--   not NULL, only mails of those families do that.
 --
 -- The relay queues them from :relay_at on. Until then they are left to the next consumer ({woken_mails}).
 WITH RECURSIVE {lines},
@@ -34,6 +35,7 @@ probes AS MATERIALIZED (
       -- A later `relay_at` means that the mail has a queue message, so it is about to make the test anyway.
       AND NOT (relay_at > next_attempt_at AND next_attempt_at BETWEEN :now - 5000 AND :now + 30000)
       AND line NOT IN freed_lines
+      AND (:probe_families IS NULL OR family IN (SELECT value FROM json_each(:probe_families)))
       AND EXISTS (SELECT 1 FROM json_each(held_by) held CROSS JOIN pauses ON scope = held.key WHERE until <= :now)
   )
   WHERE place = 1
@@ -59,9 +61,14 @@ SET
   -- This tells the consumer that the mail was woken, and that more may wait.
   held_by = json_object()
 WHERE seq IN (
-  SELECT seq FROM chosen
-  UNION
-  -- A batch request is claimed only if all its mails are due.
-  SELECT seq FROM outbox_in_line WHERE request_id IN (SELECT request_id FROM chosen)
+  SELECT seq
+  FROM (
+    SELECT seq FROM chosen
+    UNION
+    -- A batch request is claimed only if all its mails are due.
+    SELECT seq FROM outbox_in_line WHERE request_id IN (SELECT request_id FROM chosen)
+  )
+  -- Usually no mail is held, and nothing above is read. A limit of -1 is none.
+  LIMIT iif(EXISTS (SELECT 1 FROM outbox_in_line WHERE line > ''), -1, 0)
 )
 RETURNING id, cause = 'pause_ran_out' AS is_probe
