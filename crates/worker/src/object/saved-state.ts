@@ -6,8 +6,8 @@ import type { Waiting } from './reserve.ts';
 
 /** The key in the object's key-value storage. Released objects use it and the names in `State`, so none can change. */
 const KEY = 'room';
-/** The state is saved after this many new mails, which bounds what a restarted object has to recount. */
-export const UNSAVED_MAILS_MAX = 100;
+/** The state is saved after this many new mails, because each waking of the object reads the unsaved ones again. */
+export const UNSAVED_MAILS_MAX = 20;
 /** With less free space the state is not saved, because a failed write would reset the object. */
 export const SAVE_BYTES_MIN = 16_000;
 
