@@ -1,5 +1,6 @@
 // Counts what the small app uses of each daily limit of Cloudflare's free plan. The Durable Object hibernates before
 // every request, queue batch and tick.
+import { addOldMails } from '../tests/object/aged.ts';
 import { PAST_RETENTION_MS } from './database.ts';
 import { type Outbox, TICK_MS } from './outbox.ts';
 import type { Family, Provider } from './provider.ts';
@@ -16,8 +17,14 @@ const LIMITS = [
 /** Half of the day's mails are sign-in codes. */
 const DAY_MAILS = 200;
 const DAY_TICKS = 1_440;
-/** How many idle ticks are averaged. */
-const IDLE_TICKS = 10;
+const DAY_MS = DAY_TICKS * TICK_MS;
+const YEAR_DAYS = 365;
+/** Each app starts at 09:00 UTC, so that no step meets the work of a new day by chance. */
+const MORNING_MS = 9 * 3_600_000;
+/** What `deploy` sets on the free plan. */
+const FREE_PLAN = { CLOUDFLARE_PLAN: 'free', DATABASE_LIMIT_MB: '1000' };
+/** How many idle ticks are averaged. The day's budget renews its forecast in one of them. */
+const IDLE_TICKS = 15;
 
 /** How much of each limit something has used. */
 type Usage = (name: (typeof LIMITS)[number]['name']) => number;
@@ -66,12 +73,34 @@ export async function smallAppsDay(stack: Stack): Promise<Result[]> {
       toResult(`${what}: mails a day that fit the free plan`, Math.floor((perDay - ticks) / perMail)),
     );
   }
-  return results;
+  return [...results, ...(await afterOneYear(stack, provider))];
+}
+
+/** The rows of the same app once it has stored a year's mails. */
+async function afterOneYear(stack: Stack, provider: Provider): Promise<Result[]> {
+  const outbox = await startApp(stack, provider, true);
+  const mails = stack.repetitions(DAY_MAILS) * YEAR_DAYS;
+  await tickAfter(outbox, PAST_RETENTION_MS);
+  await addOldMails((text) => outbox.sql(text), { mails, days: YEAR_DAYS, now: Date.now() + outbox.queue.aheadMs });
+  // Filling the database has used up that day's rows.
+  const steps = {
+    "the daily check, and pruning a day's mails": await tickAfter(outbox, DAY_MS),
+    'an idle tick': await tickAfter(outbox, TICK_MS),
+    'a tick that prunes a mail': await tickAfter(outbox, (YEAR_DAYS * DAY_MS) / mails),
+    'a lone mail': await send(provider, outbox, 'ordinary'),
+    'a sign-in code': await send(provider, outbox, 'sign_in'),
+    'a search for a word that no mail has': await usageOf(outbox, () => outbox.find('nowhere')),
+  };
+  return Object.entries(steps).flatMap(([step, usage]) => [
+    toResult(`Rows written after a year: ${step}`, usage('rowsWritten')),
+    toResult(`Rows read after a year: ${step}`, usage('rowsRead')),
+  ]);
 }
 
 /** Starts the app, and sends the first mail of each family, which creates rows that later mails only update. */
 async function startApp(stack: Stack, provider: Provider, hasHandler: boolean): Promise<Outbox> {
-  const outbox = await stack.sealpost(provider, { isObject: true, app: { hasHandler } });
+  const outbox = await stack.sealpost(provider, { isObject: true, app: { hasHandler }, variables: FREE_PLAN });
+  await outbox.skip(DAY_MS - (Date.now() % DAY_MS) + MORNING_MS);
   await outbox.state({ countsRows: true });
   await send(provider, outbox, 'ordinary');
   await send(provider, outbox, 'sign_in');
@@ -79,7 +108,7 @@ async function startApp(stack: Stack, provider: Provider, hasHandler: boolean): 
   return outbox;
 }
 
-async function usageOf(outbox: Outbox, work: () => Promise<void>): Promise<Usage> {
+async function usageOf(outbox: Outbox, work: () => Promise<unknown>): Promise<Usage> {
   const read = async () => ({ ...(await outbox.state()).counts, queueOperations: outbox.queue.operations });
   await outbox.hibernate();
   const before = await read();
@@ -98,7 +127,7 @@ function send(provider: Provider, outbox: Outbox, family: Family): Promise<Usage
     await outbox.hibernate();
     await outbox.queue.hold(false);
     await outbox.untilIdle();
-    for (const event of await provider.events(mails, outbox.webhook.secret)) {
+    for (const event of await provider.events(mails, outbox.webhook.secret, outbox.queue.aheadMs)) {
       await outbox.hibernate();
       await outbox.postEvent(event);
     }
@@ -121,7 +150,8 @@ async function extraOfTickAfter(outbox: Outbox, ms: number): Promise<Usage> {
 async function idleTickAmongMails(stack: Stack, provider: Provider, outbox: Outbox): Promise<Usage> {
   await outbox.post(provider.mails(DAY_MAILS, 'ordinary'));
   await outbox.untilIdle();
-  await tickAfter(outbox, TICK_MS);
+  // This tick adds the new mails to the statistics and the forecast.
+  await tickAfter(outbox, IDLE_TICKS * TICK_MS);
   const ticks: Usage[] = [];
   while (ticks.length < stack.repetitions(IDLE_TICKS)) ticks.push(await tickAfter(outbox, TICK_MS));
   return (name) => ticks.reduce((total, tick) => total + tick(name), 0) / ticks.length;

@@ -89,7 +89,7 @@ interface Context {
 
 interface ObjectContext extends Context {
   abort(): void;
-  storage: { sql: { exec(...given: unknown[]): Cursor } };
+  storage: { sql: { exec(...given: unknown[]): Cursor }; kv: Record<'get' | 'put', (...given: unknown[]) => unknown> };
 }
 
 /** It has the class name by which Sealpost knows its binding. */
@@ -143,13 +143,20 @@ export class SealpostDatabase extends Database {
   readonly #context: ObjectContext;
 
   constructor(context: ObjectContext, env: Env) {
-    const { sql } = context.storage;
+    const { sql, kv } = context.storage;
     const exec = sql.exec.bind(sql);
     sql.exec = (...given) => {
       const cursor = exec(...given);
       cursors?.push(cursor);
       return cursor;
     };
+    for (const method of ['get', 'put'] as const) {
+      const call = kv[method].bind(kv);
+      kv[method] = (...given) => {
+        cursors?.push({ rowsRead: Number(method === 'get'), rowsWritten: Number(method === 'put') });
+        return call(...given);
+      };
+    }
     super(context, withStandIns(context, env));
     this.#context = context;
     counts.wakings += 1;

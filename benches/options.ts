@@ -10,7 +10,7 @@ export const ABOUT_SECONDS = {
   late: 15,
   first: 90,
   'first-free': 120,
-  day: 20,
+  day: 60,
   rows: 10,
   beside: 35,
   backlog: 90,

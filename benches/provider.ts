@@ -96,7 +96,7 @@ export class Provider {
   /**
    * Waits for all mails, and returns the signed `email.sent` events of `mails`, followed by their `email.delivered`.
    */
-  async events(mails: Mail[], secret: string): Promise<Event[]> {
+  async events(mails: Mail[], secret: string, aheadMs = 0): Promise<Event[]> {
     await this.untilAllAccepted();
     const accepted = await this.accepted(mails);
     const events: Event[] = [];
@@ -109,8 +109,10 @@ export class Provider {
       response.end();
     });
     await connectWebhook(this.url, { url, secret });
+    // A signature's time must be near that of the Worker, whose clock may be ahead.
+    const nowS = () => Math.floor((Date.now() + aheadMs) / 1_000);
     for (const type of ['email.sent', 'email.delivered'])
-      for (const { id } of accepted) await this.control.deliver({ id, type });
+      for (const { id } of accepted) await this.control.deliver({ id, type, timestampS: nowS() });
     await close();
     return events;
   }
