@@ -90,8 +90,7 @@ async function replaceDatabase(worker: Worker, state: State, file: BackupFile, s
   // restore deletes the record of them.
   for (const line of await undoneOperations(worker, state, file)) say(line);
   worker.backup = start.backup;
-  const begin = () =>
-    worker.step('begin-restore', { checkedSchema: state.newerSchema?.version, isBudgetChecked: true });
+  const begin = () => worker.step('begin-restore', { checkedSchema: state.newerSchema?.version });
   if (start.rows === 0) await begin();
   else sayPart('restore', `going on after ${counted(start.rows, 'row')}`);
   sayPart('restore', `loading ${summary} into ${url}`);

@@ -82,8 +82,6 @@ test("a restore is refused while the day's mail needs the rows, and then writes 
   await run(OK, 'backup --close --file present.db');
   assert.match((await run(REFUSED, 'restore --file small.db')).output, /not fit.*--reopen/s);
   await nextDay();
-  const ofEarlierRelease = await asOperator('/v1/backup/begin-restore', { backup: 'bkp_earlier' });
-  assert.deepEqual([ofEarlierRelease.status, ofEarlierRelease.body.code], [409, 'job_over_budget']);
   assert.equal((await state()).phase, 'closed');
   const { foreseen, written } = await run(OK, 'restore --file small.db');
   assert.ok(written <= foreseen && foreseen < 1.15 * written, `${foreseen} foreseen, ${written} written`);
@@ -94,7 +92,7 @@ test('an unfinished restore stops short of the limit, and goes on from there wit
   await run(OK, 'lift-pause * --yes');
   await run(OK, 'backup --close --file whole.db');
   // Release 0.7.0 leaves this behind: a begun restore without a position.
-  await asOperator('/v1/backup/begin-restore', { backup: 'bkp_earlier', isBudgetChecked: true });
+  await asOperator('/v1/backup/begin-restore', { backup: 'bkp_earlier' });
   await useRows(80_000);
   assert.match((await run(FAILED, 'restore --file whole.db')).output, /as far as it can.*After 00:00 UTC/s);
   assert.ok((await run(FAILED, 'restore --file whole.db')).written < 5);

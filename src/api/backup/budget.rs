@@ -86,16 +86,6 @@ impl<D: Database> StepContext<'_, D> {
         }
     }
 
-    /// Refuses the command of an earlier release, which neither counts the rows nor can go on where it stopped.
-    pub(super) fn require_checked_budget(&self) -> Result<(), Failure> {
-        if self.arguments.is_budget_checked == Some(true) || self.day_rows().is_none() {
-            return Ok(());
-        }
-        Err(over_budget(
-            "Nothing was changed. This command has not checked that the restore fits the daily rows of Cloudflare's free plan. Run it again, with the Worker's release or a later one.",
-        ))
-    }
-
     /// Runs before each part of a restore, so that repeating a stopped one writes nothing.
     pub(super) async fn require_below_ceiling(&self) -> Result<(), Failure> {
         if !self.config.is_free_plan || self.object.is_none() {

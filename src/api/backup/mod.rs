@@ -112,8 +112,6 @@ struct Arguments {
     backup: String,
     /// The newer schema of which the command has checked that it can copy everything.
     checked_schema: i64,
-    /// Set by a command that has compared its restore with the day's rows.
-    is_budget_checked: Option<bool>,
     /// For `insert`: how far the restore has come with these rows.
     position: Option<String>,
     /// The table to read, clear or insert into.

@@ -26,7 +26,6 @@ impl<D: Database> StepContext<'_, D> {
     pub(super) async fn begin_restore(&self) -> Result<Json, Failure> {
         let state = self.unmoved_view().await?.state;
         self.require_checked_schema(state.version)?;
-        self.require_checked_budget()?;
         load::begin(self.database, &state, &self.arguments.backup).await?;
         Ok(json!({}))
     }
