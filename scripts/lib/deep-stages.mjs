@@ -27,6 +27,7 @@ export const deepStages = [
   { name: 'fuzz', run: fuzz },
   { name: 'sqld', needs: ['build'], run: realServer },
   { name: 'move', needs: ['build'], run: () => nodeTests('move', [], (name) => name === 'backup.test.mjs', 'object', { SEALPOST_MOVED_MAILS: MOVED_MAILS }) },
+  { name: 'newsletter', needs: ['build'], run: () => nodeTests('newsletter', [], (name) => name === 'day-rows.test.mjs', 'object', { SEALPOST_NEWSLETTER: 1_500 }) },
   { name: 'postfix', needs: ['build'], run: postfix },
   { name: 'sdks', needs: ['build'], run: () => nodeTests('sdks') },
   { name: 'schemathesis', needs: ['build'], run: schemathesisStage },

@@ -129,7 +129,7 @@ const fn title_and_page(alarm: Alarm) -> (&'static str, &'static str) {
         Alarm::ProviderDown => ("A provider is paused, and the fallback takes over", "pauses"),
         Alarm::BouncesHigh => ("The bounce rate is high", "rates"),
         Alarm::DatabaseLarge => ("The database is filling up", ""),
-        Alarm::DayRowsLow => ("The free plan's rows for today are short", WAITING),
+        Alarm::DayRowsLow => ("The free plan's rows for today are short", ""),
         Alarm::DatabaseFull => ("The database is full", ""),
         Alarm::ComplaintsHigh => ("The complaint rate is high", "rates"),
     }

@@ -26,7 +26,7 @@ use crate::db::shared::{Item, run_batched};
 use crate::db::transaction::TransactionBuilder;
 use crate::db::waits::doubling_waits;
 use crate::mail::facts::Pause;
-use crate::mail::row_budget::{Rank, RowCount};
+use crate::mail::row_budget::{Rank, RowCount, is_every_nth_minute};
 use crate::mail::sorting::StableSort;
 use crate::mail::time::{Millis, whole_ms};
 use crate::ports::World;
@@ -48,6 +48,9 @@ const REPUBLISH_CAP: Duration = Duration::from_secs(900);
 
 /// What a tick's tests of the pauses take.
 const PROBES: RowCount = RowCount::new(200, 2_500);
+/// How often they are made while the day's rows are short.
+const SPARING_PROBE_MINUTES: i64 = 30;
+const SPARING_URGENT_PROBE_MINUTES: i64 = 10;
 
 /// Which held mails a page wakes to test their pauses. Doing so each minute of an outage would use up a day of the free
 /// plan in eight hours.
@@ -55,10 +58,21 @@ const PROBES: RowCount = RowCount::new(200, 2_500);
 pub enum Probes {
     /// Any.
     All,
-    /// Any, but the page is refused if the day's rows are short.
-    IfRowsAllow,
     /// Only urgent ones.
     Urgent,
+    /// None.
+    Nobody,
+}
+
+impl Probes {
+    /// The rank at which they ask for the day's rows. Now and then they do not ask, so that every pause can end.
+    fn rank(self, now: Millis) -> Option<Rank> {
+        match self {
+            Self::All => (!is_every_nth_minute(now, SPARING_PROBE_MINUTES)).then_some(Rank::Large),
+            Self::Urgent => (!is_every_nth_minute(now, SPARING_URGENT_PROBE_MINUTES)).then_some(Rank::Ordinary),
+            Self::Nobody => None,
+        }
+    }
 }
 
 /// A mail that is to be published.
@@ -199,8 +213,8 @@ pub async fn reserve_page(
     let given_up_until = now.get().saturating_sub(RETRY_UNRENDERABLE_AFTER_MS);
 
     let mut transaction = TransactionBuilder::write();
-    if wakes == Some(Probes::IfRowsAllow) {
-        transaction.can_wait(Rank::Optional, PROBES);
+    if let Some(rank) = wakes.and_then(|probes| probes.rank(now)) {
+        transaction.can_wait(rank, PROBES);
     }
     // Make mails due first, so that this page can include them.
     if is_first_page {
@@ -215,7 +229,7 @@ pub async fn reserve_page(
             tick_ms = whole_ms(config.timing.tick)
         ));
         let families = (probes == Probes::Urgent).then(|| config.policy.urgent_names());
-        transaction.fetch(wake::statement(&config.timing, true, families, now))
+        transaction.fetch(wake::statement(&config.timing, probes != Probes::Nobody, families, now))
     });
     let retried_dead_letters = transaction.fetch(query!(
         "publish/retry_renderable",

@@ -120,7 +120,7 @@ impl Alarm {
                 "Nobody knows whether these mails went out. Look each up at the provider, and decide."
             }
             Self::InputQuarantined => {
-                "Sealpost could not read some input. Look at it in the quarantine (sealpost parked), and replay or discard it."
+                "Sealpost could not read some input. Look at it in the quarantine (sealpost parking), and replay or discard it."
             }
             Self::DeadLetters => {
                 "These mails cannot be sent as they are. Run sealpost explain on each to see whether to retry or cancel it."
@@ -143,7 +143,7 @@ impl Alarm {
             }
             // Removing an app's last token sets its quota to 0, because the token may have leaked.
             Self::AppLimit => {
-                "An app's mails wait because of its per_day, and will use up the quota of the next days. If they are wanted, raise the limit; mails of a removed token need a new token and a limit. Otherwise run sealpost purge --app NAME."
+                "An app's mails wait because of its per_day, and will use up the quota of the next days. If they are wanted, raise the limit; mails of a removed token need a new token and a limit. Otherwise run sealpost purge --app NAME --note WHY."
             }
             // In a replay, an app submits past requests again. Deleted mails would not be recognised as duplicates, and
             // would go out twice. The operator ends the alarm by accepting the loss with a command.

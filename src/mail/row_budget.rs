@@ -51,13 +51,13 @@ pub enum Rank {
     Deletion,
     /// Pruning, and the daily check.
     Housekeeping,
-    /// Retries of the apps' events, searches, and a tick's probes with mail that is not urgent.
+    /// Retries of the apps' events, and searches.
     Optional,
     /// Sending bulk mails that are recorded.
     BulkSending,
-    /// Recording bulk mails or many mails at once, and an operator's large jobs.
+    /// Recording bulk mails or many mails at once, an operator's large jobs, and a tick's probes.
     Large,
-    /// Recording a few mails, none of which is urgent.
+    /// Recording a few mails, none of which is urgent, and a tick's probes with urgent mail.
     Ordinary,
 }
 

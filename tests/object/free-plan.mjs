@@ -28,7 +28,7 @@ export async function startFreeStack(vars, more) {
       await order('rows', { enforces: true });
     },
     /** Has the object write this many rows. */
-    async useRows(count) {
+    async spendRows(count) {
       await stack.sql('CREATE TABLE used_rows (n)');
       await stack.sql(`WITH RECURSIVE list (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM list WHERE n < ${count})
         INSERT INTO used_rows SELECT n FROM list`);

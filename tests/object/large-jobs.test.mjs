@@ -20,7 +20,10 @@ const REFUSED = 3;
 /** Dropping a backup's triggers reads the schema once for each, whatever the database holds. */
 const SCHEMA_READS = 33_000;
 
-const { stack, asOperator, rows, useRows, nextDay, inThePast } = await startFreeStack({}, { build: buildWithCodes() });
+const { stack, asOperator, rows, spendRows, nextDay, inThePast } = await startFreeStack(
+  {},
+  { build: buildWithCodes() },
+);
 after(() => stack.stop());
 beforeEach(() => nextDay());
 const { operatorToken } = stack.secrets;
@@ -53,7 +56,10 @@ async function assertReadsEachRowAtMostTwice(name) {
   const backup = await run(OK, `backup --file ${name}`);
   const file = new BackupFile(join(stack.home, name));
   const stored = (await state()).tables.reduce((sum, [table]) => sum + file.count(table), 0);
-  assert.ok(backup.read <= Math.min(SCHEMA_READS + 2 * stored, backup.foreseen), `${backup.read} reads for ${stored} rows`);
+  assert.ok(
+    backup.read <= Math.min(SCHEMA_READS + 2 * stored, backup.foreseen),
+    `${backup.read} reads for ${stored} rows`,
+  );
   assert.ok(backup.written < 300, `${backup.written} written rows`);
   return backup;
 }
@@ -74,10 +80,10 @@ test('the overview of a deployed object says that it has no backup, until it has
 });
 
 test("a restore is refused while the day's mail needs the rows, and then writes what it has foreseen", async () => {
-  await useRows(65_000);
+  await spendRows(65_000);
   assert.match((await run(REFUSED, 'restore --file small.db --dry-run')).output, /not fit.*00:00 UTC.*\$5/s);
   await assertCodeIsSent();
-  await useRows(30_000);
+  await spendRows(30_000);
   // Saving the mails needs hardly any written rows.
   await run(OK, 'backup --close --file present.db');
   assert.match((await run(REFUSED, 'restore --file small.db')).output, /not fit.*--reopen/s);
@@ -93,7 +99,7 @@ test('an unfinished restore stops short of the limit, and goes on from there wit
   await run(OK, 'backup --close --file whole.db');
   // Release 0.7.0 leaves this behind: a begun restore without a position.
   await asOperator('/v1/backup/begin-restore', { backup: 'bkp_earlier' });
-  await useRows(80_000);
+  await spendRows(80_000);
   assert.match((await run(FAILED, 'restore --file whole.db')).output, /as far as it can.*After 00:00 UTC/s);
   assert.ok((await run(FAILED, 'restore --file whole.db')).written < 5);
   assert.ok((await rows()).written < 93_000);

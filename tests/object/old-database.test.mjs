@@ -11,7 +11,7 @@ const MAILS_A_DAY = 10;
 const MAILS = 365 * MAILS_A_DAY;
 
 describe('a year-old database on the free plan', async () => {
-  const { stack, asOperator, rows, useRows, nextDay, inThePast } = await startFreeStack(INLINE, {
+  const { stack, asOperator, rows, spendRows, nextDay, inThePast } = await startFreeStack(INLINE, {
     build: buildWithCodes(),
   });
   after(() => stack.stop());
@@ -90,14 +90,14 @@ describe('a year-old database on the free plan', async () => {
     await nextDay();
     const due = `outbox WHERE settled_at <= ${(await stack.clock.now()) - 90 * DAY_MS}`;
     const dueAtFirst = await count(due);
-    await useRows(12_000);
+    await spendRows(12_000);
     await stack.configure({ DELETE_AFTER_DAYS: 90 });
     const first = await tick();
     assert.ok(first.written < MAILS && first.read < 100_000, JSON.stringify(first));
     const left = await count(due);
     assert.ok(left > 0 && left < dueAtFirst);
 
-    await useRows(4_000);
+    await spendRows(4_000);
     await stack.tick();
     assert.equal(await count(due), left);
     // At 23:00, the rows that were kept for the day's mail are spare.
@@ -117,7 +117,7 @@ describe('a year-old database on the free plan', async () => {
     const post = (more) => asOperator('/v1/suppressions/import', { addresses, reason: 'bounced', ...more });
     const { written } = await rowsOf(async () => assert.equal((await post({ dryRun: true })).body.suppressed, 500));
     assert.ok(written < 100, `${written}`);
-    await useRows(70_500);
+    await spendRows(70_500);
     assert.equal((await post()).status, 503);
     assert.equal(await count('suppressions'), 0);
   });

@@ -42,7 +42,6 @@ use crate::mail::alarm::LATE_MAX;
 use crate::mail::codes::LogCode;
 use crate::mail::facts::Pause;
 use crate::mail::providers::PAUSE_PREFIX;
-use crate::mail::row_budget::is_every_nth_minute;
 use crate::mail::sorting::StableSort;
 use crate::mail::time::Millis;
 use crate::pipeline::admission::{admit, bulk_page_size};
@@ -75,8 +74,6 @@ const BULK_WAITS: &str = "bulk_mails_wait";
 const BULK_ROWS_MAX: usize = 1_000;
 /// The timeout for reading the queue's backlog.
 const BACKLOG_TIME_MAX: Duration = Duration::from_secs(5);
-/// While the day's rows are short, mail that is not urgent tests a pause only this often.
-const SPARING_PROBE_MINUTES: i64 = 30;
 
 /// The code of why publishing ended before everything was done: an error, or a limit that was reached.
 type StopReason = &'static str;
@@ -203,13 +200,11 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
         let mails_max = BULK_ROWS_MAX.min(budget::affordable_mails(&self.subrequests));
         let bulk_rows_max = bulk_page_size(config, mails_max).min(self.bulk_mails_that_fit());
         let wakes = core::mem::take(&mut self.wakes_held_mails);
-        let mut probes = wakes.then_some(match is_every_nth_minute(now, SPARING_PROBE_MINUTES) {
-            true => Probes::All,
-            false => Probes::IfRowsAllow,
-        });
+        let mut probes = wakes.then_some(Probes::All);
         let page = loop {
             match reserve_page(world.database(), config, now, bulk_rows_max, is_first_page, probes).await {
-                Err(DatabaseError::OverBudget) if probes == Some(Probes::IfRowsAllow) => probes = Some(Probes::Urgent),
+                Err(DatabaseError::OverBudget) if probes == Some(Probes::All) => probes = Some(Probes::Urgent),
+                Err(DatabaseError::OverBudget) if probes == Some(Probes::Urgent) => probes = Some(Probes::Nobody),
                 page => break page.map_err(|error| error.code())?,
             }
         };

@@ -17,7 +17,7 @@ const RECOUNT = { written: 256, ms: 15 * MINUTE_MS };
  * So many requests for ordinary mail within this time are taken for a newsletter that is sent in a loop. It gives way
  * early, because later ordinary mail may be a code: Resend's API does not tell them apart.
  */
-const LOOP = { requests: 20, ms: MINUTE_MS, rank: RANKS.indexOf('optional') };
+const LOOP = { requests: 20, ms: MINUTE_MS, rank: RANKS.indexOf('large') };
 
 interface Demand extends Pick<Day, 'owed' | 'requests' | 'usual'> {
   /** When it was counted: the time, the day's written rows, and the newest mail. */

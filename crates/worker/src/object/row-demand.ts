@@ -1,13 +1,11 @@
 // Reads from the outbox how many mails will take rows today, for the forecast of row-rules.ts.
 import type { SqlStorage } from 'cloudflare:workers';
-import { DAY_MS, MINUTE_MS } from './growth.ts';
+import { DAY_MS, HOUR_MS } from './growth.ts';
 import type { Owed, Requests } from './row-rules.ts';
 
 /** More mails than a day of the free plan can send. Counting stops there. */
 const DAY_MAILS_MAX = 2_000;
 const WEEK_DAYS = 7;
-/** A provider's events about a mail usually come within this time. */
-const EVENTS_WITHIN_MS = 10 * MINUTE_MS;
 
 /** The mails of one request share their `created_at`. Priority 0 means urgent. */
 const REQUESTS = `SELECT created_at / ${DAY_MS} AS day, max(seq) AS seq,
@@ -19,8 +17,9 @@ const REQUESTS = `SELECT created_at / ${DAY_MS} AS day, max(seq) AS seq,
 export const UNSENT = `FROM outbox INDEXED BY outbox_due_single
   WHERE relay_at IS NOT NULL AND (bulk = 0 OR doubts > 0 OR status IN ('enqueued', 'processing'))`;
 
+/** A provider's events can be hours late. SMTP has none. */
 const UNCONFIRMED = `FROM outbox INDEXED BY outbox_undelivered WHERE status = 'sent' AND pruned_at IS NULL
-  AND (delivery IS NULL OR delivery IN ('scheduled', 'sent', 'delayed')) AND settled_at > ?`;
+  AND (delivery IS NULL OR delivery IN ('scheduled', 'sent', 'delayed')) AND provider <> 'smtp' AND settled_at > ?`;
 
 /** Mails that sleep until a pause ends, which can be at any time. They have no due time, or only their deadline. */
 const ASLEEP = `FROM outbox INDEXED BY outbox_lines
@@ -49,6 +48,6 @@ export function countDueOn(sql: SqlStorage, day: number): number {
 export function countOwed(sql: SqlStorage, now: number, until: number): Owed {
   return {
     unsent: count(sql, `${UNSENT} AND relay_at < ?`, until) + count(sql, ASLEEP, until),
-    unconfirmed: count(sql, UNCONFIRMED, now - EVENTS_WITHIN_MS),
+    unconfirmed: count(sql, UNCONFIRMED, now - Math.max(now % DAY_MS, HOUR_MS)),
   };
 }

@@ -23,7 +23,7 @@ const LOW_SHARE = 0.85;
 /** What a mail takes in all, from its recording on, and once it has been sent. Its pruning is housekeeping. */
 const MAIL: RowCount = { written: 80, read: 750 };
 const SENDING: RowCount = { written: 60, read: 550 };
-const EVENTS: RowCount = { written: 20, read: 250 };
+const EVENTS: RowCount = { written: 27, read: 250 };
 const TICK: RowCount = { written: 3, read: 400 };
 
 /** Work that can wait leaves room for at least this many mails a day, also in a new app. */
