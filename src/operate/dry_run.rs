@@ -16,7 +16,7 @@ use crate::http::message::{Request, Response, is_json};
 use crate::mail::codes::{LogCode, RefusalCode};
 use crate::mail::json;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Mode, Rows, Transaction};
+use crate::ports::database::{Database, DatabaseError, DatabaseObject, Mode, Rows, Transaction};
 use crate::ports::file_store::FileStore;
 use crate::ports::{Field, Level, Log, World};
 
@@ -126,6 +126,9 @@ impl<W: World> World for OperationWorld<'_, W> {
     }
     fn file_store(&self) -> Option<&impl FileStore> {
         self.world.file_store()
+    }
+    fn database_object(&self) -> Option<&dyn DatabaseObject> {
+        self.world.database_object()
     }
     fn is_dry_run(&self) -> bool {
         self.options.dry
