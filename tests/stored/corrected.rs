@@ -93,6 +93,12 @@ const REWORDED: &[(&str, &str)] = &[
     ),
     ("the room of the next days", "the quota of the next days"),
     ("in the parking,", "in the quarantine (sealpost parked),"),
+    ("(sealpost parked)", "(sealpost parking)"),
+    ("purge --app NAME.", "purge --app NAME --note WHY."),
+    (
+        "Mail is not affected. Run",
+        "Mail still goes out, but on Cloudflare's free plan the retries use rows that bulk mail then lacks. Run",
+    ),
     ("what to mend", "what to fix"),
     ("For the provider's answer", "For the provider's response"),
     (
