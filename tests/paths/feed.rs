@@ -212,8 +212,11 @@ async fn pages_leave_no_gap_and_a_cursor_from_before_the_retention_is_refused() 
     }
     assert_eq!(types(&read_feed(&world, APP, &end, 2).await.0), ["email.opened"]);
     assert_eq!(types(&all_events(&world).await), ["email.opened"]);
+    let (_, newest) = read_feed(&world, APP, &end, 2).await;
     world.clock.advance(7 * DAY);
     world.tick().await;
+    // The cursor of an app that has read everything outlasts the newest event.
+    assert_eq!(read_feed(&world, APP, &newest, 2).await, (Vec::new(), newest));
     // After the retention, one history row remains for each mail.
     assert_eq!(world.sql("SELECT seq FROM events", vec![]).await.len(), ids.len());
 }
