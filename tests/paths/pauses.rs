@@ -529,3 +529,21 @@ async fn a_lift_through_the_dashboard_or_mcp_also_queues_the_mails() {
     call(json!({ "scope": "*", "confirm": preview["confirm"] })).await;
     assert_eq!(world.broker.len(), 3);
 }
+
+#[tokio::test]
+async fn a_new_key_does_not_end_an_operators_shorter_pause() {
+    let mut world = TestWorld::with(config_with(&[("PAUSE_MS", "600000")])).await;
+    world.mailer.fault_once("invalid_key");
+    world.record_notices(1).await;
+    world.consume_all_once().await;
+    let until = world.clock.now().plus(MINUTE).to_string();
+    let body = json!({ "scope": "*", "until": until, "reason": "wrong_content" });
+    ok(operator_post(&world, "/v1/pauses", &body).await);
+    assert!(pauses(&world).await.contains(&"wrong_content behind".to_owned()));
+    world.config = config_with(&[("RESEND_API_KEY", "re_another")]);
+    for calls in [1, 2] {
+        world.tick().await;
+        assert_eq!(world.mailer.call_count(), calls);
+        world.clock.advance(MINUTE + SECOND);
+    }
+}
