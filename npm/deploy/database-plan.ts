@@ -164,7 +164,7 @@ function findSignOfDeletion(facts: Facts): string | undefined {
   if (addressStatus(facts.health) === 'taken')
     throw new Failure(`Another Sealpost responds at PUBLIC_URL, and this one would lack its mails. Nothing was uploaded.
 Give ${environment.title} an address of its own. If you have renamed the Worker and its queues, put their names back.
-To replace that Sealpost, save its mails with \`backup --close\`, and run \`${environment.deployCommand} --await-backup\`.`);
+To replace that Sealpost, save its mails with \`npx sealpost backup --close --file mail.db --env ${environment.title}\`, and run \`${environment.deployCommand} --await-backup\`.`);
   if (wouldBucketBeSign && facts.hasOwnBucket === undefined)
     throw new Failure(`Cloudflare did not say whether the bucket exists (${facts.bucketFault}), which would show that a Worker was deleted. Nothing was uploaded; run the command again.
 If one was deleted, add --await-backup.`);
@@ -272,15 +272,17 @@ export const isFirstDeployment = ({ running, turso }: Facts, { startCondition }:
 
 /** The variables that an upload adds. The Worker treats an empty one as unset. */
 export function variablesOf(
+  { environment, cloudflarePlan }: Pick<Facts, 'environment' | 'cloudflarePlan'>,
   { epoch, startCondition = '' }: DatabasePlan,
   id: string,
-  plan?: Facts['cloudflarePlan'],
 ): Record<string, string> {
   return {
     DEPLOYMENT_ID: id,
     DATABASE_EPOCH: String(epoch),
     AWAITED_BACKUP: startCondition,
-    CLOUDFLARE_PLAN: plan ?? '',
+    CLOUDFLARE_PLAN: cloudflarePlan ?? '',
+    // The Worker puts this into the commands that it advises. `ENVIRONMENT` need not be the name that `--env` takes.
+    DEPLOY_TARGET: `--env ${environment.title}`,
   };
 }
 

@@ -235,7 +235,7 @@ function describeUpload(facts: Facts, databasePlan: DatabasePlan, deferred: Serv
   // Without `keep_vars`, an upload also removes the variables that wrangler.toml lacks.
   const names = Object.keys(config.keep_vars ? config.vars : { ...config.vars, ...running?.vars });
   // The variables that `deploy` sets itself are not the user's changes. Their names do not depend on the id.
-  const setByDeploy = Object.keys(variablesOf(databasePlan, 'any id'));
+  const setByDeploy = Object.keys(variablesOf(facts, databasePlan, 'any id'));
   const changed = names.filter(
     (name) => !setByDeploy.includes(name) && (running?.vars[name] ?? '') !== (environment.trimmedVariable(name) ?? ''),
   );

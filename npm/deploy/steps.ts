@@ -89,8 +89,8 @@ async function reserveName(deploying: Deploying): Promise<void> {
 
 /** Uploads the new version. From here on, its variables at Cloudflare hold all that the next run needs. */
 async function uploadWorker(deploying: Deploying): Promise<void> {
-  const { secrets, databasePlan, cloudflarePlan, deferred, id } = deploying;
-  const upload = { secrets: secrets.upload, vars: variablesOf(databasePlan, id, cloudflarePlan), deferred };
+  const { secrets, databasePlan, deferred, id } = deploying;
+  const upload = { secrets: secrets.upload, vars: variablesOf(deploying, databasePlan, id), deferred };
   let hosts: string[];
   try {
     await requireUnchanged(deploying);

@@ -252,7 +252,7 @@ export class World {
 
   #upload({ saved }, environment, { databasePlan, secrets }) {
     this.publish(
-      bindingsOf({ ...environment.config.vars, ...variablesOf(databasePlan, String(this.now)) }),
+      bindingsOf({ ...environment.config.vars, ...variablesOf({ environment }, databasePlan, String(this.now)) }),
       secrets.upload,
     );
     saved.workerUrl = VARS.PUBLIC_URL;

@@ -17,6 +17,7 @@ import {
   retentions,
   STAGING_VARS,
   sendFile,
+  variableOf,
 } from './deployed.mjs';
 import { newProject, suggestedCommand } from './project.mjs';
 
@@ -118,5 +119,9 @@ test('a deployment through Resend on the paid plan, of a project from release 0.
   );
   await assertCommand(`${suggestedCommand(paused, 'lift-pause')} --yes`, 0);
   await assertCommand('npx sealpost check staging', 0, CHECK_PASSED);
+  assert.deepEqual(
+    ['sealpost', 'sealpost-staging'].map((name) => variableOf(account.workers[name], 'DEPLOY_TARGET')),
+    ['--env production', '--env staging'],
+  );
   assert.equal(account.workers.sealpost, productionWorker, 'nothing was uploaded to production');
 });

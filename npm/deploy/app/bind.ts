@@ -38,7 +38,7 @@ export async function bindApp(deploying: Deploying): Promise<void> {
 }
 
 async function uploadAgain(deploying: Deploying): Promise<void> {
-  const { environment, api, databasePlan, cloudflarePlan, deferred } = deploying;
+  const { environment, api, databasePlan, deferred } = deploying;
   // Another id than ours means that this would overwrite somebody else's upload.
   const readId = async () => deploymentIdOf(await api.bindings(environment.workerName));
   if ((await rereadWhile(readId, (id) => id !== deploying.id)) !== deploying.id)
@@ -47,5 +47,5 @@ async function uploadAgain(deploying: Deploying): Promise<void> {
     );
   // A new id lets `pollHealth` tell this upload from the first.
   deploying.id = randomUUID();
-  await uploadWithBucket(deploying, { vars: variablesOf(databasePlan, deploying.id, cloudflarePlan), deferred });
+  await uploadWithBucket(deploying, { vars: variablesOf(deploying, databasePlan, deploying.id), deferred });
 }

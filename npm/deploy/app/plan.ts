@@ -271,7 +271,11 @@ const SHARED = '';
  * Throws if an app would lose its handler while the binding stays, as in that example. Returns a warning for any other
  * handler that is removed, and for each app that leaves `BINDING_APPS`.
  */
-function checkRemovedBindings({ environment: { config }, bindings: deployedBindings = [], running }: Facts): string[] {
+function checkRemovedBindings({
+  environment: { config, title },
+  bindings: deployedBindings = [],
+  running,
+}: Facts): string[] {
   const oldBindings = deployedBindings.flatMap(({ name, service }) => (service ? name : []));
   const newBindings = config.services?.map(({ binding }) => binding) ?? [];
   if (!running?.vars.BINDING_APPS && !oldBindings.some(isHandler)) return [];
@@ -285,7 +289,8 @@ function checkRemovedBindings({ environment: { config }, bindings: deployedBindi
   // Waiting events are stored under the app's name, so a webhook of the same name can replace a handler.
   const receivers = [...after.handlers, ...after.endpoints].map(({ name }) => name);
   const removedHandlers = before.handlers.filter(({ name }) => !receivers.includes(name));
-  for (const handler of removedHandlers) if (newBindings.includes(handler.binding)) checkKeptBinding(handler, after);
+  for (const handler of removedHandlers)
+    if (newBindings.includes(handler.binding)) checkKeptBinding(handler, after, title);
   // "The feed" is the list of events that apps can poll at /v1/events.
   return [
     ...removedHandlers.map(
@@ -305,7 +310,7 @@ function checkRemovedBindings({ environment: { config }, bindings: deployedBindi
  * - The binding is now another app's handler, as after renaming the only app: allowed.
  * - The binding is now only the shared handler, or no handler at all: this throws.
  */
-function checkKeptBinding({ name: app, binding }: Parsed['handlers'][number], after: Parsed): void {
+function checkKeptBinding({ name: app, binding }: Parsed['handlers'][number], after: Parsed, title: string): void {
   const hasNewOwner = after.handlers.some((each) => each.binding === binding && each.name !== SHARED);
   if (app === SHARED || hasNewOwner) return;
   const ownBindingName = `APP_EVENTS_${app.toUpperCase().replaceAll('-', '_')}`;
@@ -313,7 +318,7 @@ function checkKeptBinding({ name: app, binding }: Parsed['handlers'][number], af
   // binding must stay beside that one if it has also been serving as the shared handler. It has not if the app may see
   // only its own mails (`mails=own`), or if a webhook takes the shared events.
   const remedy = after.boundApps.includes(app)
-    ? `rename that binding to ${ownBindingName} if ${app} has mails=own in \`token list\`, or if APP_WEBHOOK_URL has a shared address. Otherwise keep it, and add a copy of it named ${ownBindingName}`
+    ? `rename that binding to ${ownBindingName} if ${app} has mails=own in \`npx sealpost token list --env ${title}\`, or if APP_WEBHOOK_URL has a shared address. Otherwise keep it, and add a copy of it named ${ownBindingName}`
     : `remove that binding too, with every other APP_EVENTS binding that leads to its Worker, or put ${app} back into BINDING_APPS`;
   throw new Failure(`${binding} would no longer be the handler of ${app}, whose events could be lost or mixed with other apps'. Nothing was uploaded.
 In wrangler.toml, ${remedy}.`);
