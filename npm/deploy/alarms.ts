@@ -100,7 +100,7 @@ export function sayWhoGetsAlarms(environment: Environment, { hasAlarmUrl, troubl
       'alarms',
       `reach nobody: ALARM_URL does not accept them. \`npx sealpost alarms --env ${environment.title}\` lists what you missed. ${howToSet(environment)}`,
     );
-  else if (hasAlarmUrl) sayPart('alarms', 'are posted to ALARM_URL');
+  else if (hasAlarmUrl) sayPart('alarms', 'ALARM_URL is set; the check posts nothing to it');
   else if (hasAlarmUrl === false) sayUnset(environment);
 }
 

@@ -17,7 +17,7 @@ import { deployedFilePath } from './deployed-file.ts';
 import type { Environment } from './environment.ts';
 import { exampleValues, PROVIDER_SETUPS } from './provider-setups.ts';
 import { howToAllow } from './recipients.ts';
-import { OVER_LIMIT, OVER_LIMIT_ADVICE, requestJson } from './worker.ts';
+import { OVER_LIMIT, OVER_LIMIT_ADVICE, reasonOf, requestJson } from './worker.ts';
 
 export interface Deployment {
   environment: Environment;
@@ -60,6 +60,10 @@ interface Cause {
   pauseReason: string | null;
 }
 
+interface Timeline {
+  timeline: { step: string; outcome?: string; text: string }[];
+}
+
 interface Pause {
   scope: string;
   state: string;
@@ -82,14 +86,21 @@ const BRIEF_PAUSE_MS = 10_000;
 /** How often a slow step prints its progress. */
 const PROGRESS_MS = 15_000;
 
-/** The stages of a recorded mail, each with the test for having passed it and the line to print then. */
+/**
+ * The stages of a recorded mail, each with the test for having passed it and the line to print then. The test mail is
+ * never sent inline, so only the queue's consumer can claim it.
+ */
 const MAIL_STAGES: { name: string; isPassed(mail: Mail): boolean; message(mail: Mail): string }[] = [
-  { name: 'queued', isPassed: (mail) => mail.status !== 'pending', message: () => 'the queue took it' },
+  {
+    name: 'queued',
+    isPassed: (mail) => mail.status === 'enqueued' || mail.claimCount > 0,
+    message: () => 'the queue took it',
+  },
   { name: 'consumed', isPassed: (mail) => mail.claimCount > 0, message: () => 'the Worker got it from the queue' },
   {
     name: 'sent',
     isPassed: (mail) => mail.status === 'sent',
-    message: (mail) => `the provider took it as ${mail.providerMessageId}`,
+    message: ({ provider, providerMessageId: id }) => `${provider ?? 'the provider'} took it${id ? ` as ${id}` : ''}`,
   },
   {
     name: 'delivered',
@@ -115,10 +126,11 @@ export class StageFailure extends Failure {
 export async function followMail(deployment: Deployment, id: string, recipient: string, waitMs: number): Promise<void> {
   const started = Date.now();
   let lastProgressAt = started;
-  let mail: Mail = { id, status: 'pending', cause: 'recorded', claimCount: 0 };
+  const readMail = () => readBefore<Mail>(deployment, `intents/${id}`, started + waitMs);
+  let mail = await readMail();
   for (const stage of MAIL_STAGES) {
     while (!stage.isPassed(mail)) {
-      const mustGiveUp = Date.now() - started > waitMs || (await isWaitingFutile(deployment, mail));
+      const mustGiveUp = Date.now() - started >= waitMs || (await isWaitingFutile(deployment, mail));
       if (mustGiveUp && lacksCloudflareEvent(deployment, mail))
         throw new StageFailure(
           stage.name,
@@ -133,13 +145,7 @@ export async function followMail(deployment: Deployment, id: string, recipient: 
         );
       }
       await sleep(POLL_MS);
-      const { status, body, error } = await getAsOperator<Mail>(deployment, `intents/${id}`);
-      if (error === OVER_LIMIT && Date.now() - started > waitMs)
-        throw new StageFailure(
-          'worker',
-          `The state of the mail ${id} cannot be read (${error}). ${OVER_LIMIT_ADVICE}.`,
-        );
-      if (status === 200) mail = body as Mail;
+      mail = await readMail();
     }
     sayPart(stage.name, stage.message(mail));
     if (stage.name === 'sent') {
@@ -163,7 +169,10 @@ function lacksCloudflareEvent({ provider }: Deployment, mail: Mail): boolean {
 async function sayFallback(deployment: Deployment): Promise<void> {
   const pause = await mainProviderPause(deployment);
   const why = pause ? ` ${await pauseAdvice(deployment, pause.scope, pause.reason)}` : '';
-  sayPart('fallback', `the mail went through ${deployment.fallback}, because ${deployment.provider} is failing.${why}`);
+  sayPart(
+    'fallback',
+    `the mail went through ${deployment.fallback}, although wrangler.toml names ${deployment.provider} first.${why}`,
+  );
 }
 
 /** Waits until the app has accepted the mail's events. The mail's timeline lists each event with its `outcome`. */
@@ -174,22 +183,19 @@ export async function followEvents(deployment: Deployment, id: string, waitMs: n
       ? ", so no handler was tried. An app's own is tried with a token of that app in SEALPOST_PRODUCER_TOKEN"
       : '';
   for (const started = Date.now(); ; await sleep(POLL_MS)) {
-    const { status, body } = await getAsOperator<{ timeline: { step: string; outcome?: string; text: string }[] }>(
-      deployment,
-      `intents/${id}/timeline`,
-    );
-    if (body.timeline?.some(({ step, outcome }) => step === 'app_event' && !outcome))
+    const { timeline } = await readBefore<Timeline>(deployment, `intents/${id}/timeline`, started + waitMs);
+    if (timeline.some(({ step, outcome }) => step === 'app_event' && !outcome))
       throw new StageFailure(
         'app',
         `The Worker is of an earlier release, which does not tell whether the app took an event. Run \`${environment.deployCommand}\` first.`,
       );
     const lastEventWith = (outcome: string): string | undefined =>
-      body.timeline?.findLast((step) => step.outcome === outcome)?.text;
+      timeline.findLast((step) => step.outcome === outcome)?.text;
     const refused = lastEventWith('given_up') ?? lastEventWith('refused');
     if (refused) throw new StageFailure('app', `${refused} ${endpointAdvice(environment, refused)}`);
-    if (status === 200 && !lastEventWith('on_its_way'))
+    if (!lastEventWith('on_its_way'))
       return sayPart('app', lastEventWith('accepted') ?? `no endpoint takes this mail's events${handlerHint}`);
-    if (Date.now() - started > waitMs)
+    if (Date.now() - started >= waitMs)
       throw new StageFailure(
         'app',
         `The mail's events have not reached the app's endpoint. \`npx sealpost undelivered-events --env ${environment.title}\` says why.`,
@@ -231,6 +237,17 @@ function isLasting({ state, reason, until }: Pause): boolean {
 const getAsOperator = <Body>({ url, operatorToken }: Deployment, path: string) =>
   requestJson<Body>(`${url}/v1/${path}`, operatorToken);
 
+/** Repeats a read until it succeeds. At the `deadline` it fails, since no stage may be blamed for what was not seen. */
+async function readBefore<Body>(deployment: Deployment, path: string, deadline: number): Promise<Body> {
+  for (; ; await sleep(POLL_MS)) {
+    const response = await getAsOperator<Body>(deployment, path);
+    if (response.status === 200 && Object.keys(response.body).length > 0) return response.body as Body;
+    if (Date.now() < deadline) continue;
+    const hint = response.error === OVER_LIMIT ? `${OVER_LIMIT_ADVICE}.` : (response.body.detail ?? '');
+    throw new StageFailure('worker', `The state of the mail cannot be read (${reasonOf(response)}). ${hint}`);
+  }
+}
+
 /** Returns an empty list if the request fails. */
 async function listItems<Item>(deployment: Deployment, path: string): Promise<Item[]> {
   return (await getAsOperator<{ items: Item[] }>(deployment, path)).body.items ?? [];
@@ -242,10 +259,10 @@ async function advice(deployment: Deployment, mail: Mail, recipient: string): Pr
   const provider = mail.provider ?? deployment.provider;
   const tailCommand = `\`${environment.wrangler('tail')}\``;
   const queue = environment.variable('QUEUE_NAME');
-  if (mail.status === 'pending')
-    return `The queue ${queue} did not take the mail. See in Cloudflare's dashboard whether it is there and has operations left; ${tailCommand} shows the Worker's log.`;
-  if (mail.status === 'enqueued')
-    return `No consumer took the mail from ${queue}. See in Cloudflare's dashboard whether that queue is paused or lacks its consumer; ${tailCommand} shows the Worker's log.`;
+  if (mail.status === 'pending' && mail.cause === 'recorded')
+    return `The queue ${queue} has not confirmed the mail. See in Cloudflare's dashboard whether it is there and has operations left; ${tailCommand} shows the Worker's log.`;
+  if (mail.status === 'enqueued' && mail.claimCount === 0)
+    return `No consumer took the mail from ${queue}. See in Cloudflare's dashboard whether that queue is paused, has a backlog or lacks its consumer, which \`${environment.deployCommand}\` adds; ${tailCommand} shows the Worker's log.`;
   if (mail.status === 'sent' && !mail.delivery) {
     const steps = PROVIDER_SETUPS[provider]?.eventSteps?.(environment, url, deployment.from);
     return `The mail went out, but no event came, so nobody would learn of a bounce. ${steps}\nIf that is done, see under Security in Cloudflare's dashboard whether a bot challenge blocks the provider's requests.`;

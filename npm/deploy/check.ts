@@ -1,12 +1,13 @@
 // `sealpost check`: sends one real mail through a deployment, and prints each stage that it passes. At the first stage
-// that fails, the command stops with advice.
+// that fails, the command stops with advice. A line states only what a response of the Worker has shown, because
+// this folder's settings may not be the deployed ones.
 //
 //   worker, database                   `checkWorker`: `/health` reports no fatal problem (in `troubles`).
 //   project                            `projectLine`: it has this folder's families and templates, or a warning.
 //   recorded                           `submitMail`: the Worker accepts the mail, which the API calls an intent.
 //   queued, consumed, sent, delivered  `followMail`: the mail's status advances.
 //   app                                `followEvents`: the user's app accepts the events about the mail.
-//   relay                              `checkRelay`: the Worker's cron job, which queues due mails, is running.
+//   relay                              `checkRelay`: the Worker's cron job, which queues due mails, has run lately.
 //
 // It needs two tokens: an app's to send the mail, and an operator's to read its status. Each comes from the file that
 // `deploy` saved on this machine, or from an environment variable.
@@ -47,6 +48,12 @@ const RULES_WITHOUT_TOKEN = {
   app_without_token: 'a setting for one app',
 };
 
+/**
+ * Every release leaves a mail with a delay to the queue, however short that is. Without one, the request would send the
+ * mail itself, and the check would pass with a queue that has no consumer.
+ */
+const THROUGH_QUEUE_DELAY_MS = 1;
+
 /** An app's token is called `producer` in the settings. */
 type TokenKind = 'producer' | 'operator';
 
@@ -66,17 +73,17 @@ interface Family {
 export async function check(options: Record<string, string>): Promise<void> {
   const environment = findEnvironment(options.environment ?? '');
   if (!options.environment && !environment.isProduction && lacksAddress(environment)) refuseUnnamed('check');
-  await checkStages(environment, options).catch((error) => {
+  await checkStages(environment, readDeployedFile(environment), options).catch((error) => {
     if (error instanceof StageFailure) error.message += `\nThen run \`${environment.checkCommand}\` again.`;
     throw error;
   });
 }
 
-async function checkStages(
+export async function checkStages(
   environment: Environment,
+  deployedFile: DeployedFile,
   { to, family: requestedFamily, wait = '0' }: Record<string, string>,
 ): Promise<void> {
-  const deployedFile = readDeployedFile(environment);
   const appTokens = appTokensToTry(environment, deployedFile);
   const operatorTokens = adminTokens(deployedFile);
   const missingToken = (kind: TokenKind): Failure =>
@@ -91,8 +98,8 @@ async function checkStages(
   const { families, templates } = compileProject();
   const family = chooseFamily(families, requestedFamily);
   const provider = settings.providerOf[family] ?? '';
-  const { troubles, operatorToken, project } = await checkWorker(environment, url, operatorTokens);
-  sayPart(...projectLine(templates.digests, project, environment.deployCommand));
+  const { health, operatorToken } = await checkWorker(environment, url, operatorTokens);
+  sayPart(...projectLine(templates.digests, health.project, environment.deployCommand));
   if (appTokens.length === 0) throw missingToken('producer');
   const fallback = settings.fallback && settings.fallback !== provider ? settings.fallback : undefined;
   const deployment: Deployment = {
@@ -104,9 +111,9 @@ async function checkStages(
     // The providers that send delivery events have `eventSteps`.
     hasSeveralEventSources: providersInUse(settings).filter(({ eventSteps }) => eventSteps).length > 1,
     from: settings.from,
-    troubles,
+    troubles: health.troubles ?? [],
   };
-  sayWhoGetsMail(environment);
+  sayWhoGetsMail(environment, { isDeployed: false });
 
   // While the main provider is paused, the fallback sends the mail. One provider's test address may bounce at another.
   const activeProvider = fallback && (await mainProviderPause(deployment)) ? fallback : provider;
@@ -114,7 +121,7 @@ async function checkStages(
     to ?? PROVIDER_SETUPS[activeProvider]?.testAddress ?? (await defaultRecipient(environment, settings));
   if (recipient !== undefined) {
     const id = await submitMail(deployment, appTokens, family, recipient);
-    sayPart('recorded', `${id}, to ${recipient} through ${activeProvider}`);
+    sayPart('recorded', `${id}, to ${recipient}`);
     const waitMs = Number(wait) * 1_000;
     await followMail(deployment, id, recipient, waitMs);
     if (environment.webhooks.length + environment.handlers.length > 0) await followEvents(deployment, id, waitMs);
@@ -125,10 +132,10 @@ async function checkStages(
     const command = `${environment.checkCommand}${requestedFamily ? ` --family ${family}` : ''} --to YOUR_ADDRESS`;
     sayPart(
       'warning',
-      `sending was not checked, because a mail to ${settings.team} would probably bounce. Run:\n  ${command}`,
+      `sending was not checked, nor was the queue, because a mail to ${settings.team} would probably bounce. Run:\n  ${command}`,
     );
   }
-  checkRelay(troubles);
+  checkRelay(health);
 }
 
 /** Both sources are tried, because a colleague may have revoked the token in this machine's file. */
@@ -139,18 +146,15 @@ function appTokensToTry({ handlers }: Environment, { producerToken: saved }: Dep
   return (handlers.length > 0 ? [passed, saved] : [saved, passed]).flatMap((token) => token || []);
 }
 
-function checkRelay(troubles: string[]): void {
+function checkRelay({ troubles = [], lastTickAt }: Partial<Health>): void {
   if (troubles.includes('relay_stopped'))
     throw new StageFailure(
       'relay',
       "It has stopped, so mails that must wait are never sent. Look at the Worker's cron triggers in Cloudflare's dashboard.",
     );
-  sayPart(
-    'relay',
-    troubles.includes('relay_never_ran')
-      ? 'has not run yet; a new schedule can take 15 minutes, so check again then'
-      : 'runs',
-  );
+  if (lastTickAt) sayPart('relay', `last ran at ${lastTickAt}`);
+  else if (troubles.includes('relay_never_ran'))
+    sayPart('relay', 'has not run yet; a new schedule can take 15 minutes, so check again then');
 }
 
 /**
@@ -178,13 +182,13 @@ function chooseFamily(families: Family[], requestedFamily: string | undefined): 
  * 1. The database is closed for a restore or a move, or its plan is used up: fails with advice on ending that.
  * 2. The Worker is unreachable or cannot accept mail (a `fault`): fails.
  * 3. The token is refused: starts over with the remaining tokens, and fails if there are none.
- * 4. Otherwise returns the token, the codes of lesser problems (`troubles`), and the deployed project's hashes.
+ * 4. Otherwise returns the token and the response, which may list lesser problems.
  */
 async function checkWorker(
   environment: Environment,
   url: string,
   tokens: string[],
-): Promise<Pick<Deployment, 'troubles' | 'operatorToken'> & Pick<Health, 'project'>> {
+): Promise<{ health: Partial<Health>; operatorToken: string }> {
   const [operatorToken = '', ...others] = tokens;
   const health = await readHealth(url, operatorToken);
   const { troubles = [], schemaVersion, planLimit, database } = health.body;
@@ -194,9 +198,12 @@ async function checkWorker(
   if (troubles.includes('database_closed'))
     throw new StageFailure('database', closedAdvice(await fetchState(), commands));
   if (planLimit) throw new StageFailure('database', planLimit.detail);
-  const fault = faultOf(url, health);
+  const fault = faultOf(environment, url, health);
   // An obstacle is a proxy, a firewall or a limit in the way, which deploying again would not fix.
-  const remedy = obstacleOf(health) ? '' : ` Fix that, and run \`${environment.deployCommand}\`.`;
+  const remedy =
+    obstacleOf(health) || troubles.includes('database_busy')
+      ? ''
+      : ` Fix that, and run \`${environment.deployCommand}\`.`;
   if (fault) throw new StageFailure('worker', `${fault}.${remedy}`);
   // `/health` responds to anyone, but includes `schemaVersion` only if it accepts the token.
   if (schemaVersion === undefined && others.length > 0) return checkWorker(environment, url, others);
@@ -213,7 +220,7 @@ async function checkWorker(
   const { lastBackupAt } = await fetchState();
   if (lastBackupAt !== undefined) sayPart('backup', backupAge(lastBackupAt, commands));
   sayWhoGetsAlarms(environment, health.body);
-  return { troubles, operatorToken, project: health.body.project ?? null };
+  return { health: health.body, operatorToken };
 }
 
 /** Submits the test mail, and returns its id. */
@@ -227,7 +234,7 @@ async function submitMail(
     subject: `Sealpost check of ${environment.title}`,
     text: `\`${environment.checkCommand}\` sent this mail to see that the deployment works.`,
   };
-  const intents = [{ family, idempotencyKey: `check-${randomUUID()}`, to, content }];
+  const intents = [{ family, idempotencyKey: `check-${randomUUID()}`, to, content, delay: THROUGH_QUEUE_DELAY_MS }];
   const { status, body, error } = await requestWithTokens<{
     intents: { id: string }[];
     errors: { path: string; detail: string }[];
@@ -237,15 +244,18 @@ async function submitMail(
   const id = body.intents?.[0]?.id;
   if (status === 202 && id) return id;
   if (status === 401) throw new StageFailure('recorded', tokenRefused(environment, url, 'producer'));
-  if (error === OVER_LIMIT)
-    throw new StageFailure('recorded', `The mail may or may not have been recorded (${error}). ${OVER_LIMIT_ADVICE}.`);
+  // Only a refusal shows that nothing was stored.
+  if (!body.code || status >= 500) {
+    const hint = error === OVER_LIMIT ? `${OVER_LIMIT_ADVICE}.` : (body.detail ?? '');
+    throw new StageFailure(
+      'recorded',
+      `The Worker did not confirm the mail (${body.code ?? error ?? status}). ${hint}`,
+    );
+  }
   const fields = (body.errors ?? [])
     .map(({ path, detail }) => `\n  ${path.replace('/intents/0/', '')}: ${detail}`)
     .join('');
-  throw new StageFailure(
-    'recorded',
-    `The Worker did not take the mail (${body.code ?? error ?? status}). ${body.detail ?? ''}${fields}`,
-  );
+  throw new StageFailure('recorded', `The Worker did not take the mail (${body.code}). ${body.detail ?? ''}${fields}`);
 }
 
 function tokenRefused(environment: Environment, url: string, kind: TokenKind): string {

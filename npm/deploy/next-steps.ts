@@ -121,7 +121,7 @@ function printRestoreStepsOrFail({ environment, running, databasePlan }: Deployi
 
 function printAppSteps({ environment, secrets, url, pendingApp, deferred }: Deploying): void {
   const boundApps = boundAppsOf(environment);
-  sayWhoGetsMail(environment);
+  sayWhoGetsMail(environment, { isDeployed: true });
   const key = savedTokensApply(secrets) ? `producerToken of ${deployedFilePath(environment)}` : "the app's token";
   if (boundApps)
     say(`\nNo token is needed for ${boundApps}: a binding to ${environment.workerName} is enough to send.`);

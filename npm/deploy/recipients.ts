@@ -4,8 +4,11 @@ import { parseSettings } from '../lib/parser.mjs';
 import { sayPart } from '../lib/say.mjs';
 import type { Environment } from './environment.ts';
 
-/** Prints nothing if wrangler.toml sets neither `ALLOWED_RECIPIENTS` nor `REDIRECT_TO`. */
-export function sayWhoGetsMail(environment: Environment): void {
+/**
+ * Prints nothing if wrangler.toml sets neither `ALLOWED_RECIPIENTS` nor `REDIRECT_TO`. The Worker does not report them,
+ * so they are only known to apply if the file `isDeployed`.
+ */
+export function sayWhoGetsMail(environment: Environment, { isDeployed }: { isDeployed: boolean }): void {
   const list = parseSettings(environment.config.vars).allowed;
   if (!list) return;
   const { addresses, domains, redirectTo: redirect } = list;
@@ -13,7 +16,8 @@ export function sayWhoGetsMail(environment: Environment): void {
   const allowed = [...addresses, ...domains.map((domain) => `@${domain}`)]
     .filter((entry) => !entry.endsWith('.invalid'))
     .join(', ');
-  const report = (who: string) => sayPart('recipients', `${environment.title} ${who}`);
+  const condition = isDeployed ? '' : 'if this wrangler.toml is deployed, ';
+  const report = (who: string) => sayPart('recipients', `${condition}${environment.title} ${who}`);
   const others = redirect ? `${redirect} takes the place of everybody else` : 'everybody else is left out';
   if (allowed) report(`mails only ${allowed}; ${others}`);
   else if (redirect) report(`sends all mail to ${redirect}`);

@@ -141,13 +141,13 @@ const NEW_DOMAIN_MS = 15_000;
 
 /** Waits until `/health` reports no fatal problem beyond those that the plan expects. Returns all its problems. */
 export async function untilItWorks(deploying: Deploying): Promise<string[]> {
-  const { url, databasePlan, shell } = deploying;
+  const { environment, url, databasePlan, shell } = deploying;
   const expected: string[] = [];
   // When the mails move to a new database, that stays closed until their backup has been restored into it.
   if (awaitsBackup(databasePlan.startCondition)) expected.push('database_closed');
   // Cloudflare's CI generates no tokens, so it is normal there that no app has one yet.
   if (isWorkersBuilds(shell)) expected.push('producer_door_closed');
-  const { troubles = [] } = await pollHealth(deploying, (health) => faultOf(url, health, expected));
+  const { troubles = [] } = await pollHealth(deploying, (health) => faultOf(environment, url, health, expected));
   return troubles;
 }
 
@@ -171,7 +171,9 @@ export async function pollHealth(
     const fault = isNewVersion ? faultIn?.(health) : explainOtherResponse(deploying, health);
     if (!fault) return health.body;
     // Once the new version responds, only database errors can be temporary, so other faults end the wait.
-    const mayBeTemporary = /database_(ambiguous|statement_failed)|schema_mismatch/.test(String(health.body.troubles));
+    const mayBeTemporary = /database_(ambiguous|busy|statement_failed)|schema_mismatch/.test(
+      String(health.body.troubles),
+    );
     if (Date.now() >= deadline || (isNewVersion && !mayBeTemporary))
       throw new Failure(
         `The Worker was uploaded, but ${fault}.\nThen ${environment.deployAgain}; --wait gives it more seconds.`,
@@ -199,5 +201,5 @@ function explainOtherResponse({ environment, subdomain, url }: Deploying, health
   // Status 0 means that nothing responded, or that Cloudflare showed a bot challenge, which proves that DNS works.
   const isUnreachable = status === 0 && error !== BOT_CHALLENGE;
   const dnsHint = isUnreachable ? '. A new name can take some minutes to work' : '';
-  return (faultOf(url, health) ?? otherVersionFault) + dnsHint;
+  return (faultOf(environment, url, health) ?? otherVersionFault) + dnsHint;
 }

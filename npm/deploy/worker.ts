@@ -5,6 +5,7 @@ import { networkAdvice } from '../lib/network.mjs';
 import type { ProjectDigests } from './check-project.ts';
 import type { DayRows } from './check-rows.ts';
 import type { DeployedFile } from './deployed-file.ts';
+import type { Environment } from './environment.ts';
 
 /** How long one response may take. */
 const TIMEOUT_MS = 15_000;
@@ -36,6 +37,8 @@ export interface Health {
   schemaVersion: number;
   /** Only for operators. */
   hasAlarmUrl: boolean;
+  /** Only for operators. When the relay last ran. */
+  lastTickAt: string | null;
   /** Only for operators, since 0.8.0. */
   project: ProjectDigests | null;
   /** Only for operators. Rows are counted only in a Durable Object on the free plan. */
@@ -44,18 +47,25 @@ export interface Health {
   planLimit?: { detail: string };
 }
 
-/** The problems in `/health` that keep a deployment from accepting mail, each with its remedy. */
-const FATAL: Record<string, string> = {
+const UNEXPECTED_TABLES = "it cannot read its database: undo any change that was made to Sealpost's tables by hand";
+
+/**
+ * The problems in `/health` that keep a deployment from accepting mail, each with its remedy. They include every way in
+ * which its read of the database can fail, so a response without them proves that the Worker reaches its database.
+ */
+const fatalProblems = ({ title, checkCommand }: Environment): Record<string, string> => ({
+  database_busy: 'its database is too busy to respond, which usually passes within a minute',
+  database_constraint: UNEXPECTED_TABLES,
+  database_row_shape: UNEXPECTED_TABLES,
   database_refused:
     'the database refuses it: check the usage of your plan, and for Turso DATABASE_URL and DATABASE_TOKEN',
   database_ambiguous:
     'the database does not respond to it: check the status of Cloudflare or Turso, and for Turso DATABASE_URL',
   database_statement_failed: "its database has not got Sealpost's tables: check DATABASE_URL",
   schema_mismatch: "its database's schema belongs to another version",
-  database_closed:
-    'its database is closed: `npx sealpost check`, with the name of the environment, says why and what to do',
-  producer_door_closed: 'no app has a token: run `npx sealpost token add NAME --app` with --env',
-};
+  database_closed: `its database is closed: \`${checkCommand}\` says why and what to do`,
+  producer_door_closed: `no app has a token: run \`npx sealpost token add NAME --app --env ${title}\``,
+});
 
 /** Sends one request. A network error is returned, not thrown. */
 export async function requestJson<Body>(
@@ -113,7 +123,12 @@ export function obstacleOf({ status, error }: JsonResponse<Health>): string | un
 }
 
 /** Explains from its `/health` why a Worker cannot accept mail. Undefined if it can, apart from `expected` problems. */
-export function faultOf(url: string, health: JsonResponse<Health>, expected: string[] = []): string | undefined {
+export function faultOf(
+  environment: Environment,
+  url: string,
+  health: JsonResponse<Health>,
+  expected: string[] = [],
+): string | undefined {
   const { status, body, error } = health;
   if (body.code?.startsWith('setting')) return `${url} responds with 503 to everything: ${body.detail}`;
   if (body.status !== 'ok' && body.status !== 'troubled') {
@@ -124,10 +139,11 @@ export function faultOf(url: string, health: JsonResponse<Health>, expected: str
   }
   if (body.planLimit)
     return `the Worker at ${url} cannot use its database. ${body.planLimit.detail.replace(/\.$/, '')}`;
-  const fatal = body.troubles?.find((trouble) => trouble in FATAL && !expected.includes(trouble));
+  const remedies = fatalProblems(environment);
+  const fatal = body.troubles?.find((trouble) => trouble in remedies && !expected.includes(trouble));
   if (fatal === 'schema_mismatch' && body.troubles?.includes('database_full'))
-    return `the Worker at ${url} accepts and sends no mail, because its Durable Object is too full to be migrated. No mail is lost. Name a Turso database in wrangler.toml, and \`deploy\` prints the steps of a move. On the free plan, you can instead change to Workers Paid and deploy, which raises a DATABASE_LIMIT_MB that it has lowered. Otherwise set that to 10000, or to 9999 if it was that already: only a changed value takes effect at once`;
-  return fatal && `the Worker at ${url} runs, but ${FATAL[fatal]} (${fatal})`;
+    return `the Worker at ${url} accepts and sends no mail, because its Durable Object is too full to be migrated. No mail is lost. Name a Turso database in wrangler.toml, and \`${environment.deployCommand}\` prints the steps of a move. On the free plan, you can instead change to Workers Paid and deploy, which raises a DATABASE_LIMIT_MB that it has lowered. Otherwise set that to 10000, or to 9999 if it was that already: only a changed value takes effect at once`;
+  return fatal && `the Worker at ${url} runs, but ${remedies[fatal]} (${fatal})`;
 }
 
 export function parseBody<Body>(text: string): JsonResponse<Body>['body'] {

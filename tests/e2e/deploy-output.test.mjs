@@ -162,6 +162,6 @@ test("a used-up plan is named with its end, also if only Cloudflare's own page s
     [503, '{"status":"troubled","planLimit":{"detail":"Until midnight."}}', /its database. Until midnight$/],
   ]) {
     reply = { status, body };
-    assert.match(faultOf(url, await readHealth(url)), expected);
+    assert.match(faultOf({}, url, await readHealth(url)), expected);
   }
 });

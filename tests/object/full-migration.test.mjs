@@ -74,7 +74,7 @@ test('an object of 0.5.0 that is too full for its migrations is backed up whole,
   const inserts = [ADD_SUPPRESSIONS];
   const { stack, asOperator } = await startOldObject(context, { schema: SCHEMA_OF_0_5, inserts, freeBytes: 220_000 });
   // `deploy` and `check` judge the Worker by this function.
-  assert.match(faultOf('', await stack.fetch('/health')), /too full to be migrated.*only a changed value/);
+  assert.match(faultOf({}, '', await stack.fetch('/health')), /too full to be migrated.*only a changed value/);
   await runCommand(stack, 'backup --close --file first.db');
   await runCommand(stack, 'restore --reopen');
   await runCommand(stack, 'backup --close --file old.db');

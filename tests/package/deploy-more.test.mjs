@@ -151,7 +151,8 @@ suite('a deployment', { concurrency: 2 }, () => {
     await assertCommand(
       'npx sealpost check',
       1,
-      /to success@simulator\.amazonses\.com through ses/,
+      /to success@simulator\.amazonses\.com$/m,
+      /^sent +ses took it/m,
       /stopped at "delivered".*create-topic/s,
     );
 
@@ -206,7 +207,7 @@ suite('a deployment', { concurrency: 2 }, () => {
     await project.assertCommand(
       line,
       1,
-      /<mail@acme\.example> through smtp/,
+      /<mail@acme\.example>$/m,
       /stopped at "app".*earlier release.*sealpost deploy` first/,
     );
   });
