@@ -3,6 +3,7 @@
 // wrong suppression loses mail, so an ambiguous row is left out and reported.
 import { WrongArguments } from '../lib/say.mjs';
 import { decodeFile, rowsOf } from './file.ts';
+import { isOwnExport, suppressedIn } from './own-export.ts';
 import { type Field, judgeRow, NO_REASON, REACTIVATED } from './reason.ts';
 import { type LeftOut, type Row, refuseTooMany } from './rows.ts';
 import { COLUMNS, FILES, MENTIONED_REASON, normalise, REASONS, REPLIES, type Reason } from './words.ts';
@@ -54,18 +55,9 @@ export function readList(bytes: Buffer, fileName: string, defaultReason?: Reason
     }
     // The columns may change within a file.
     if (String(row.names) !== String(layout.names)) layout = layoutOf(row.names, fileName, mentionsReason);
-    const addresses = layout.names.length > 0 ? addressesByHeader(row, layout) : addressesWithoutHeader(row);
-    if ('why' in addresses) {
-      list.leftOut.push({ at: row.at, why: addresses.why });
-      continue;
-    }
-    const verdict = judgeRow(fieldsOf(row, layout), defaultReason ?? layout.reason, layout.isPlain);
-    if ('reason' in verdict) {
-      for (const address of addresses) candidateEntries.push({ at: row.at, address, reason: verdict.reason });
-    } else {
-      list.leftOut.push({ at: row.at, why: verdict.why });
-      if (verdict.why === REACTIVATED) for (const address of addresses) reactivated.add(address);
-    }
+    const found = isOwnExport(row) ? suppressedIn(row) : readRow(row, layout, defaultReason, reactivated);
+    if ('why' in found) list.leftOut.push({ at: row.at, why: found.why });
+    else for (const entry of found) candidateEntries.push({ at: row.at, ...entry });
     refuseTooMany(candidateEntries.length);
   }
   if (candidateEntries.length === 0 && list.leftOut.some(({ why }) => why === NO_REASON))
@@ -74,6 +66,16 @@ export function readList(bytes: Buffer, fileName: string, defaultReason?: Reason
     );
   addEntries(list, candidateEntries, reactivated);
   return list;
+}
+
+/** Reads a row of a provider's export or a hand-written list, and adds to `reactivated` if the row says so. */
+function readRow(row: Row, layout: Layout, defaultReason: Reason | undefined, reactivated: Set<string>) {
+  const addresses = layout.names.length > 0 ? addressesByHeader(row, layout) : addressesWithoutHeader(row);
+  if ('why' in addresses) return addresses;
+  const verdict = judgeRow(fieldsOf(row, layout), defaultReason ?? layout.reason, layout.isPlain);
+  if ('reason' in verdict) return addresses.map((address) => ({ address, reason: verdict.reason }));
+  if (verdict.why === REACTIVATED) for (const address of addresses) reactivated.add(address);
+  return verdict;
 }
 
 /** Adds each entry once, unless any row of the file, even a later one, reactivates its address. */

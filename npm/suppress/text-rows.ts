@@ -1,6 +1,7 @@
 // Turns CSV or plain text into rows, for `sealpost suppress --file`. The file may hold several exports, one after the
 // other, each with its own header and delimiter. Both are detected.
 import { parseRecord, recordsWithAddress, splitLine } from './csv.ts';
+import { isOwnHeader, OWN_LINE } from './own-export.ts';
 import { type LeftOut, type Row, refuseTooMany } from './rows.ts';
 import { COLUMNS, normalise } from './words.ts';
 
@@ -13,7 +14,7 @@ const COMMENT = /^\s*(#|\/\/)/;
 interface Header {
   names: string[];
   delimiter: string;
-  /** Whether most of its names, and at least two, are known column names. */
+  /** Whether it is that of our own export, or most of its names, and at least two, are known column names. */
   isCertain: boolean;
 }
 
@@ -40,7 +41,7 @@ export function* textRows(lines: string[]): Iterable<Row | LeftOut> {
     if (!HAS_CONTENT.test(line)) continue;
 
     const candidate = headerOf(line, possibleDelimiters);
-    if (candidate && (isBeforeFirstRow || startsNewExport(candidate, header))) {
+    if (candidate && ((isBeforeFirstRow && !isOwnHeader(header?.names ?? [])) || startsNewExport(candidate, header))) {
       header = isLoneTitle(candidate) ? undefined : candidate;
       continue;
     }
@@ -86,7 +87,8 @@ function isSwallowedRow(line: string, delimiters: string[], recordCells: string[
 
 /** Parses a line as a header, with the delimiter that gives the most columns. Returns undefined if it is not one. */
 function headerOf(line: string, delimiters: string[]): Header | undefined {
-  if (line.includes('@')) return undefined;
+  // A mail whose addresses are erased may have the family "emails".
+  if (line.includes('@') || OWN_LINE.test(line)) return undefined;
   const readings = delimiters.map((delimiter) => ({
     delimiter,
     names: (splitLine(line, [delimiter]) ?? []).map(normalise),
@@ -99,5 +101,6 @@ function headerOf(line: string, delimiters: string[]): Header | undefined {
   // "Status" or "Reason" alone on a line does not make a header, but "Email" or "From" does.
   const isHeader =
     has(COLUMNS.address) || has(COLUMNS.sender) || (names.length > 1 && [COLUMNS.state, COLUMNS.reason].some(has));
-  return isHeader ? { names, delimiter, isCertain: knownNames.length > Math.max(1, names.length / 2) } : undefined;
+  const isCertain = isOwnHeader(names) || knownNames.length > Math.max(1, names.length / 2);
+  return isHeader ? { names, delimiter, isCertain } : undefined;
 }

@@ -212,3 +212,32 @@ test('with any delimiter, quoting and encoding, valid rows are read and broken o
     assert.equal(parseSummary(bytes), [...good, ...broken].join(' '), JSON.stringify(text));
   }
 });
+
+test("the dashboard's export gives only those whom Sealpost suppresses, whatever its name and --reason say", () => {
+  const header =
+    'id,since,family,state,cause,to,cc,bcc,left_out,subject,recipient_states,bounce_type,recipient_bounce_types,suppressions';
+  const mail = (state, cause, to, cc = '', type = '', suppressions = '') => [
+    ...['ntc_0123456789abcdef', '2026-01-05T10:00:00Z', 'emails', state, cause],
+    ...[to, cc, '', '', 'Spam', '', type, '', suppressions],
+  ];
+  const rows = [
+    header.split(','),
+    mail('sent', 'accepted', ''),
+    mail('bounced', 'accepted', A, '', 'mailbox_full'),
+    mail('bounced', 'accepted', A, B, 'permanent', `bounced: ${B}`),
+    mail('complained', 'accepted', A, B),
+    mail('suppressed', 'recipient_limit', A),
+    mail('complained', 'accepted', `'-${C}`, '', '', `complained: -${C}`),
+    mail('failed', 'recipient_unknown', D, '', 'permanent', `bounced: ${D}`),
+  ];
+  const asWritten = (cells) => `"${cells.join('","')}"`;
+  for (const line of [asWritten, (cells) => cells.join(';'), (cells) => cells.toReversed().join('\t')]) {
+    const read = (width) =>
+      parseSummary(rows.map((cells) => line(cells.slice(0, width))).join('\r\n'), 'bounces.csv', 'bounced');
+    assert.equal(read(14), 'b:bounced -c:complained d:bounced 2 3 5 6');
+    // The columns of release 0.7.0, and those without `cc`.
+    assert.equal(read(11), '-c:complained d:bounced 2 3 4 5 6');
+    assert.equal(read(6), '2 3 4 5 6 7 8');
+  }
+  assert.equal(parseSummary(rows.slice(1).map(asWritten).join('\n')), '1 2 3 4 5 6 7');
+});
