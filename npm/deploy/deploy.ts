@@ -20,7 +20,7 @@ import { promptForSecret } from './prompts.ts';
 import { MissingSecret } from './secret-plan.ts';
 import { checkNoSecretInVars, checkPlaceholders, checkWiring, readSettings } from './settings.ts';
 import { type Deploying, STEPS } from './steps.ts';
-import { estimateStoredMails } from './stored-mails.ts';
+import { countContents, estimateStoredMails } from './stored-mails.ts';
 import { untilItWorks } from './upload.ts';
 import { obstacleOf } from './worker.ts';
 
@@ -71,7 +71,9 @@ async function planAndAct({ environment: name = '', wait = '0', ...flags }: Reco
   if (obstacle) sayPart('warning', `the Worker's address ${obstacle}`);
   if (facts.planDoubt) sayPart(...facts.planDoubt);
   // This precedes the plan, which would advise closing the database for a move that cannot end.
-  if (largeJobOf(facts)) sayPart(...judgeLargeJob(facts, await estimateStoredMails(facts)));
+  const job = largeJobOf(facts);
+  const contents = job === 'move' ? await countContents(facts) : undefined;
+  if (job) sayPart(...judgeLargeJob(facts, await estimateStoredMails(facts), contents));
   const plan = await planWithPrompts(facts);
   const settings = readSettings(environment);
   checkWiring(environment, settings);

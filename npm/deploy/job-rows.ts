@@ -43,8 +43,11 @@ export function largeJobOf({
 
 type Line = [part: string, text: string];
 
-/** Returns what to print about the job of `largeJobOf`, or throws. `mails` is undefined if it could not be read. */
-export function judgeLargeJob(facts: JobFacts, mails: number | undefined): Line {
+/**
+ * Returns what to print about the job of `largeJobOf`, or throws. `contents` is how many of the `mails` still have their
+ * content. Each is undefined if it could not be read.
+ */
+export function judgeLargeJob(facts: JobFacts, mails: number | undefined, contents?: number): Line {
   const job = largeJobOf(facts);
   const report = facts.running?.databaseReport;
   if (!report || mails === undefined)
@@ -52,7 +55,7 @@ export function judgeLargeJob(facts: JobFacts, mails: number | undefined): Line 
       'rows',
       `nothing shows whether a ${job} fits the free plan's daily rows, since the Worker has not told an admin's token how many mails it has`,
     ];
-  return job === 'move' ? judgeMove(facts, report, mails) : judgeMigration(facts, report, mails);
+  return job === 'move' ? judgeMove(facts, report, mails, contents) : judgeMigration(facts, report, mails);
 }
 
 function judgeMigration({ environment, now }: JobFacts, report: State, mails: number): Line {
@@ -70,16 +73,21 @@ function judgeMigration({ environment, now }: JobFacts, report: State, mails: nu
 ${wayOut} ${paidPlanAdvice(`\`${environment.deployCommand}\``)}`);
 }
 
-function judgeMove({ environment }: JobFacts, report: State, mails: number): Line {
-  const [least, most] = [mails * WRITTEN_PER_MAIL.pruned, mails * WRITTEN_PER_MAIL.whole];
-  const figures = `of ${counted(mails, 'mail')} writes ${least.toLocaleString('en')} to ${counted(most, 'row')}, and a day of Cloudflare's free plan can spare at most ${RESTORE_WRITTEN_MAX.toLocaleString('en')}`;
-  if (most <= RESTORE_WRITTEN_MAX) return ['rows', `the move ${figures}`];
-  if (least <= RESTORE_WRITTEN_MAX)
+function judgeMove({ environment }: JobFacts, report: State, mails: number, contents: number | undefined): Line {
+  const writtenWith = (whole: number) => whole * WRITTEN_PER_MAIL.whole + (mails - whole) * WRITTEN_PER_MAIL.pruned;
+  const [least, most] = [writtenWith(contents ?? 0), writtenWith(contents ?? mails)];
+  // The limit is the account's, and the new object does not know what the former one has used today.
+  const spare = Math.max(RESTORE_WRITTEN_MAX - (report.dayRows?.used.written ?? 0), 0);
+  const from = least < most ? `${least.toLocaleString('en')} to` : 'about';
+  const figures = `of ${counted(mails, 'mail')} writes ${from} ${counted(most, 'row')}, and Cloudflare's free plan can spare at most ${spare.toLocaleString('en')} today`;
+  if (most <= spare) return ['rows', `the move ${figures}`];
+  if (least <= spare)
     return [
       'warning',
-      `the move ${figures}. If \`restore\` finds too many, you have to pay $5 a month or give the move up`,
+      `the move ${figures}. If \`restore\` finds too many, you have to pay $5 a month or give the move up. To know that before you close the database, first deploy this release with the present one`,
     ];
+  const outlook = least <= RESTORE_WRITTEN_MAX ? ' It may fit just after 00:00 UTC.' : '';
   const reopen = report.isClosed ? `, and run \`npx sealpost restore --reopen --env ${environment.title}\`` : '';
-  throw new Failure(`The move ${figures}. Nothing was uploaded.
+  throw new Failure(`The move ${figures}.${outlook} Nothing was uploaded.
 ${paidPlanAdvice(`\`${environment.deployCommand}\``)} To stay instead, put wrangler.toml back${reopen}.`);
 }

@@ -1,14 +1,25 @@
-// Estimates how many mails the running Worker has stored, with a request that every release since 0.5.0 understands.
+// Estimates how many mails the running Worker has stored, for job-rows.ts.
 import type { Rows } from '../backup/worker.ts';
 import type { Facts } from './facts.ts';
 import { adminTokens, requestWithTokens } from './worker.ts';
 
 const SAMPLES_MAX = 32;
 const SAMPLE_MAILS = 200;
+/** More mails with content than a day of the free plan can restore. */
+const COUNTED_MAILS_MAX = 10_000;
+
+/** Counts the mails that still have their content. Returns undefined for a Worker before 0.8.0. */
+export async function countContents({ running, saved }: Pick<Facts, 'running' | 'saved'>): Promise<number | undefined> {
+  if (!running?.url) return undefined;
+  const request = { table: 'letters', limit: COUNTED_MAILS_MAX };
+  const { body } = await requestWithTokens(`${running.url}/v1/backup/count`, adminTokens(saved), request);
+  // Every parsed body is an object, so a number comes wrapped.
+  return body instanceof Number ? Number(body) : undefined;
+}
 
 /**
  * Counting would read every mail. So this reads samples at even distances, and assumes that the sequence numbers below
- * each are as dense as its own. Returns undefined if the Worker does not list its mails.
+ * each are as dense as its own. Returns undefined if the Worker does not list its mails, as before 0.5.0.
  */
 export async function estimateStoredMails({
   running,

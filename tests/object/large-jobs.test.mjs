@@ -6,7 +6,7 @@ import { after, beforeEach, test } from 'node:test';
 import { commandsFor } from '../../npm/backup/advice.ts';
 import { judgeRestore } from '../../npm/backup/budget.ts';
 import { BackupFile } from '../../npm/backup/file.ts';
-import { estimateStoredMails } from '../../npm/deploy/stored-mails.ts';
+import { countContents, estimateStoredMails } from '../../npm/deploy/stored-mails.ts';
 import { buildWithCodes } from '../contract/builds.mjs';
 import { apart } from '../e2e/apart.ts';
 import { notices, record, settled } from '../e2e/checks.mjs';
@@ -142,10 +142,12 @@ test('a backup neither begins nor goes on when mail needs the reads', async () =
 test('deploy estimates the stored mails, also after a gap in their numbers', async () => {
   const facts = { running: { url: stack.settings.workerUrl }, saved: { operatorToken } };
   assert.equal(await estimateStoredMails(facts), await countMails());
+  assert.equal(await countContents(facts), (await stack.sql('SELECT count(*) AS count FROM letters'))[0].count);
   await stack.sql('UPDATE outbox SET seq = seq + 20000 WHERE seq > 11000');
   const estimate = await estimateStoredMails(facts);
   assert.ok(estimate > 11_000 && estimate < 13_100, String(estimate));
-  assert.equal(await estimateStoredMails({ ...facts, saved: { operatorToken: 'wrong' } }), undefined);
+  for (const read of [estimateStoredMails, countContents])
+    assert.equal(await read({ ...facts, saved: { operatorToken: 'wrong' } }), undefined);
 });
 
 test("a database that only a restore can open gets the rows of the day's mail too", async () => {

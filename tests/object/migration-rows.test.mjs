@@ -83,6 +83,13 @@ test('deploy refuses a move that no free day can restore', () => {
   assert.equal(largeJobOf(factsOf(scripts.length, { phase: 'restoring' }, 'turso')), undefined);
 });
 
+test("a move is decided while the database is open, by the mails' contents and the former object's rows", () => {
+  const judge = (contents, report) => judgeLargeJob(factsOf(scripts.length, report, 'former'), 6_000, contents);
+  assert.match(judge(1_000).join(' '), /^rows .* about 82,000 rows/);
+  assert.throws(() => judge(1_400), /about 90,800 rows.*today\. Nothing was uploaded.*back\.$/s);
+  assert.throws(() => judge(1_000, { dayRows: { used: { written: 20_000 } } }), /70,000 today.*after 00:00 UTC/);
+});
+
 test('a failing migration is tried twice, and then only after a wait', async (context) => {
   const { stack, hibernate, rows } = await startFreeStack();
   context.after(() => stack.stop());
