@@ -10,7 +10,7 @@ use super::command_line::JSON;
 use super::exit::{DONE, REFUSED};
 use super::host::{Host, Request, Stream};
 use super::response::{Response, text};
-use super::settings::Settings;
+use super::settings::{Settings, target_flag};
 use super::{show, views};
 use sealpost::db::hrana::Reply;
 use sealpost::operate::catalogue::{Call, ORDER_ID, Operation};
@@ -128,9 +128,10 @@ impl<H: Host> Invocation<'_, H> {
                     self.host.sleep(RETRY_DELAY).await;
                 }
                 Err(error) => {
-                    return Err(error).context(
-                        "nobody knows whether it was carried out; look at `sealpost audit` before you give it again",
-                    );
+                    let target = target_flag(self.matches);
+                    return Err(error).context(format!(
+                        "nobody knows whether it was carried out; look at `sealpost audit{target}` before you give it again"
+                    ));
                 }
             }
         }

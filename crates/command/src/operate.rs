@@ -13,7 +13,6 @@ use super::exit::{DONE, NO_EFFECT, NOT_CONFIRMED};
 use super::host::{Host, Stream};
 use super::invocation::{Invocation, Outcome};
 use super::response::{Response, list};
-use super::tools::URL;
 use super::{audit, command_line, file, restored, settings, undo};
 use sealpost::operate::catalogue::{DRY_RUN, Effect, Operation};
 use sealpost::operate::confirm::confirmed_part;
@@ -90,16 +89,15 @@ async fn change(invocation: &Invocation<'_, impl Host>, arguments: &Map<String, 
             return Ok(NOT_CONFIRMED);
         }
     }
+    let target = settings::target_flag(invocation.matches);
     let Outcome::Responded(mut response) = invocation.send_change(arguments).await? else {
-        host.print_status("it was carried out; the response to it was lost. `sealpost audit` shows what it did.");
+        host.print_status(&format!(
+            "it was carried out; the response to it was lost. `sealpost audit{target}` shows what it did."
+        ));
         return Ok(DONE);
     };
     if let Some(Value::String(undo_command)) = response.body.get_mut("undo") {
-        // The response suggests a command that undoes this one. With `--env` or `--url`, it reaches the same Worker.
-        let target_flag = [settings::ENV, URL]
-            .into_iter()
-            .find_map(|flag| Some(format!(" --{flag} {}", invocation.matches.get_one::<String>(flag)?)));
-        undo_command.extend(target_flag);
+        undo_command.push_str(&target);
     }
     Ok(print_change(invocation, &response))
 }

@@ -87,6 +87,16 @@ pub(super) async fn read(host: &impl Host, matches: &ArgMatches) -> anyhow::Resu
     Ok(Settings { url, token })
 }
 
+/// The flag, after a space, with which an advised command reaches the same Worker as this one. Empty if none chose it.
+pub(super) fn target_flag(matches: &ArgMatches) -> String {
+    let given = [ENV, URL, CONFIG].into_iter().find_map(|flag| {
+        let value = non_empty(matches, flag)?;
+        let quote = if value.contains(' ') { "\"" } else { "" };
+        Some(format!(" --{flag} {quote}{value}{quote}"))
+    });
+    given.unwrap_or_default()
+}
+
 fn default_path(host: &impl Host) -> Option<String> {
     if let Some(folder) = host.non_empty_variable("XDG_CONFIG_HOME") {
         return Some(format!("{folder}/sealpost/config.toml"));
