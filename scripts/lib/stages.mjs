@@ -56,14 +56,15 @@ export const stages = [
   ].map((stage) => ({ needs: ['tools'], ...stage })),
 ];
 
-/** `npm run test:release`. These tests wait for much, so the longest have a lane each. */
+/** `npm run test:release`. These tests wait for much, so they run in five lanes of similar length. */
 export const releaseStages = [
   { name: 'build', lane: 'worker', needs: ['tools'], run: build },
   { name: 'pack', lane: 'worker', needs: ['build'], run: pack },
 
   { name: 'install', lane: 'package', needs: ['pack'], run: install },
   { name: 'package', lane: 'package', needs: ['install'], run: packageTests },
-  { name: 'object', lane: 'package', needs: ['build'], run: () => nodeTests('object', ONE_PROCESS) },
+  { name: 'contract-release', lane: 'package', needs: ['build'], run: () => contract('contract-release', 'turso', 'inline') },
+  { name: 'contract-object', lane: 'package', needs: ['build'], run: () => contract('contract-object', 'object', 'inline') },
 
   { name: 'browser', lane: 'browser', needs: ['pack'], run: browser },
   { name: 'guide', lane: 'browser', needs: ['pack'], run: guide },
@@ -78,8 +79,7 @@ export const releaseStages = [
 
   { name: 'deployments', lane: 'deployments', needs: ['install'], run: deployments },
 
-  { name: 'contract-release', lane: 'stacks', needs: ['build'], run: () => contract('contract-release', 'turso', 'inline') },
-  { name: 'contract-object', lane: 'stacks', needs: ['build'], run: () => contract('contract-object', 'object', 'inline') },
+  { name: 'object', lane: 'stacks', needs: ['build'], run: () => nodeTests('object', ONE_PROCESS) },
 ];
 
 async function tools() {

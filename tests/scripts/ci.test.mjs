@@ -1,0 +1,25 @@
+// Tests .ci/run with stand-ins for npm and Node: a job in the background must still be able to fail the run.
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { delimiter, join } from 'node:path';
+import { test } from 'node:test';
+import { root } from '../../npm/lib/paths.mjs';
+
+const STAND_IN = '#!/bin/sh\necho "$*"\n[ "$*" != "$FAILING" ]\n';
+const QUICK = ['run setup', 'run lint -- quick'];
+const ALL = [...QUICK, 'test', 'run test:release', 'run lint -- slow'];
+
+test('each command is shown and can fail the run, and only a quick one stops it', (context) => {
+  const folder = mkdtempSync(join(tmpdir(), 'sealpost-ci-'));
+  context.after(() => rmSync(folder, { recursive: true, force: true }));
+  cpSync(join(root, '.ci'), join(folder, '.ci'), { recursive: true });
+  for (const name of ['npm', 'node']) writeFileSync(join(folder, name), STAND_IN, { mode: 0o755 });
+  for (const failing of ['', ...ALL]) {
+    const env = { PATH: folder + delimiter + process.env.PATH, FAILING: failing };
+    const { status, stdout } = spawnSync(join(folder, '.ci', 'run'), { env, encoding: 'utf8' });
+    const shown = QUICK.includes(failing) ? ALL.slice(0, ALL.indexOf(failing) + 1) : ALL;
+    assert.deepEqual([status, stdout.trim().split('\n')], [failing ? 1 : 0, shown], failing);
+  }
+});
