@@ -38,17 +38,15 @@ test('the first deployment offers ALARM_URL, later ones take it from the shell, 
   };
 
   writeFileSync(join(project.home, 'terminal.cjs'), TERMINAL);
-  project.usesPool = false;
   const typing = `ANSWERS='s3cr3t ${gone} ${good}' NODE_OPTIONS="$NODE_OPTIONS --require ./terminal.cjs"`;
   const first = await deploy(
-    `SMTP_URL=smtps://me:password@smtp.acme.example ${typing}`,
+    `SEALPOST_TEST_OWN_PROCESS=true SMTP_URL=smtps://me:password@smtp.acme.example ${typing}`,
     /ALARM_URL must.*\(404\), so it was not set.*accepted a test/s,
     /^monitor .* https:\/\/sealpost\.acme\.workers\.dev\/health/m,
   );
   assert.deepEqual(first, [good, 2]);
   assert.match(posts[1].text, /This is a test/);
 
-  project.usesPool = true;
   assert.deepEqual(await deploy(`ALARM_URL=${gone}`, /^alarms +may reach nobody.*404/m), [gone, 3]);
   assert.deepEqual(await deploy(`CI=true ALARM_URL=${good}`), [good, 3]);
 });
