@@ -15,8 +15,9 @@ describe('a year-old database on the free plan', async () => {
     build: buildWithCodes(),
   });
   after(() => stack.stop());
+  // Without the hour, one mail's retention would end within moments of the first ticks, before or after them.
   await inThePast(async () =>
-    addOldMails((text) => stack.sql(text), { mails: MAILS, days: 365, now: await stack.clock.now() }),
+    addOldMails((text) => stack.sql(text), { mails: MAILS, days: 365, now: (await stack.clock.now()) - HOUR_MS }),
   );
   await stack.tick();
   const count = async (from) => (await stack.sql(`SELECT count(*) AS count FROM ${from}`))[0].count;
