@@ -177,6 +177,20 @@ describe('on the free plan', async () => {
     await sendsCodes('after');
   });
 
+  test('a held newsletter neither expires nor is purged with the rows of the codes', async () => {
+    const now = await stack.clock.now();
+    const [notBefore, notAfter] = [1, 2].map((hours) => new Date(now + hours * HOUR_MS).toISOString());
+    await record(stack, notices('stale', 20, { family: 'announcement', notBefore, notAfter }));
+    await spendRows(94_000);
+    await stack.clock.advance(3 * HOUR_MS);
+    await stack.tick();
+    const purge = () => asOperator('/v1/queues/main/purge', { family: 'announcement', note: 'too late' });
+    assert.deepEqual([(await purge()).status, await count('bulk_waiting')], [503, 20]);
+    await sendsCodes('stale-code');
+    await nextDay();
+    assert.equal((await purge()).body.purged, 20);
+  });
+
   test('a newsletter in a loop leaves room for a later ordinary mail', async () => {
     await spendRows(84_000);
     const statuses = [];

@@ -9,8 +9,11 @@ use crate::db::monitoring::figures::COUNT_MAX;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::TransactionBuilder;
+use crate::mail::row_budget::{Rank, RowCount};
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
+
+const PURGED_MAIL: RowCount = RowCount::new(15, 80);
 
 /// The states of the mails to cancel.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
@@ -77,6 +80,7 @@ pub async fn purge(database: &impl Database, purge: &Purge<'_>, by: &Attribution
     #[derive_with(row)]
     struct Found {
         id: String,
+        is_forecast: bool,
         /// This and `scheduled` are totals over all matching mails, repeated in every row.
         matching: i64,
         scheduled: i64,
@@ -117,6 +121,11 @@ pub async fn purge(database: &impl Database, purge: &Purge<'_>, by: &Attribution
     let ids: Vec<&str> = found.iter().map(|found| found.id.as_str()).collect();
     let ids = &json(&ids);
     let mut transaction = TransactionBuilder::write();
+    // The day's forecast has the sending of the other mails, so canceling those saves rows.
+    let unforeseen = found.iter().filter(|found| !found.is_forecast).count();
+    if unforeseen > 0 {
+        transaction.can_wait(Rank::Ordinary, PURGED_MAIL.times(unforeseen));
+    }
     // Count the mails and write the operator log first, while the mails still have their previous states.
     let kinds = transaction.fetch(query!("operate/purge_kinds", ids, waiting, dead));
     transaction.add(log_query!(

@@ -56,7 +56,7 @@ pub async fn differences(
     let end = day.get().saturating_add(DAY_MS);
     let mut transaction = TransactionBuilder::read();
     // The search for gaps reads each mail, and looks for the next.
-    transaction.can_wait(Rank::Optional, ALL_MAILS.times(2));
+    transaction.can_wait(Rank::Optional, ALL_MAILS.times(3));
     let reconciled = transaction.fetch(query!("provider_events/is_reconciled", day));
     let missing = transaction.fetch(query!("provider_events/missing", day, rows_max));
     let overdue = transaction.fetch(query!(

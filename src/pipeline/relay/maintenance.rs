@@ -16,6 +16,7 @@ use crate::db::relay::delete::delete_page;
 use crate::db::relay::prune::{FEW_MAILS, prune, prune_early};
 use crate::db::relay::tick::Cleanup;
 use crate::mail::codes::LogCode;
+use crate::mail::row_budget::Rank;
 use crate::mail::time::Millis;
 use crate::pipeline::look_up::{self, LookUpRequest};
 use crate::ports::database::SpaceReport;
@@ -95,7 +96,7 @@ pub(super) async fn look_up_unknown_mail(
 ///
 /// Then, if the database is a Durable Object that is short of space, it prunes content before its retention ends. That
 /// part does not depend on `pending_work`, so it runs even if the database was too full to record the tick. It
-/// makes room for new mail, so it does not wait for spare rows either.
+/// makes room for new mail, so it may use all of the day's rows but those for urgent mail.
 pub(super) async fn clean_up(
     world: &impl World,
     config: &Config,
@@ -161,6 +162,9 @@ pub(super) async fn clean_up(
     while let Some(age) = world
         .database_object()
         .and_then(|object| shortened_retention(object.space()))
+        && world
+            .day_rows()
+            .is_none_or(|rows| rows.spare(Rank::Ordinary).written > 0)
     {
         let Some(now) = wait_for_turn().await else {
             return;

@@ -10,7 +10,7 @@ WITH matching AS MATERIALIZED (
   SELECT *
   -- Waiting mails, if no family is given. Only unfinished mails have a `relay_at`, the time of their next check.
   FROM (
-    SELECT id, seq, relay_at, not_before
+    SELECT id, seq, relay_at, not_before, bulk
     FROM outbox o
     WHERE :waiting
       AND :family IS NULL
@@ -24,7 +24,7 @@ WITH matching AS MATERIALIZED (
   SELECT *
   -- Waiting mails of :family, except bulk mails (mass mailings) that still wait for their turn to be queued.
   FROM (
-    SELECT id, seq, relay_at, not_before
+    SELECT id, seq, relay_at, not_before, bulk
     FROM outbox o INDEXED BY outbox_due_single
     WHERE relay_at IS NOT NULL
       -- {skips_bulk_admission} leaves those out, as the index does.
@@ -41,7 +41,7 @@ WITH matching AS MATERIALIZED (
   -- The bulk mails that the previous part left out. They are found through an index by family, to avoid reading through
   -- a million mails of another family.
   FROM (
-    SELECT id, seq, relay_at, not_before
+    SELECT id, seq, relay_at, not_before, bulk
     FROM bulk_waiting o
     WHERE :waiting
       AND family = :family
@@ -53,7 +53,7 @@ WITH matching AS MATERIALIZED (
   SELECT *
   -- Dead letters.
   FROM (
-    SELECT id, seq, relay_at, not_before
+    SELECT id, seq, relay_at, not_before, bulk
     FROM outbox o
     WHERE :dead
       AND status = 'dead_letter'
@@ -69,6 +69,8 @@ WITH matching AS MATERIALIZED (
 )
 SELECT
   id,
+  -- Whether the free plan's budget expects to send it today.
+  relay_at IS NOT NULL AND NOT bulk AND coalesce(not_before, 0) <= :now AS is_forecast,
   (SELECT count(*) FROM matching) AS matching,
   (SELECT count(*) FROM matching WHERE not_before > :now) AS scheduled
 FROM matching

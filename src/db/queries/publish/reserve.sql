@@ -36,7 +36,7 @@ WHERE seq IN (
     SELECT seq
     FROM outbox INDEXED BY outbox_closing
     WHERE relay_at <= :now AND bulk = 1 AND doubts = 0 AND status IN ('pending', 'retry') AND not_after <= :now
-    LIMIT :rows_max
+    LIMIT :expired_rows_max
   )
 )
 RETURNING
