@@ -185,12 +185,14 @@ async fn only_the_own_mails_of_a_family_with_the_setting_count() {
     }
     report_bounces(&world, &message_ids(&world)[50..55], "Permanent").await;
     assert_eq!(tick_and_list_pauses(&world).await, "");
-    // Without the setting, a tick does not even run the statements that pause a family. They are recognised by the
-    // table `pauses_behind`, which they use.
+    // Without the setting, a tick does not even run the statements that pause a family. They are recognised by their
+    // write to `pauses_behind`.
+    let has_run_them = |world: &TestWorld| world.transport.bodies().concat().contains("INTO pauses_behind");
+    assert!(has_run_them(&world));
     world.config = config_with(&[]);
     world.transport.reset_round_trips();
     world.tick().await;
-    assert!(!world.transport.bodies().concat().contains("pauses_behind"));
+    assert!(!has_run_them(&world));
 }
 
 #[tokio::test]
