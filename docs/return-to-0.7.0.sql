@@ -7,6 +7,12 @@ INSERT INTO guards (broken) SELECT 'schema' WHERE (SELECT max(version) FROM sche
 UPDATE outbox SET cause = 'released', next_attempt_at = updated_at, relay_at = updated_at, kept_until = updated_at
 WHERE status = 'retry' AND cause = 'quota_backlog';
 
+DELETE FROM alarms WHERE code IN ('sender_refused', 'requests_refused');
+
+DROP TABLE outbox_ended_alarms;
+DROP TABLE outbox_stalls;
+ALTER TABLE alarms DROP COLUMN began_at;
+ALTER TABLE relay_health DROP COLUMN judged_at;
 DROP INDEX outbox_quota_backlog;
 DROP TABLE outbox_quotas;
 ALTER TABLE outbox DROP COLUMN quota_turn_at;

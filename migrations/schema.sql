@@ -548,7 +548,8 @@ CREATE TABLE relay_health (
   broker_error TEXT
 ,
   counts_after TEXT,
-  counts_until TEXT, counts_due_at INTEGER) STRICT;
+  counts_until TEXT,
+  counts_due_at INTEGER, judged_at INTEGER) STRICT;
 
 CREATE TABLE guards (
   broken TEXT NOT NULL CONSTRAINT guard CHECK (broken IS NULL)
@@ -841,7 +842,8 @@ CREATE TABLE alarms (
   told_figure INTEGER NOT NULL,
   -- 1 where the other system did not take it, then the time of the tick that brings it there once more.
   unheard INTEGER NOT NULL DEFAULT 0
-, apps TEXT) STRICT;
+,
+  apps TEXT, began_at INTEGER) STRICT;
 
 CREATE TABLE reconciliations (
   day INTEGER NOT NULL PRIMARY KEY,
@@ -1260,3 +1262,36 @@ CREATE TABLE outbox_quotas (
   next_turn_at INTEGER NOT NULL,
   counted_until INTEGER NOT NULL
 ) STRICT, WITHOUT ROWID;
+
+CREATE TABLE outbox_stalls (
+  scope TEXT NOT NULL,
+  app TEXT NOT NULL,
+  code TEXT NOT NULL,
+  family TEXT NOT NULL,
+  reason TEXT NOT NULL,
+  outbox_id TEXT,
+  since INTEGER NOT NULL,
+  mails INTEGER NOT NULL,
+  is_seen_by_checks INTEGER,
+  proven_after INTEGER,
+  ended_at INTEGER,
+  ending TEXT,
+  PRIMARY KEY (scope, app, code)
+) STRICT, WITHOUT ROWID;
+
+CREATE TABLE outbox_ended_alarms (
+  until INTEGER NOT NULL,
+  code TEXT NOT NULL,
+  since INTEGER NOT NULL,
+  ending TEXT NOT NULL,
+  concerned TEXT,
+  late INTEGER NOT NULL,
+  waiting INTEGER NOT NULL,
+  expired INTEGER NOT NULL,
+  failed INTEGER NOT NULL,
+  unknown INTEGER NOT NULL,
+  is_to_be_posted INTEGER NOT NULL,
+  PRIMARY KEY (until, code)
+) STRICT, WITHOUT ROWID;
+
+CREATE INDEX outbox_ends_to_post ON outbox_ended_alarms (until) WHERE is_to_be_posted = 1;

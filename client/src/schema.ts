@@ -286,6 +286,7 @@ export type AnswerCode =
   | 'note_required'
   | 'note_too_long'
   | 'nothing_missing'
+  | 'nothing_to_dismiss'
   | 'order_invalid'
   | 'order_known'
   | 'origin_not_allowed'

@@ -66,6 +66,8 @@ pub struct Config {
     pub leave_mails_marker: Option<String>,
     /// `CLOUDFLARE_PLAN`: whether `deploy` has found the free plan.
     pub is_free_plan: bool,
+    /// `DEPLOY_TARGET`: the flags with which a command reaches this deployment, such as `--env production`.
+    pub deploy_target: Option<String>,
     /// `DEPLOYMENT_ID`: uniquely identifies this upload of the Worker.
     pub deployment: Option<String>,
     /// `DATABASE_EPOCH`: 0 at first, and then the time of the latest change of database (Unix ms).
@@ -194,6 +196,7 @@ impl Config {
             awaited_backup,
             leave_mails_marker,
             is_free_plan: lookup.optional("CLOUDFLARE_PLAN").as_deref() == Some("free"),
+            deploy_target: lookup.optional("DEPLOY_TARGET"),
             deployment: lookup.optional("DEPLOYMENT_ID"),
             database_epoch: lookup.number("DATABASE_EPOCH", 0, (0, EPOCH_MS_MAX))?.saturating_as(),
             app_webhook_sha256: lookup

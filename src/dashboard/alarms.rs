@@ -2,18 +2,19 @@
 
 use maud::{Markup, html};
 
+use super::fields::url;
 use super::format::phrase;
 use super::frame::Visit;
-use super::parts::{Tone, badge, trouble_card};
+use super::parts::{Tone, badge, link, mail_url, trouble_card};
 use crate::mail::alarm::{ALARM_URL_FAILS, ALARM_URL_FAILS_TEXT, Alarm};
 use crate::operate::alarms::RaisedAlarm;
 
-/// `code` names either an `Alarm`, whose texts are in the two tables below, or a trouble that only `/health` reports.
+/// `code` names either an `Alarm` or a trouble that only `/health` reports.
 pub(super) fn alarm_card(visit: &Visit<'_>, code: &str, raised: &[RaisedAlarm]) -> Markup {
     let alarm = Alarm::of(code);
     let code_as_words = phrase(code);
     let (default_title, page) = match alarm {
-        Some(alarm) => title_and_page(alarm),
+        Some(alarm) => alarm.title_and_page(),
         None => (code_as_words.as_str(), ""),
     };
     // In these codes, a "door" is an endpoint, a "producer" is an app, and a "receipt" is a provider's delivery event.
@@ -64,14 +65,31 @@ pub(super) fn alarm_card(visit: &Visit<'_>, code: &str, raised: &[RaisedAlarm]) 
             alarm.map_or("The manual's page on operating says what it means.", advice),
         ),
     };
-    let actions = (!page.is_empty()).then(|| visit.button(&format!("/dashboard/{page}"), "See the details"));
+    let details = (!page.is_empty()).then(|| visit.button(&format!("/dashboard/{page}"), "See the details"));
     // The text of a stall's alarm ends with the families and reasons.
     let stall = raised
         .iter()
         .find(|entry| Some(entry.alarm) == alarm && entry.alarm.is_for_a_stall());
-    let concerned = stall.and_then(|entry| entry.text.strip_prefix(entry.alarm.text()));
-    let line = html! { @if let Some(concerned) = concerned { p { (concerned) } } };
-    trouble_card(&badge("Alarm", Tone::Bad), title, &line, advice, actions.as_slice())
+    let line = html! {
+        @if let Some(stall) = stall {
+            p {
+                (stall.text.rsplit_once("This concerns: ").unwrap_or_default().1.trim_end_matches('.'))
+                " · raised " (visit.when(stall.since))
+                @if let Some((_, id)) = stall.link.as_deref().and_then(|link| link.rsplit_once('/')) {
+                    " · " (link(&mail_url(id), "See the response"))
+                }
+            }
+        }
+    };
+    let dismiss = stall.map(|_| visit.button(&url("dismiss", &[("alarm", code)]), "Dismiss"));
+    let actions = Vec::from_iter(details.into_iter().chain(dismiss));
+    trouble_card(
+        &badge("Alarm", Tone::Bad),
+        title,
+        &line,
+        &advice.replace('`', ""),
+        &actions,
+    )
 }
 
 /// Returns the advice for an alarm. The alarm's own text is replaced where it recommends a command, because the
@@ -80,7 +98,7 @@ fn advice(alarm: Alarm) -> &'static str {
     match alarm.as_str() {
         "rows_late" => "Mails have been due for more than ten minutes. Each mail's page says what it waits for.",
         "provider_fails" => {
-            "The provider gives errors or no response, and mails wait for a retry. Look at its status page."
+            "The provider gives errors or no response. Look at its status page. The alarm ends when a mail or a health check succeeds."
         }
         "mails_failing" => {
             "It has refused several people's mails in a row, of one family or of all. Each mail's page has its response. Fix the content or the account, and then send the failed mails again."
@@ -101,36 +119,5 @@ fn advice(alarm: Alarm) -> &'static str {
             "At least 0.06% of the recent mails were marked as spam, which puts the account with the provider at risk. See which family it is, and pause it if its mails are unwanted."
         }
         _ => alarm.text(),
-    }
-}
-
-/// Returns an alarm's title, and the page with its details if there is one.
-const fn title_and_page(alarm: Alarm) -> (&'static str, &'static str) {
-    const UNREACHED: &str = "mails?which=unreached";
-    const WAITING: &str = "mails?which=waiting";
-    match alarm {
-        Alarm::RowsLate => ("Mails are late", WAITING),
-        Alarm::LetterboxLate => ("Rows in the letterbox are late", ""),
-        Alarm::QueueStuck => ("The queue is stuck", WAITING),
-        Alarm::QueueRefuses => ("The queue refuses messages", WAITING),
-        Alarm::ProviderFails => ("The provider fails", WAITING),
-        Alarm::SendingPaused => ("Sending is paused", "pauses"),
-        Alarm::OutcomesUnknown => ("Some mails have an unknown outcome", "unknown"),
-        Alarm::InputQuarantined => ("Some input could not be read", "parking"),
-        Alarm::DeadLetters => ("Some mails cannot be sent", "dead_letters"),
-        Alarm::MailsDropped => ("The provider dropped mails", UNREACHED),
-        Alarm::MailsExpired => ("Mails expired after a failure", UNREACHED),
-        Alarm::MailsFailing => ("The provider keeps refusing mails", UNREACHED),
-        Alarm::RecipientLimit => ("A recipient has reached a family's limit", UNREACHED),
-        Alarm::AppLimitNear => ("An app has used most of its daily limit", "mails"),
-        Alarm::AppLimit => ("An app has reached its daily limit", "mails?cause=app_limit"),
-        Alarm::RowsMissing => ("Mails are missing from the database", "reconciliation"),
-        Alarm::WebhookFails => ("The app does not accept events", "undelivered_events"),
-        Alarm::ProviderDown => ("A provider is paused, and the fallback takes over", "pauses"),
-        Alarm::BouncesHigh => ("The bounce rate is high", "rates"),
-        Alarm::DatabaseLarge => ("The database is filling up", ""),
-        Alarm::DayRowsLow => ("The free plan's rows for today are short", ""),
-        Alarm::DatabaseFull => ("The database is full", ""),
-        Alarm::ComplaintsHigh => ("The complaint rate is high", "rates"),
     }
 }

@@ -5,7 +5,7 @@ use az::SaturatingAs;
 use maud::{Markup, html};
 
 use super::fields::{Fields, url};
-use super::form_field::{FAMILY, period_filter};
+use super::form_field::{BOUNCE_TYPE, FAMILY, period_filter};
 use super::format::{counted, or_empty, phrase, size};
 use super::frame::{PageContext, Visit};
 use super::mails::{MailRow, mail_list};
@@ -39,12 +39,12 @@ async fn mails(context: &PageContext<'_, impl World>, list: &str, time: &str, ro
 /// list. An empty, unfiltered list has no toolbar.
 fn filters(visit: &Visit<'_>, rows: &[MailRow<'_>], page: &str, more: &Markup, actions: &[Markup]) -> Markup {
     let params = &visit.params;
-    let is_set = params.has_any(&["family", "settledFrom", "settledUntil"]);
+    let is_set = params.has_any(&["family", "bounceType", "settledFrom", "settledUntil"]);
     html! {
         @if is_set || !rows.is_empty() {
             div.tools {
                 form.filters action=(url(page, &[])) {
-                    @for name in ["which", "cause", "class"] { (hidden(name, params.get(name))) }
+                    @for name in ["which", "cause", "class", "fault"] { (hidden(name, params.get(name))) }
                     (FAMILY.render(visit))
                     (more)
                     button.quiet { "Filter" }
@@ -68,7 +68,7 @@ pub(super) async fn waiting(context: &PageContext<'_, impl World>, items: &[Mail
         actions.push(visit.button(&url("try_now", &[("family", family)]), "Try failed mails now"));
     }
     // `purge`, which cancels mails in bulk, cannot filter by cause. It would cancel more than this list shows.
-    if cause.is_empty() && !items.is_empty() {
+    if !visit.params.has_any(&["cause", "bounceType"]) && !items.is_empty() {
         // The button appears only if a dry run shows that it would cancel something.
         actions.push(
             context
@@ -89,8 +89,12 @@ pub(super) async fn waiting(context: &PageContext<'_, impl World>, items: &[Mail
 /// Renders the list of sent mails, or of mails that did not arrive.
 pub(super) async fn ended(context: &PageContext<'_, impl World>, items: &[Mail]) -> Markup {
     let rows = Vec::from_iter(items.iter().map(MailRow::from));
-    let period = period_filter(&context.visit, "settledFrom", "settledUntil");
-    html! { (filters(&context.visit, &rows, "mails", &period, &[])) (mails(context, "mails", "When", &rows).await) }
+    let visit = &context.visit;
+    let more = html! {
+        @if visit.params.get("fault") != "set_up" { (BOUNCE_TYPE.render(visit)) }
+        (period_filter(visit, "settledFrom", "settledUntil"))
+    };
+    html! { (filters(visit, &rows, "mails", &more, &[])) (mails(context, "mails", "When", &rows).await) }
 }
 
 /// Renders the mails that the provider may or may not have accepted, which an operator has to resolve.

@@ -18,8 +18,8 @@ use super::frame::Visit;
 use super::parts::{Tone, badge, link, mail_url, trouble_card};
 use crate::db::monitoring::causes::CAUSE_ROWS_MAX;
 use crate::mail::explain::Remedy;
+use crate::mail::pause_end::PauseEnd;
 use crate::mail::providers::PAUSE_PREFIX as PROVIDER_SCOPE_PREFIX;
-use crate::mail::rates::is_bounce_or_complaint_reason;
 use crate::mail::time::{Millis, whole_ms};
 use crate::operate::causes::{Class, Holdup};
 
@@ -87,9 +87,12 @@ fn holdup_line(visit: &Visit<'_>, holdup: &Holdup) -> Markup {
         @if !family.is_empty() { " of the family " (family) }
         " · " (phrase(why))
         " · began " (visit.when(holdup.since))
-        // A pause for too many bounces or complaints does not end by itself.
-        @if !is_bounce_or_complaint_reason(why) && visit.is_future(holdup.until) {
-            " · ends " (visit.when(holdup.until))
+        @if visit.is_future(holdup.until) {
+            @match PauseEnd::of(why) {
+                PauseEnd::Time => { " · ends " (visit.when(holdup.until)) }
+                PauseEnd::Probe => { " · next test " (visit.when(holdup.until)) }
+                PauseEnd::Never => {}
+            }
         }
         // `holdup.link` leads to the page of a mail that shows the provider's response. Use only the mail's id from it,
         // because its host is that of `PUBLIC_URL`, where the operator may not be signed in.

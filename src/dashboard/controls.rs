@@ -17,9 +17,8 @@ use super::parts::{
 use super::personal::{Revealed, reveal_form};
 use crate::http::message::Response;
 use crate::mail::message::address;
+use crate::mail::pause_end::PauseEnd;
 use crate::mail::proof::keys::recipient_hash;
-use crate::mail::providers::PAUSE_PREFIX;
-use crate::mail::rates::is_bounce_or_complaint_reason;
 use crate::operate::pauses::ShownPause;
 use crate::operate::queues::{FamilySettings, Queue};
 use crate::operate::reveal::RevealedMail;
@@ -155,15 +154,16 @@ pub(super) fn recipient(visit: &Visit<'_>, recipient: Option<&Recipient>, hash_t
 
 pub(super) fn pauses(visit: &Visit<'_>, items: &[ShownPause]) -> Markup {
     let cells = |pause: &ShownPause| {
+        let end = PauseEnd::of(&pause.reason);
         let (state, tone, can_be_lifted) = match pause.state {
             "in_force" => ("Paused", Tone::Warn, true),
             // A trial call is testing whether sending works again.
             "probing" => ("Being tested", Tone::Info, true),
             // An operator's shorter pause, which takes over if the longer pause of the same mails is lifted.
             "behind" => ("Follows the longer pause", Tone::Plain, false),
-            // The pause of a whole provider has run out, but no successful call has yet proved that the provider works,
+            // The pause has run out, but no successful call has yet proved that the provider works,
             // which would reset its count of failures (`strikes`).
-            _ if pause.strikes > 0 && pause.scope.starts_with(PAUSE_PREFIX) => ("Waits for proof", Tone::Warn, true),
+            _ if pause.strikes > 0 && end == PauseEnd::Probe => ("Waits for proof", Tone::Warn, true),
             _ => ("Ended", Tone::Plain, false),
         };
         let by = if pause.set_by == "system" {
@@ -179,11 +179,13 @@ pub(super) fn pauses(visit: &Visit<'_>, items: &[ShownPause]) -> Markup {
                 @if let Some(id) = &pause.caused_by { small { (link(&mail_url(id), "See the response")) } }
             },
             html! { (by) small { (visit.when(pause.since)) } },
-            // A pause for too many bounces or complaints does not end by itself.
-            if can_be_lifted && pause.strikes > 0 && is_bounce_or_complaint_reason(&pause.reason) {
-                plain("When it is lifted")
-            } else {
-                visit.when(pause.until)
+            match end {
+                PauseEnd::Never if can_be_lifted && pause.strikes > 0 => plain("When it is lifted"),
+                PauseEnd::Probe if can_be_lifted => html! {
+                    "When the provider takes mail again"
+                    @if visit.is_future(Some(pause.until)) { small { "Next test " (visit.when(pause.until)) } }
+                },
+                PauseEnd::Time | PauseEnd::Probe | PauseEnd::Never => visit.when(pause.until),
             },
             html! { @if can_be_lifted { (visit.button(&url("lift_pause", &[("scope", &pause.scope)]), "Lift")) } },
         ]

@@ -26,6 +26,9 @@ const WORD_SEARCH_PAGES_MAX: usize = 5;
 const LISTS: [&str; 6] = ["search", "find", "mails", "unknown", "dead_letters", "undelivered"];
 /// The columns that a file has only while personal data is shown.
 const PERSONAL_COLUMNS: [&str; 6] = ["to", "cc", "bcc", "left_out", "subject", "recipient_states"];
+/// More of those. They follow `bounce_type`, because a released column never moves. `npm/suppress/own-export.ts` reads
+/// `suppressions`.
+const LAST_PERSONAL_COLUMNS: [&str; 2] = ["recipient_bounce_types", "suppressions"];
 
 fn pages_max(list: &str) -> usize {
     if list == "find" {
@@ -121,6 +124,10 @@ fn columns(visit: &Visit<'_>, list: &str) -> Vec<&'static str> {
     if visit.reveal_note.is_some() {
         columns.extend(PERSONAL_COLUMNS);
     }
+    columns.push("bounce_type");
+    if visit.reveal_note.is_some() {
+        columns.extend(LAST_PERSONAL_COLUMNS);
+    }
     columns
 }
 
@@ -139,9 +146,14 @@ fn rows_of(response: &OperationResponse) -> Option<(Vec<MailRow<'_>>, &str)> {
 
 fn mail_line(visit: &Visit<'_>, row: &MailRow<'_>, personal: Option<&RevealedMail>, width: usize) -> String {
     let time = row.time.map(|time| visit.zone.rfc3339(time.0)).unwrap_or_default();
+    let last = personal.map(last_personal_cells).unwrap_or_default();
     let personal = personal.map(personal_cells).unwrap_or_default();
     let mut cells = vec![row.id, &time, row.family, state_of(row.status, row.delivery), row.cause];
-    cells.extend(personal.iter().map(String::as_str));
+    if visit.reveal_note.is_some() {
+        cells.extend(personal.iter().map(String::as_str));
+    }
+    cells.push(row.bounce_type.unwrap_or_default());
+    cells.extend(last.iter().map(String::as_str));
     line(&cells, width)
 }
 
@@ -154,4 +166,20 @@ fn personal_cells(mail: &RevealedMail) -> [String; PERSONAL_COLUMNS.len()] {
     });
     let subject = or_empty(&mail.subject).to_owned();
     [to, cc, bcc, left_out, subject, Vec::from_iter(states).join(", ")]
+}
+
+fn last_personal_cells(mail: &RevealedMail) -> [String; LAST_PERSONAL_COLUMNS.len()] {
+    let types = mail
+        .states
+        .iter()
+        .filter_map(|one| Some(format!("{}: {}", split_mailbox(&one.mailbox).1, one.bounce_type?)));
+    // The reason comes first, so that no address gets the apostrophe that guards against formulas.
+    let suppressions = mail
+        .suppressions
+        .iter()
+        .map(|one| format!("{}: {}", one.reason, split_mailbox(&one.mailbox).1));
+    [
+        Vec::from_iter(types).join(", "),
+        Vec::from_iter(suppressions).join(", "),
+    ]
 }

@@ -6,12 +6,15 @@ use maud::{Markup, html};
 
 use super::frame::Visit;
 use super::parts::hidden;
+use super::states::BOUNCE_TYPES;
 use super::zone::ZONE;
 use crate::mail::time::Millis;
 use crate::operate::catalogue::Need;
 
 /// The choice of one family, or of all.
 pub(super) const FAMILY: FormField = optional("family", "Family", Input::Family(&[("", "All families")]));
+
+pub(super) const BOUNCE_TYPE: FormField = optional("bounceType", "Bounce", Input::Choice(&BOUNCE_TYPES));
 
 /// The durations of a pause or a suppression that are offered, in hours.
 const DURATIONS: [(u64, &str); 6] = [

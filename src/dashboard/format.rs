@@ -1,10 +1,8 @@
 //! Formats numbers, times and codes as readable English for the dashboard.
 
-use az::SaturatingCast;
-
 use crate::http::message::Response;
 use crate::mail::codes::RefusalCode;
-use crate::mail::time::DAY_MS;
+pub(super) use crate::mail::numbers::{counted, duration, grouped};
 use crate::mail::wait::Wait;
 
 const MONTHS: [&str; 12] = [
@@ -13,39 +11,12 @@ const MONTHS: [&str; 12] = [
 /// Digits of a hash that are shown: enough to tell the entries of a page apart.
 const HASH_DIGITS: usize = 8;
 
-/// Formats a number with commas between its thousands.
-pub(super) fn grouped(number: impl SaturatingCast<i64>) -> String {
-    let number = number.saturating_cast();
-    match number {
-        ..1_000 => number.to_string(),
-        _ => format!("{},{:03}", grouped(number / 1_000), number % 1_000),
-    }
-}
-
-/// Formats a number of things: `1 mail`, `2 mails`.
-pub(super) fn counted(number: impl SaturatingCast<i64>, thing: &str) -> String {
-    let number = number.saturating_cast();
-    format!("{} {thing}{}", grouped(number), if number == 1 { "" } else { "s" })
-}
-
 /// Formats a percentage with at most two decimals.
 pub(super) fn percent(value: f64) -> String {
     if value > 0.0 && value < 0.01 {
         return "<0.01%".to_owned();
     }
     format!("{}%", (value * 100.0).round() / 100.0)
-}
-
-/// Formats a duration in the unit that suits its length.
-pub(super) fn duration(ms: i64) -> String {
-    match ms {
-        1..1_000 => format!("{ms} ms"),
-        1_000..10_000 if ms % 1_000 >= 100 => format!("{}.{} s", ms / 1_000, ms / 100 % 10),
-        ..120_000 => format!("{} s", ms / 1_000),
-        120_000..7_200_000 => format!("{} min", ms / 60_000),
-        7_200_000..172_800_000 => format!("{} h", ms / 3_600_000),
-        _ => format!("{} days", ms / DAY_MS),
-    }
 }
 
 pub(super) fn size(bytes: i64) -> String {

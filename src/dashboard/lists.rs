@@ -5,6 +5,7 @@ use maud::{Markup, html};
 
 use super::fields::{Fields, url};
 use super::frame::PageContext;
+use super::menu::{ADDRESS_FAULTS, SET_UP_FAULTS};
 use super::operation_page::{OperationPage, page};
 use super::parts::{paging, refusal_with_link, switch};
 use super::personal::reveal_form;
@@ -19,8 +20,14 @@ use crate::ports::World;
 /// `parking` lists the quarantine, which holds unreadable input, and `parked` shows one of its entries. The letterbox
 /// is a table into which apps write requests for mail.
 #[rustfmt::skip]
-const LISTS: [OperationPage; 20] = [
-    page("mails", "mails?which=unreached", "Mails that did not arrive",
+const LISTS: [OperationPage; 22] = [
+    page("mails", ADDRESS_FAULTS, "Mails that did not reach their address",
+        "These mails bounced, or were refused, put off or suppressed, for at least one recipient. Correct a dead address. To a full mailbox, send the mail again once it has room.")
+        .when("fault", "address"),
+    page("mails", SET_UP_FAULTS, "Mails that failed on the sending side",
+        "Another address would not have helped. If the sender's domain is not verified, verify it at the provider, or have the app use another sender. For other refusals, open a mail to read the response. After the fix, an admin retries the refused mails with sealpost retry-dead --scope failed. An expired mail's page says what it waited for; only the app can send it anew.")
+        .when("fault", "set_up"),
+    page("mails", "attention", "Mails that did not arrive",
         "These mails bounced, failed, expired or were suppressed, for at least one recipient, or a mail server keeps putting them off. Open one to see why, and to send it again.")
         .when("which", "unreached"),
     page("mails", "mails", "Sent mails",
@@ -150,6 +157,7 @@ async fn render(context: &PageContext<'_, impl World>, name: &str) -> Result<(Ma
         | OperationResponse::LiftSuppression(_) | OperationResponse::Recipient(_) | OperationResponse::Forget(_)
         | OperationResponse::ReplayQuarantined(_) | OperationResponse::DiscardQuarantined(_) | OperationResponse::DiscardMany(_)
         | OperationResponse::Pause(_) | OperationResponse::LiftPause(_) | OperationResponse::RetryEvents(_)
+        | OperationResponse::Dismiss(_)
         | OperationResponse::AcceptMissing(_) | OperationResponse::Find(_) | OperationResponse::File(_)
         | OperationResponse::ImportSuppressions(_) => (html! {}, None),
     })

@@ -103,6 +103,7 @@ fn action_text(entry: &LogEntry) -> (String, Markup) {
         "parking_shown" => ("Viewed unreadable input", input),
         "parking_replayed" => ("Had unreadable input read again", input),
         "parking_discarded" => ("Discarded unreadable input", input),
+        "alarm_dismissed" => ("Dismissed an alarm", plain(subject)),
         "missing_accepted" => ("Accepted that mails are missing", plain(&date(subject))),
         "backed_up" if result == "closed" => ("Closed the database, to move it", all_data),
         "backed_up" if result == "saved" => ("Saved a backup", all_data),

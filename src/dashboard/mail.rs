@@ -27,7 +27,7 @@ use crate::http::responses::Time;
 use crate::mail::attempt::Outcome;
 use crate::mail::explain::{Remedy, Why};
 use crate::mail::id::is_outbox_id;
-use crate::mail::rates::is_bounce_or_complaint_reason;
+use crate::mail::pause_end::PauseEnd;
 use crate::mail::status::Status;
 use crate::operate::catalogue::OperationResponse;
 use crate::operate::explain::Explained;
@@ -335,15 +335,16 @@ fn details(visit: &Visit<'_>, explained: &Explained, record: &MailRecord, histor
 
 /// Describes when a waiting mail gets its next attempt. Empty for other mails.
 fn next_attempt_text(visit: &Visit<'_>, explained: &Explained) -> Markup {
-    // A pause for too many bounces or complaints does not end by itself.
-    if explained.why == Why::Paused && is_bounce_or_complaint_reason(or_empty(&explained.pause_reason)) {
+    let pause_end = (explained.why == Why::Paused).then(|| PauseEnd::of(or_empty(&explained.pause_reason)));
+    if pause_end == Some(PauseEnd::Never) {
         return html! { "When the pause is lifted" };
     }
     if let Some(Time(at)) = explained.until
         && explained.why != Why::BeingSent
     {
         return html! {
-            @if explained.why == Why::Paused { "When the pause is lifted, or else " }
+            @if pause_end == Some(PauseEnd::Time) { "When the pause is lifted, or else " }
+            @if pause_end == Some(PauseEnd::Probe) { "When the provider takes mail again. Next test: " }
             (visit.when(Time(at)))
             // Within a day, `when` gives a relative time, so the exact one is added.
             @if at.since(visit.now).as_secs() < 86_400 { " " small { (visit.zone.moment(at)) } } @else { " " (visit.zone.name) }

@@ -7,7 +7,7 @@ use super::format::{or_empty, phrase};
 use super::frame::Visit;
 use super::parts::{mail_link, mail_url, plain, split_mailbox, table, untrusted};
 use super::personal::{Revealed, reveal_form};
-use super::states::{UNCLEAR, state_badge, state_name};
+use super::states::{UNCLEAR, bounce_name, state_badge, state_name};
 use crate::http::responses::Time;
 use crate::mail::recipient_results::state_of;
 use crate::mail::sorting::StableSort as _;
@@ -32,6 +32,7 @@ pub(super) struct MailRow<'a> {
     pub(super) cause: &'a str,
     /// The provider's report on a sent mail, such as `delivered` or `bounced`.
     pub(super) delivery: &'a str,
+    pub(super) bounce_type: Option<&'a str>,
     pub(super) time: Option<Time>,
     pub(super) waits_until: Option<Time>,
     /// Whether this mail is a copy of an earlier one that was sent again.
@@ -51,6 +52,7 @@ impl<'a> From<&'a Mail> for MailRow<'a> {
             delivery: or_empty(&mail.delivery),
             time: mail.settled_at.or(Some(mail.created_at)),
             waits_until: mail.waits_until,
+            bounce_type: mail.bounce_type,
             ..Self::default()
         }
     }
@@ -67,6 +69,7 @@ impl<'a> From<&'a FoundMail> for MailRow<'a> {
             time: Some(mail.created_at),
             is_repeat: mail.resend_of.is_some(),
             is_unclear: mail.unclear,
+            bounce_type: mail.bounce_type,
             ..Self::default()
         }
     }
@@ -161,7 +164,11 @@ pub(super) fn mail_table(
                 }
                 @if mail.is_repeat { small { "Repeats an earlier mail" } }
             },
-            html! { (state_badge(state)) @if is_unclear { small { (UNCLEAR) } } @else { (reason(visit, mail)) } },
+            html! {
+                (state_badge(state))
+                @if let Some(name) = bounce_name(mail.bounce_type) { small { (name) } }
+                @if is_unclear { small { (UNCLEAR) } } @else { (reason(visit, mail)) }
+            },
             plain(mail.family),
             visit.when(mail.time),
             mail.buttons.clone(),
@@ -189,7 +196,10 @@ fn recipients(mail: &RevealedMail, state: &str) -> Markup {
             }
             @match states.get(index) {
                 Some(one) if one.unclear => small { "Not known" },
-                Some(one) => small { (state_name(one.state)) },
+                Some(one) => small {
+                    (state_name(one.state))
+                    @if let Some(name) = bounce_name(one.bounce_type) { ": " (name) }
+                },
                 None => @if index == 0 && !name.is_empty() { small { (untrusted(&name)) } },
             }
         }

@@ -18,7 +18,7 @@ pub(super) const MENU: [(&str, Pages); 6] = [
             ("attention", "Summary"),
             ("unknown", "Decide"),
             ("dead_letters", "Retry or cancel"),
-            ("mails?which=unreached", "Check the address"),
+            (ADDRESS_FAULTS, "Check the address"),
             (SET_UP_TAB, "Check the set-up"),
         ],
     ),
@@ -42,10 +42,13 @@ pub(super) const MENU: [(&str, Pages); 6] = [
     ),
 ];
 
+pub(super) const ADDRESS_FAULTS: &str = "mails?which=unreached&fault=address";
+pub(super) const SET_UP_FAULTS: &str = "mails?which=unreached&fault=set_up";
 pub(super) const SET_UP_TAB: &str = "undelivered";
 /// The pages that share the tab "Check the set-up", which links to the first of them.
 pub(super) const SET_UP: Pages = &[
     (SET_UP_TAB, "No delivery report"),
+    (SET_UP_FAULTS, "Failed or expired"),
     ("parking", "Unreadable input"),
     ("undelivered_events", "Events for the app"),
 ];

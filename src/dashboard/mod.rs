@@ -15,6 +15,7 @@ mod chart;
 mod controls;
 mod copy;
 mod csv;
+mod ended_alarms;
 mod export;
 mod fields;
 mod form_field;

@@ -166,6 +166,9 @@ pub(super) fn describe(visit: &Visit<'_>, response: &OperationResponse, tense: T
                 "event",
                 "queued for a retry"
             )),
+            OperationResponse::Dismiss(done) => {
+                "The alarm “" (done.dismissed.title_and_page().0) "” " (was) " dismissed."
+            }
             OperationResponse::AcceptMissing(done) => {
                 "The loss of " (counted(done.accepted, "mail")) " " (was) " accepted."
             }

@@ -12,6 +12,7 @@ use super::frame::PageContext;
 use super::parts::{Tone, link, plain, table, tile};
 use super::{rates, session, summary, troubles};
 use crate::db::backup::read::was_saved;
+use crate::db::monitoring::ended_alarms;
 use crate::db::monitoring::samples::{SAMPLE_MS, Sample};
 use crate::http::message::Response;
 use crate::http::responses::{Items, Paged};
@@ -56,6 +57,9 @@ pub(super) async fn show(context: &PageContext<'_, impl World>) -> Response {
     let lacks_backup = context.world.database_object().is_some()
         && !session::is_local(visit.config)
         && was_saved(context.world.database()).await == Ok(false);
+    let ended = ended_alarms::list(context.world.database(), visit.now)
+        .await
+        .unwrap_or_default();
     let reload = link("/dashboard", "Load the page again");
     let body = html! {
         // `live.js` unhides these two notices when they apply, and replaces the content of `#live`.
@@ -87,6 +91,7 @@ pub(super) async fn show(context: &PageContext<'_, impl World>) -> Response {
                     p { small { "Counting stops at " (grouped(stats.counted_to)) ", so there may be more." } }
                 }
             }
+            div { (super::ended_alarms::list(visit, &ended)) }
             div.charts {
                 (chart("Mails sent, every ten minutes", visit.now, samples, |sample| sample.sent, rates::count))
                 (chart(
@@ -133,7 +138,7 @@ fn family_row(entry: &FamilyStats) -> Vec<Markup> {
     let name = &entry.family;
     vec![
         link(&url("mails", &[("which", "waiting"), ("family", name)]), name),
-        plain(&grouped(entry.ready)),
+        plain(&grouped(entry.due)),
         plain(&age(entry.pending_age_ms)),
     ]
 }

@@ -7,7 +7,7 @@ use maud::{Markup, html};
 
 use super::controls;
 use super::fields::{Fields, url};
-use super::form_field::{FAMILY, Input, optional, period_filter};
+use super::form_field::{BOUNCE_TYPE, FAMILY, Input, optional, period_filter};
 use super::format::{or_empty, short};
 use super::frame::{PageContext, Visit, redirect};
 use super::mail::can_send_again;
@@ -27,7 +27,7 @@ use crate::operate::suppressions::Recipient;
 use crate::ports::World;
 
 /// The fields of the filter.
-const FILTERS: [&str; 5] = ["state", "family", "app", "recordedFrom", "recordedUntil"];
+const FILTERS: [&str; 6] = ["state", "bounceType", "family", "app", "recordedFrom", "recordedUntil"];
 /// Up to this many results, a search is shown without the filter form.
 const UNFILTERED_ROWS_MAX: usize = 10;
 /// How many of a recipient's newest mails get a "Send again" button in the list. Each button costs a database round
@@ -205,6 +205,7 @@ fn filters(visit: &Visit<'_>, page: &str) -> Markup {
         form.filters action=(url(page, &[])) {
             @for name in ["q", "search"] { (hidden(name, params.get(name))) }
             (optional("state", "State", Input::Choice(&states)).render(visit))
+            (BOUNCE_TYPE.render(visit))
             (FAMILY.render(visit))
             @if names.len() > 1 || params.has("app") {
                 (optional("app", "App", Input::Choice(&apps)).render(visit))

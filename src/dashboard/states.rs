@@ -25,6 +25,22 @@ pub(super) const STATES: [(&str, &str, Tone); 14] = [
     ("shadowed", "Only counted", Tone::Plain),
 ];
 
+/// The choices of the filter by bounce type, whose labels the lists show too.
+pub(super) const BOUNCE_TYPES: [(&str, &str); 5] = [
+    ("", "Any or none"),
+    ("permanent", "Dead address"),
+    ("mailbox_full", "Mailbox full"),
+    ("transient", "Other temporary failure"),
+    ("undetermined", "Reason unclear"),
+];
+
+pub(super) fn bounce_name(bounce_type: Option<&str>) -> Option<&'static str> {
+    BOUNCE_TYPES
+        .iter()
+        .find(|(other, _)| Some(*other) == bounce_type)
+        .map(|(_, name)| *name)
+}
+
 /// Shown if a mail has several recipients, and the provider's report does not name the one that it concerns.
 pub(super) const UNCLEAR: &str =
     "A bounce, complaint or suppression was reported. It is not known for which recipient.";

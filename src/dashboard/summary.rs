@@ -7,6 +7,7 @@ use maud::{Markup, html};
 use super::fields::Fields;
 use super::format::grouped;
 use super::frame::PageContext;
+use super::menu::{ADDRESS_FAULTS, SET_UP_FAULTS};
 use super::parts::{Tone, tile};
 use super::troubles;
 use crate::http::message::Response;
@@ -38,7 +39,7 @@ pub(super) fn tiles(
 ) -> Markup {
     html! {
         ul.tiles {
-            @if let Some(QueueStats { unknown, dead, unreached, .. }) = stats {
+            @if let Some(QueueStats { unknown, dead, unreached, unreached_for_set_up, .. }) = stats {
                 (task_tile("Decide", "unknown", "mails that may have gone out", &grouped(*unknown), Tone::Bad))
                 // A dead letter is a mail stuck on a fault of ours (`pipeline`) or on a provider's refusal
                 // (`recipient`).
@@ -51,9 +52,9 @@ pub(super) fn tiles(
                 ))
                 (task_tile(
                     "Check the address",
-                    "mails?which=unreached",
+                    ADDRESS_FAULTS,
                     "bounced, put off or stopped in 24 hours",
-                    &grouped(*unreached),
+                    &grouped(unreached.saturating_sub(*unreached_for_set_up)),
                     Tone::Warn
                 ))
             }
@@ -62,8 +63,8 @@ pub(super) fn tiles(
     }
 }
 
-/// Renders the tile "Check the set-up", which adds up three lists: unreadable input, `events` that the app's webhook
-/// has not accepted, and `undelivered` mails, whose provider has sent no final report.
+/// Renders the tile "Check the set-up", which adds up four lists: mails that failed on the sending side, unreadable
+/// input, `events` that the app's webhook has not accepted, and `undelivered` mails, which lack a final report.
 ///
 /// The tile takes its link and colour from the first list that has entries. If all are empty, it links to the first
 /// that was read. If none was read, there is no tile.
@@ -78,6 +79,12 @@ fn configuration_tile(
     let event_count = events.map(|page| page.items.len().saturating_as());
     let mail_count = undelivered.map(|page| page.items.len().saturating_as());
     let lists = [
+        (
+            stats.map(|stats| stats.unreached_for_set_up),
+            SET_UP_FAULTS,
+            "mails that failed or expired in 24 hours",
+            Tone::Bad,
+        ),
         (input_count, "parking", "unreadable input", Tone::Bad),
         (
             event_count,

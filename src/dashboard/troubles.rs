@@ -128,7 +128,10 @@ fn is_explained(code: &str, holdups: &[Holdup]) -> bool {
     let has = |class| has_class(holdups, class);
     match code {
         "provider_down" => has(Class::Provider),
-        "provider_fails" => has(Class::Provider) || has(Class::Paused),
+        // Once no mail waits, only the alarm's own card offers to dismiss it.
+        "provider_fails" => holdups
+            .iter()
+            .any(|holdup| holdup.mails > 0 && matches!(holdup.class, Class::Provider | Class::Paused)),
         "sending_paused" => has(Class::Paused),
         "rows_late" => has(Class::Provider) || has(Class::Recovering) || has(Class::Queue) || has(Class::Ours),
         "dead_letters" => has(Class::Ours),

@@ -6,7 +6,7 @@
 use libsql::Value;
 
 use crate::mail::attempt::Outcome;
-use crate::mail::delivery::EventKind;
+use crate::mail::delivery::{BounceType, EventKind};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::database::{DatabaseError, Rows};
@@ -147,6 +147,7 @@ pub(crate) use json_lists;
 words!(Status);
 words!(Outcome);
 words!(EventKind);
+words!(BounceType);
 
 /// A text, where the column holds one.
 pub(crate) fn text_of(value: &Value) -> Option<&str> {

@@ -13,6 +13,7 @@ parts!(RecipientResults, StoredMail);
 row!(RecipientResults {
     status,
     delivery,
+    bounce_type,
     hashes,
     left_out,
     limited,
@@ -21,7 +22,7 @@ row!(RecipientResults {
 });
 
 // Lists of these types are read from columns that contain JSON.
-json_lists!(String, RecipientEvent);
+json_lists!(String, Vec<String>, RecipientEvent);
 
 /// A mail with its content. It has no `Debug`, because it is personal data.
 #[derive(Clone, Default)]

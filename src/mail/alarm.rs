@@ -2,7 +2,7 @@
 //! `ALARM_URL`. A fault that recovers by itself raises no alarm.
 //!
 //! For example, when 12 mails have been due for over ten minutes, the operator gets the code `rows_late`, the count 12,
-//! and the advice from `Alarm::text`. In that advice, "these mails" and "this many" refer to the count.
+//! and the advice from `Alarm::text`. In that advice, "these mails" refers to the count.
 
 use core::time::Duration;
 
@@ -60,6 +60,10 @@ string_enum! {
         MailsExpired = "mails_expired",
         /// The provider refuses all mails, or all of a family. Counts families.
         MailsFailing = "mails_failing",
+        /// The provider refuses a sender that mails name.
+        SenderRefused = "sender_refused",
+        /// Sealpost refuses an app's requests, because they do not fit the deployment.
+        RequestsRefused = "requests_refused",
         /// `max_per_recipient` has withheld a mail. Counts families.
         RecipientLimit = "recipient_limit",
         /// An app has used 80% of its `per_day`. Counts apps.
@@ -84,17 +88,69 @@ string_enum! {
 }
 
 impl Alarm {
-    /// Whether it reports a stall (`flow.rs`).
+    /// Whether it reports a stall (`flow`), which an operator can dismiss.
     pub const fn is_for_a_stall(self) -> bool {
-        matches!(self, Self::ProviderFails | Self::MailsFailing)
+        matches!(
+            self,
+            Self::ProviderFails | Self::MailsFailing | Self::SenderRefused | Self::RequestsRefused
+        )
     }
 
-    /// The description and advice that an operator receives.
+    /// Whether recorded mails suffer while it lasts, so that its end counts them.
+    pub const fn holds_up_mail(self) -> bool {
+        matches!(
+            self,
+            Self::ProviderFails
+                | Self::MailsFailing
+                | Self::SenderRefused
+                | Self::SendingPaused
+                | Self::ProviderDown
+                | Self::RowsLate
+                | Self::QueueStuck
+                | Self::QueueRefuses
+                | Self::DatabaseFull
+        )
+    }
+
+    /// Returns its title, and the dashboard's page with its details if there is one.
+    pub const fn title_and_page(self) -> (&'static str, &'static str) {
+        const UNREACHED: &str = "mails?which=unreached";
+        const WAITING: &str = "mails?which=waiting";
+        match self {
+            Self::RowsLate => ("Mails are late", WAITING),
+            Self::LetterboxLate => ("Rows in the letterbox are late", ""),
+            Self::QueueStuck => ("The queue is stuck", WAITING),
+            Self::QueueRefuses => ("The queue refuses messages", WAITING),
+            Self::ProviderFails => ("The provider fails", WAITING),
+            Self::SendingPaused => ("Sending is paused", "pauses"),
+            Self::OutcomesUnknown => ("Some mails have an unknown outcome", "unknown"),
+            Self::InputQuarantined => ("Some input could not be read", "parking"),
+            Self::DeadLetters => ("Some mails cannot be sent", "dead_letters"),
+            Self::MailsDropped => ("The provider dropped mails", UNREACHED),
+            Self::MailsExpired => ("Mails expired after a failure", UNREACHED),
+            Self::MailsFailing => ("The provider keeps refusing mails", UNREACHED),
+            Self::SenderRefused => ("The provider refuses a sender", "mails?which=unreached&fault=set_up"),
+            Self::RequestsRefused => ("An app's requests do not fit this deployment", ""),
+            Self::RecipientLimit => ("A recipient has reached a family's limit", UNREACHED),
+            Self::AppLimitNear => ("An app has used most of its daily limit", "mails"),
+            Self::AppLimit => ("An app has reached its daily limit", "mails?cause=app_limit"),
+            Self::RowsMissing => ("Mails are missing from the database", "reconciliation"),
+            Self::WebhookFails => ("The app does not accept events", "undelivered_events"),
+            Self::ProviderDown => ("A provider is paused, and the fallback takes over", "pauses"),
+            Self::BouncesHigh => ("The bounce rate is high", "rates"),
+            Self::DatabaseLarge => ("The database is filling up", ""),
+            Self::DayRowsLow => ("The free plan's rows for today are short", ""),
+            Self::DatabaseFull => ("The database is full", ""),
+            Self::ComplaintsHigh => ("The complaint rate is high", "rates"),
+        }
+    }
+
+    /// The description and advice that an operator receives. Commands stand in backticks.
     pub const fn text(self) -> &'static str {
         match self {
             // The consumer sends mails from the queue.
             Self::RowsLate => {
-                "Mails have been due for more than ten minutes. Run sealpost explain on one to see why: relay, queue, consumer or provider."
+                "Mails have been due for more than ten minutes. Run `sealpost explain ID` on one to see why: relay, queue, consumer or provider."
             }
             // The letterbox is a table into which apps insert mails by SQL.
             Self::LetterboxLate => {
@@ -107,23 +163,23 @@ impl Alarm {
                 "The queue refuses every message. Nothing is lost: the relay queues them again. Look at the queue in the Cloudflare dashboard."
             }
             Self::ProviderFails => {
-                "For about two minutes, the provider has given only errors or no response. Look at its status page, and consider a FALLBACK_PROVIDER if it lasts. Waiting mails go out by themselves when it recovers, unless they expire."
+                "The provider gives only errors or no response. Look at its status page, and consider a FALLBACK_PROVIDER if it lasts. Waiting mails go out by themselves when it recovers, unless they expire."
             }
             Self::SendingPaused => {
-                "Sending is paused, and the mails wait. Run sealpost causes to see what to fix, then lift the pause."
+                "Sending is paused, and the mails wait. Run `sealpost causes` to see what to fix, then lift the pause."
             }
             // The fallback is a second provider, for outages.
             Self::ProviderDown => {
-                "A provider is paused. Mails that it has certainly not accepted go through the fallback until it recovers. Run sealpost causes to see whether there is something to fix."
+                "A provider is paused. Mails that it has certainly not accepted go through the fallback until it recovers. Run `sealpost causes` to see whether there is something to fix."
             }
             Self::OutcomesUnknown => {
                 "Nobody knows whether these mails went out. Look each up at the provider, and decide."
             }
             Self::InputQuarantined => {
-                "Sealpost could not read some input. Look at it in the quarantine (sealpost parking), and replay or discard it."
+                "Sealpost could not read some input. Look at it in the quarantine (`sealpost parking`), and replay or discard it."
             }
             Self::DeadLetters => {
-                "These mails cannot be sent as they are. Run sealpost explain on each to see whether to retry or cancel it."
+                "These mails cannot be sent as they are. Run `sealpost explain ID` on each to see whether to retry or cancel it."
             }
             Self::MailsDropped => {
                 "The provider accepted these mails within the last day, but did not send them. Its events give the reason, such as a quota."
@@ -132,7 +188,13 @@ impl Alarm {
                 "These mails expired within the last day, after a failed attempt. Each mail's page has the provider's response."
             }
             Self::MailsFailing => {
-                "The provider has refused mails to several people, and accepted none like them since. Run sealpost mails --which unreached; each mail's page has the response. Fix the content or the account, and then send the failed mails again."
+                "The provider has refused mails to several people, and accepted none like them since. Run `sealpost mails --which unreached`; each mail's page has the response. Fix the content or the account, and then send the failed mails again."
+            }
+            Self::SenderRefused => {
+                "The provider does not allow the sender (from) of these mails; a mail's page shows it. Verify that domain or address at the provider, or have the app use a verified one. Once it is verified, waiting mails go on by themselves, and failed ones can be retried."
+            }
+            Self::RequestsRefused => {
+                "Sealpost refuses these mails, so they are neither recorded nor sent. If the family is missing or outdated, correct it in families.toml and run `sealpost deploy`. If it or the sender is not allowed, change PRODUCER_RULES. Otherwise fix the app; `sealpost causes` names the field. Then have the app send the mails again."
             }
             Self::RecipientLimit => {
                 "Within the last hour, a family's max_per_recipient has kept mails from somebody. Look for a loop in the app or a bot at one of its forms. If the mails are wanted, raise the limit and send each of them again: none goes out by itself."
@@ -143,7 +205,7 @@ impl Alarm {
             }
             // Removing an app's last token sets its quota to 0, because the token may have leaked.
             Self::AppLimit => {
-                "An app's mails wait because of its per_day, and will use up the quota of the next days. If they are wanted, raise the limit; mails of a removed token need a new token and a limit. Otherwise run sealpost purge --app NAME --note WHY."
+                "An app's mails wait because of its per_day, and will use up the quota of the next days. If they are wanted, raise the limit; mails of a removed token need a new token and a limit. Otherwise run `sealpost purge --app NAME --note WHY`."
             }
             // In a replay, an app submits past requests again. Deleted mails would not be recognised as duplicates, and
             // would go out twice. The operator ends the alarm by accepting the loss with a command.
@@ -151,23 +213,23 @@ impl Alarm {
                 "Something other than Sealpost deleted mails from the outbox. Compare with a backup before any replay, then accept the loss."
             }
             Self::WebhookFails => {
-                "The app's endpoint does not accept events. Mail still goes out, but on Cloudflare's free plan the retries use rows that bulk mail then lacks. Run sealpost undelivered-events to see why, and retry-events when it works again."
+                "The app's endpoint does not accept events. Mail still goes out, but on Cloudflare's free plan the retries use rows that bulk mail then lacks. Run `sealpost undelivered-events` to see why, and `sealpost retry-events` when it works again."
             }
             Self::BouncesHigh => {
-                "At least 3% of the recent mails have bounced, which puts the account with the provider at risk. Run sealpost rates to see which family it is, and check where its addresses come from."
+                "At least 3% of the recent mails have bounced, which puts the account with the provider at risk. Run `sealpost rates` to see which family it is, and check where its addresses come from."
             }
             Self::ComplaintsHigh => {
-                "At least 0.06% of the recent mails were marked as spam, which puts the account with the provider at risk. Run sealpost rates to see which family it is, and pause it if its mails are unwanted."
+                "At least 0.06% of the recent mails were marked as spam, which puts the account with the provider at risk. Run `sealpost rates` to see which family it is, and pause it if its mails are unwanted."
             }
             // Turso is the hosted alternative to the Durable Object's database.
             Self::DatabaseLarge => {
-                "The database has this many megabytes. The dashboard says how long its free space lasts. Set DELETE_AFTER_DAYS or lower RETENTION_MS, and deploy. On Cloudflare's free plan, deletion uses only the rows that mail leaves over, so it can take weeks. Workers Paid ($5 a month) has ten times the space, and allows a move to Turso."
+                "The database has reached DATABASE_ALARM_MB. The dashboard says how long its free space lasts. Set DELETE_AFTER_DAYS or lower RETENTION_MS, and deploy. On Cloudflare's free plan, deletion uses only the rows that mail leaves over, so it can take weeks. Workers Paid ($5 a month) has ten times the space, and allows a move to Turso."
             }
             Self::DayRowsLow => {
-                "Today's work needs more than 85% of the database rows that Cloudflare's free plan allows in a day. Until 00:00 UTC, bulk mail and retries of events may wait, and new mail that is not urgent may be refused. The rest is kept for urgent mail; the overview shows the use. Workers Paid has no daily limit and costs $5 a month: after changing to it, run sealpost deploy."
+                "Today's work needs more than 85% of the database rows that Cloudflare's free plan allows in a day. Until 00:00 UTC, bulk mail and retries of events may wait, and new mail that is not urgent may be refused. The rest is kept for urgent mail; the overview shows the use. Workers Paid has no daily limit and costs $5 a month: after changing to it, run `sealpost deploy`."
             }
             Self::DatabaseFull => {
-                "The database refuses new mails, bulk mails first and urgent ones last. Accepted mails go out while their outcomes can be stored, which frees space. If it lasts, set DELETE_AFTER_DAYS and deploy; on Cloudflare's free plan, that can take days. If sending has stopped too, change from the free plan to Workers Paid ($5 a month) and run sealpost deploy. On the paid plan, move to Turso. The waiting mails then go on."
+                "The database refuses new mails, bulk mails first and urgent ones last. Accepted mails go out while their outcomes can be stored, which frees space. If it lasts, set DELETE_AFTER_DAYS and deploy; on Cloudflare's free plan, that can take days. If sending has stopped too, change from the free plan to Workers Paid ($5 a month) and run `sealpost deploy`. On the paid plan, move to Turso. The waiting mails then go on."
             }
         }
     }

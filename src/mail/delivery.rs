@@ -82,6 +82,21 @@ string_enum! {
     }
 }
 
+string_enum! {
+    /// Why the recipient's side did not take a mail, as lists show it. `bounce_type.sql` derives it from the stored
+    /// [`BounceKind`] and texts, or from an SMTP server's refusal.
+    pub enum BounceType {
+        /// The address does not exist, or takes no mail for good.
+        Permanent = "permanent",
+        /// The mailbox is full.
+        MailboxFull = "mailbox_full",
+        /// Another failure that may pass.
+        Transient = "transient",
+        /// The provider or server does not say.
+        Undetermined = "undetermined",
+    }
+}
+
 /// The recipients that an event lists.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum EventRecipients {

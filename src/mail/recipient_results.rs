@@ -10,7 +10,7 @@
 use serde::Deserialize;
 
 use super::codes::Cause;
-use super::delivery::{BounceKind, EventKind};
+use super::delivery::{BounceKind, BounceType, EventKind};
 use super::status::Status;
 
 /// The stored data from which the recipients' results are derived.
@@ -20,6 +20,8 @@ pub struct RecipientResults {
     pub status: Status,
     /// The worst delivery result among the recipients.
     pub delivery: Option<EventKind>,
+    /// The mail's bounce type, if the query has loaded it.
+    pub bounce_type: Option<BounceType>,
     /// The hashes of the recipients' addresses, in order.
     pub hashes: Vec<String>,
     /// The positions in `hashes` of those whom the mail went without. Either Sealpost omitted them from its request to
@@ -45,6 +47,8 @@ pub struct RecipientEvent {
     detail: Option<String>,
     /// For a bounce: 1 if the mail was refused, and 0 if the bounce may be an out-of-office reply.
     is_refusal: u8,
+    /// For a bounce: 1 if its text reports a full mailbox.
+    is_full: u8,
     at: i64,
 }
 
@@ -123,6 +127,38 @@ impl RecipientResults {
             is_unclear: false,
         };
         self.each().find(|one| Some(one.hash) == hash).unwrap_or(whole_mail)
+    }
+
+    /// Returns the bounce type that goes with one of these results. Nobody inherits another recipient's.
+    pub fn bounce_type_of(&self, result: &RecipientResult<'_>) -> Option<BounceType> {
+        let has_failed_for_all = result.status == Status::Failed;
+        if result.hash.is_empty() || !self.differs_by_recipient() || has_failed_for_all {
+            return self.bounce_type;
+        }
+        if result.delivery != Some(EventKind::Bounced) {
+            return None;
+        }
+        let bounces = self.provider_events.iter().filter(|event| {
+            event.hash == result.hash
+                && event.event_type == EventKind::Bounced.as_str()
+                && !self.is_disproved_bounce(event)
+        });
+        let worst = bounces.max_by_key(|event| {
+            (
+                event.detail.as_deref() == Some("permanent"),
+                event.detail.is_some(),
+                event.at,
+            )
+        });
+        match worst {
+            Some(event) if event.is_full == 1 => Some(BounceType::MailboxFull),
+            // A bounce without a kind is known only from the suppression that it caused.
+            Some(event) => event
+                .detail
+                .as_deref()
+                .map_or(Some(BounceType::Permanent), BounceType::of),
+            None => self.bounce_type,
+        }
     }
 
     /// Whether a recipient's result can differ from the mail's.

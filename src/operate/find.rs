@@ -78,8 +78,8 @@ pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<WordSear
     let recipient_hash = exact.recipient_hash.as_deref();
     let items = rows.iter().filter_map(
         |row| match exact.rows.iter().find(|exact_row| exact_row.seq == row.seq) {
-            Some(exact_row) => search_result(exact_row, recipient_hash, filter.state),
-            None => search_result(row, None, filter.state),
+            Some(exact_row) => search_result(exact_row, recipient_hash, &filter),
+            None => search_result(row, None, &filter),
         },
     );
     // Requests that Sealpost refused never became mails, but may explain why this recipient got nothing.

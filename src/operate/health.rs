@@ -9,13 +9,13 @@ use super::plan_limit::{UsedUpPlan, used_up_plan};
 use crate::config::Config;
 use crate::db::backup::CLOSED;
 use crate::db::guard::{SCHEMA_VERSION, SchemaFit};
-use crate::db::monitoring::health::{HealthData, health_data};
+use crate::db::monitoring::health::{Faults, HealthData, health_data};
 use crate::db::operate::pauses::Pause;
 use crate::http::auth::bearer;
 use crate::http::message::{Request, Response};
 use crate::http::responses::{Time, responses};
 use crate::mail::alarm::{Alarm, LATE_MAX};
-use crate::mail::codes::provider::alarms_at_once;
+use crate::mail::codes::provider::{alarms_at_once, is_outage};
 use crate::mail::codes::{Cause, Trouble};
 use crate::mail::providers::{PAUSE_PREFIX, pause_scope};
 use crate::mail::row_budget::{FREE_DAY, ONE_MAIL, Rank};
@@ -49,7 +49,7 @@ pub(crate) async fn health(world: &impl World, config: &Config) -> Health {
     let now = world.now();
     let stored = health_data(world.database(), config, now).await;
     let mut troubles = match &stored {
-        Ok((stored, pauses, stalls)) => find_troubles(stored, pauses, stalls, config, now),
+        Ok((stored, pauses, faults)) => find_troubles(stored, pauses, faults, config, now),
         // A read fails for lack of space only if the Durable Object's migrations do not fit.
         Err(DatabaseError::Full) => vec![Trouble::DatabaseFull, Trouble::SchemaMismatch],
         Err(error) => vec![trouble_of(error)],
@@ -125,20 +125,16 @@ pub(crate) async fn health(world: &impl World, config: &Config) -> Health {
 }
 
 /// Checks the stored data and the settings. The troubles are in the order of the response.
-fn find_troubles(
-    stored: &HealthData,
-    pauses: &[Pause],
-    stalls: &[Alarm],
-    config: &Config,
-    now: Millis,
-) -> Vec<Trouble> {
+fn find_troubles(stored: &HealthData, pauses: &[Pause], faults: &Faults, config: &Config, now: Millis) -> Vec<Trouble> {
     let is_older = |at: Option<i64>, age| at.is_some_and(|at| now.since(Millis::new(at)) > age);
     let is_closed = stored.schema_serves_from == Some(CLOSED) || config.awaited_backup.is_some();
     let schema = stored.schema_version.zip(stored.schema_serves_from);
     let fit = schema.map(|(version, serves_from)| SchemaFit::of(version, serves_from, SCHEMA_VERSION));
     let tick_gap_max = config.timing.tick.saturating_mul(TICKS_MISSED_MAX);
-    let stops_sending = |pause| affects_enough_mail(pause, pauses, config) && needs_attention(pause, config, now);
+    let stops_sending =
+        |pause| affects_enough_mail(pause, pauses, config) && needs_attention(pause, faults, config, now);
     let is_secret_malformed = matches!(config.webhooks, WebhookSecrets::Malformed);
+    let stalls = &faults.stalls;
     let checks = [
         (Trouble::DatabaseClosed, is_closed),
         (Trouble::SchemaMismatch, !is_closed && fit != Some(SchemaFit::Fits)),
@@ -146,6 +142,8 @@ fn find_troubles(
         (Trouble::RelayNeverRan, stored.last_tick_at.is_none()),
         (Trouble::ProviderFails, stalls.contains(&Alarm::ProviderFails)),
         (Trouble::MailsFailing, stalls.contains(&Alarm::MailsFailing)),
+        (Trouble::SenderRefused, stalls.contains(&Alarm::SenderRefused)),
+        (Trouble::RequestsRefused, stalls.contains(&Alarm::RequestsRefused)),
         (Trouble::RowsLate, is_older(stored.oldest_due_at, LATE_MAX)),
         // The letterbox is a table in which apps insert mail requests. This is the time of its oldest waiting row.
         (Trouble::LetterboxLate, is_older(stored.letterbox_at, LATE_MAX)),
@@ -207,7 +205,7 @@ fn affects_enough_mail(pause: &Pause, all_pauses: &[Pause], config: &Config) -> 
 }
 
 /// Whether a pause is still active, and either needs an operator or has lasted too long.
-fn needs_attention(pause: &Pause, config: &Config, now: Millis) -> bool {
+fn needs_attention(pause: &Pause, faults: &Faults, config: &Config, now: Millis) -> bool {
     let mut ends_at = Millis::new(pause.until);
     if pause.set_by == "system" {
         // During an outage, an automatic pause expires and is then renewed by a failed probe. It counts as active in
@@ -215,10 +213,17 @@ fn needs_attention(pause: &Pause, config: &Config, now: Millis) -> bool {
         ends_at = ends_at.plus(config.timing.tick.saturating_mul(PROBE_TICKS));
     }
     // A provider's pause lasts until a probe succeeds.
-    let is_active = !pause.is_lifted() && (ends_at > now || pause.scope.starts_with(PAUSE_PREFIX));
-    let needs_operator = alarms_at_once(&pause.reason);
-    let has_lasted_too_long = now.since(Millis::new(pause.created_at)) > LATE_MAX;
-    is_active && (needs_operator || has_lasted_too_long)
+    let is_of_provider = pause.scope.starts_with(PAUSE_PREFIX);
+    let is_active = ends_at > now || is_of_provider;
+    if pause.is_lifted() {
+        false
+    } else if alarms_at_once(&pause.reason) {
+        is_active || faults.paused_scopes.contains(&pause.scope)
+    } else {
+        // The row of an outage that is over stays until the next mail.
+        let is_over = is_outage(&pause.reason) && !is_of_provider && faults.outage_ended_at > Some(pause.created_at);
+        is_active && !is_over && now.since(Millis::new(pause.created_at)) > LATE_MAX
+    }
 }
 
 const fn trouble_of(error: &DatabaseError) -> Trouble {

@@ -4,7 +4,11 @@ use super::handler::{Context, Failure, optional_time, time};
 use crate::db::operate::mails::{ListedMail, MailFilter, MailList, beginning, mails};
 use crate::http::lists::{Page, query_invalid, refuse_unknown_family};
 use crate::http::responses::{Paged, Time, responses};
+use crate::mail::delivery::BounceType;
 use crate::ports::World;
+
+/// Where the cure of an unreached mail lies; see `fault.sql`.
+pub(super) const FAULTS: &[&str] = &["address", "set_up"];
 
 /// Lists mails.
 pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Paged<Mail>, Failure> {
@@ -36,7 +40,18 @@ pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Paged<Ma
     if cause.is_some() && which != MailList::Waiting {
         return Err(Failure::invalid_query("Send cause only with which=waiting."));
     }
+    let fault = request.parameter("fault");
+    if fault
+        .as_deref()
+        .is_some_and(|fault| which != MailList::Unreached || !FAULTS.contains(&fault))
+    {
+        return Err(Failure::invalid_query(
+            "Send fault as address or set_up, with which=unreached.",
+        ));
+    }
     let mail_filter = MailFilter {
+        bounce_type: wanted_bounce_type(request.parameter("bounceType").as_deref())?,
+        fault: fault.as_deref(),
         family: family.as_deref(),
         cause: cause.as_deref(),
         from,
@@ -48,6 +63,13 @@ pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Paged<Ma
     Ok(page.respond(&rows, |mail| format!("{}.{}", mail.place, mail.seq), shown))
 }
 
+/// Validates the filter `bounceType`.
+pub(super) fn wanted_bounce_type(text: Option<&str>) -> Result<Option<&'static str>, Failure> {
+    let invalid = || Failure::invalid_query("Send bounceType as permanent, mailbox_full, transient or undetermined.");
+    text.map(|text| BounceType::of(text).map(BounceType::as_str).ok_or_else(invalid))
+        .transpose()
+}
+
 /// Converts a database row to a list entry.
 pub(crate) fn shown(mail: &ListedMail) -> Mail {
     Mail {
@@ -57,6 +79,7 @@ pub(crate) fn shown(mail: &ListedMail) -> Mail {
         status: mail.status.clone(),
         cause: mail.cause.clone(),
         delivery: mail.delivery.clone(),
+        bounce_type: mail.bounce_type.map(BounceType::as_str),
         created_at: time(mail.created_at),
         waits_until: mail.waits_until.map(time),
         settled_at: mail.settled_at.map(time),
@@ -75,6 +98,9 @@ responses! {
         status: String,
         cause: String,
         delivery: Option<String>,
+        /// Why the recipient's side did not take it: `permanent`, `mailbox_full`, `transient` or `undetermined`.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        bounce_type: Option<&'static str>,
         created_at: Time,
         waits_until: Option<Time>,
         settled_at: Option<Time>,

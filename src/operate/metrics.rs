@@ -143,7 +143,7 @@ fn text(metrics: &Metrics, now: Millis) -> String {
     text.declare_with_value(
         "sealpost_pending_age_seconds",
         "gauge",
-        "How long the oldest mail that is ready to send has waited; 0 if there is none.",
+        "How long the oldest due mail has waited, also under an automatic pause; 0 if there is none.",
         &age(figures.waiting_since),
     );
     text.declare_with_value(

@@ -155,6 +155,7 @@ responses! {
         /// `in_force`, `probing`, `behind` or `run_out`.
         state: &'static str,
         reason: String,
+        /// The end of an operator's pause. For a provider's fault or quota, only the time of the next probe.
         until: Time,
         strikes: i64,
         set_by: String,

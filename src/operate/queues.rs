@@ -77,6 +77,7 @@ pub(crate) async fn count(world: &impl World, policy: &Policy, counted: Counted)
         .map(|waiting| FamilyStats {
             family: waiting.family,
             ready: waiting.ready,
+            due: waiting.due,
             pending_age_ms: age(waiting.since),
         })
         .collect();
@@ -92,6 +93,7 @@ pub(crate) async fn count(world: &impl World, policy: &Policy, counted: Counted)
         quarantined: stats.quarantined,
         // Mails that ended in the last day without reaching any recipient.
         unreached: stats.unreached,
+        unreached_for_set_up: stats.unreached_for_set_up,
         provider_events_waiting: stats.provider_events_waiting,
         suppressed: stats.suppressed,
         // How long the most overdue mail has been due.
@@ -188,10 +190,12 @@ responses! {
         role: &'static str,
     }
 
-    /// The mails of one family that are ready.
+    /// The mails of one family that should have gone out.
     struct FamilyStats {
         family: String,
         ready: i64,
+        /// Also counts those that wait for a retry, or under Sealpost's own pause.
+        due: i64,
         pending_age_ms: Option<u64>,
     }
 
@@ -214,6 +218,8 @@ responses! {
         #[serde(rename = "parked")]
         quarantined: i64,
         unreached: i64,
+        /// The part of `unreached` that another address would not have helped.
+        unreached_for_set_up: i64,
         // Provider events, such as bounces, that have not been matched to a mail.
         #[serde(rename = "receiptsWaiting")]
         provider_events_waiting: i64,

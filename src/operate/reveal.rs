@@ -7,6 +7,7 @@ use super::handler::{Context, Failure, are_mail_ids};
 use crate::db::operate::message::{reveal, reveal_mails};
 use crate::http::responses::{Items, responses};
 use crate::mail::codes::RefusalCode;
+use crate::mail::delivery::BounceType;
 use crate::mail::recipient_results::RecipientResults;
 use crate::pipeline::view::{MailView, mailbox};
 use crate::ports::World;
@@ -63,6 +64,10 @@ pub(crate) async fn list(context: Context<'_, impl World>) -> Result<Items<Revea
                 .iter()
                 .flat_map(|view| differing_states(view, &row.outcomes))
                 .collect(),
+            suppressions: view
+                .iter()
+                .flat_map(|view| suppressions(view, &row.outcomes.hashes, &row.suppressions))
+                .collect(),
             left_out: view.iter().flat_map(MailView::left_out).collect(),
             subject: view.and_then(|view| if is_cut { view.app_subject() } else { view.subject() }),
         }
@@ -76,18 +81,43 @@ fn differing_states(view: &MailView<'_>, outcomes: &RecipientResults) -> Vec<Mai
     let states = Vec::from_iter(results.map(|((_, address), result)| MailboxState {
         mailbox: mailbox(address),
         state: result.state(),
+        bounce_type: outcomes.bounce_type_of(&result).map(BounceType::as_str),
         unclear: result.is_unclear,
     }));
-    let first = states.first().map(|first| first.state);
-    let differ = states.iter().any(|one| one.unclear || Some(one.state) != first);
+    let first = states.first().map(|first| (first.state, first.bounce_type));
+    let differ = states
+        .iter()
+        .any(|one| one.unclear || Some((one.state, one.bounce_type)) != first);
     if differ { states } else { Vec::new() }
 }
 
+/// Names the recipients whose hashes have an entry, `[hash, reason]`, in `stored`.
+fn suppressions(view: &MailView<'_>, hashes: &[String], stored: &[Vec<String>]) -> Vec<SuppressedMailbox> {
+    let recipients = view.specified_recipients().zip(hashes);
+    Vec::from_iter(recipients.filter_map(|((_, address), hash)| {
+        let entry = stored.iter().find(|entry| entry.first() == Some(hash))?;
+        Some(SuppressedMailbox {
+            mailbox: mailbox(address),
+            reason: entry.last()?.clone(),
+        })
+    }))
+}
+
 responses! {
+    /// A recipient who is suppressed until somebody lifts that.
+    struct SuppressedMailbox {
+        mailbox: String,
+        /// `bounced` or `complained`.
+        reason: String,
+    }
+
     /// A mail's state for one of its recipients.
     struct MailboxState {
         mailbox: String,
         state: &'static str,
+        /// Why the recipient's side did not take it: `permanent`, `mailbox_full`, `transient` or `undetermined`.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        bounce_type: Option<&'static str>,
         /// Whether a bounce, a complaint or the provider's suppression may be about this recipient or another.
         unclear: bool,
     }
@@ -103,6 +133,9 @@ responses! {
         /// Each recipient's state, unless one state is true of them all.
         #[serde(skip_serializing_if = "Vec::is_empty")]
         states: Vec<MailboxState>,
+        /// The recipients who are suppressed now, after a bounce or a complaint about any mail.
+        #[serde(skip_serializing_if = "Vec::is_empty")]
+        suppressions: Vec<SuppressedMailbox>,
         /// The recipients to whom it was not sent.
         #[serde(skip_serializing_if = "Vec::is_empty")]
         left_out: Vec<String>,

@@ -4,13 +4,14 @@
 use serde::Deserialize;
 
 use super::handler::{Context, Failure, optional_time, time};
+use super::mails::wanted_bounce_type;
 use super::search_keys::key_hashes;
 use crate::config::Config;
 use crate::db::operate::search::{Filter, FoundRow, SearchTerms, find, newest};
 use crate::http::lists::{Page, is_sha256, query_invalid, refuse_unknown_family};
 use crate::http::responses::{Time, responses};
 use crate::mail::codes::RefusalCode;
-use crate::mail::delivery::EventKind;
+use crate::mail::delivery::{BounceType, EventKind};
 use crate::mail::id::{normalise_id, stored_message_id};
 use crate::mail::proof::identity::KEY_TEXT_BYTES_MAX;
 use crate::mail::proof::keys::recipient_hash;
@@ -27,6 +28,7 @@ pub(super) struct SearchArguments {
     family: Option<String>,
     app: Option<String>,
     state: Option<String>,
+    bounce_type: Option<String>,
     recorded_from: Option<String>,
     recorded_until: Option<String>,
     pub(super) limit: Option<usize>,
@@ -60,6 +62,7 @@ impl SearchArguments {
             family: self.family.as_deref(),
             apps,
             state,
+            bounce_type: wanted_bounce_type(self.bounce_type.as_deref())?,
             from: optional_time(self.recorded_from.as_deref(), invalid_time)?.unwrap_or_default(),
             until: optional_time(self.recorded_until.as_deref(), invalid_time)?.unwrap_or(Millis::new(i64::MAX)),
             before: before.ok().filter(|seq| *seq > 0).ok_or_else(query_invalid)?,
@@ -129,7 +132,7 @@ pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<FoundMai
     Ok(FoundMails {
         items: rows
             .iter()
-            .filter_map(|row| search_result(row, recipient_hash.as_deref(), filter.state))
+            .filter_map(|row| search_result(row, recipient_hash.as_deref(), &filter))
             .collect(),
         next: next.map(|seq| seq.to_string()),
         recipient_hash,
@@ -198,14 +201,13 @@ fn provider_ids(text: &str, spellings: &[&str]) -> Vec<String> {
 }
 
 /// Converts a row to a result. With `recipient_hash`, the state is that recipient's, and not the whole mail's. The two
-/// can differ, so the filter `wanted_state` is applied again here.
-pub(super) fn search_result(
-    row: &FoundRow,
-    recipient_hash: Option<&str>,
-    wanted_state: Option<&str>,
-) -> Option<FoundMail> {
+/// can differ, so the filters by state and bounce type are applied again here.
+pub(super) fn search_result(row: &FoundRow, recipient_hash: Option<&str>, filter: &Filter<'_>) -> Option<FoundMail> {
     let outcome = row.outcomes.of(recipient_hash);
-    if wanted_state.is_some_and(|state| state != outcome.state()) {
+    let bounce_type = row.outcomes.bounce_type_of(&outcome).map(BounceType::as_str);
+    if filter.state.is_some_and(|state| state != outcome.state())
+        || filter.bounce_type.is_some_and(|wanted| Some(wanted) != bounce_type)
+    {
         return None;
     }
     Some(FoundMail {
@@ -216,6 +218,7 @@ pub(super) fn search_result(
         status: outcome.status,
         cause: outcome.cause(&row.cause).to_owned(),
         delivery: outcome.delivery.map(EventKind::as_str),
+        bounce_type,
         unclear: outcome.is_unclear,
         created_at: time(row.created_at),
         settled_at: row.settled_at.map(time),
@@ -234,6 +237,9 @@ responses! {
         status: Status,
         cause: String,
         delivery: Option<&'static str>,
+        /// Why the recipient's side did not take it: `permanent`, `mailbox_full`, `transient` or `undetermined`.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        bounce_type: Option<&'static str>,
         /// Whether a bounce, a complaint or the provider's suppression may be about this recipient or another.
         unclear: bool,
         created_at: Time,

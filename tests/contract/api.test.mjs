@@ -362,6 +362,7 @@ describe('the HTTP surface', () => {
       ['too_late', `POST /v1/intents/${mail.sent}/cancel`, {}],
       ['not_finished', `POST /v1/intents/${held}/send-again`, {}],
       ['recipient_suppressed', `POST /v1/intents/${mail.sent}/send-again`, {}],
+      ['nothing_to_dismiss', 'POST /v1/alarms/provider_fails/dismiss', order()],
       ['nothing_missing', 'POST /v1/reconciliation/2020-01-01/accept', order()],
       ['not_unknown', ...resolve(mail.sent, 'not_sent')],
       ['message_id_conflict', ...resolve(unknown, 'sent', { messageId: mail.messageId })],

@@ -133,6 +133,7 @@ const STEPS = [
   ['undelivered --hours 168', 0, /\w/],
   ['reconciliation', 0, /\w/],
   ['differences 2020-01-01', 3, /\(no_such_day\)/],
+  ['dismiss provider_fails --yes', 3, /\(nothing_to_dismiss\)/],
   ['accept-missing 2020-01-01 --note test --yes', 3, /\(nothing_missing\)/],
   ['audit --first newest --limit 5', 0, /pause_lifted/],
   ['replays', 0, /\w/],
@@ -327,10 +328,10 @@ describe('the command', () => {
     let answers = 0;
     const lost = await between((answer) => (answers++ === 0 ? undefined : answer), (env) => sealpost(`cancel ${id} --yes`, env));
     assert.deepEqual([lost.code, lost.out, answers], [0, '', 2]);
-    assert.match(lost.err, /it was carried out/);
+    assert.match(lost.err, /it was carried out.*`sealpost audit --url http/);
     const never = await between(() => undefined, (env) => sealpost(`cancel ${other} --yes`, env));
     assert.equal(never.code, 1);
-    assert.match(never.err, /nobody knows/);
+    assert.match(never.err, /nobody knows.*`sealpost audit --url http/);
     const { items } = JSON.parse((await sealpost('audit --json')).out);
     assert.deepEqual([id, other].map((mail) => items.filter(({ subject }) => subject === mail).length), [1, 1]);
   });

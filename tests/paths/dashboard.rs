@@ -33,6 +33,15 @@ pub async fn world_with_problems() -> TestWorld {
     let bounce = json!({ "bounce": { "type": "Permanent" } });
     post_provider_event(&world, "e1", &messages.pop().unwrap(), "email.bounced", bounce).await;
     post_provider_event(&world, "e2", &messages.pop().unwrap(), "email.delivered", Json::Null).await;
+    // Requests for a family that is not deployed.
+    let missing = json!({ "family": "missing", "to": "ada@example.com" });
+    world
+        .post(
+            "/v1/intents",
+            sealpost_testkit::APP,
+            &json!({ "intents": [missing, missing] }),
+        )
+        .await;
     // An unreadable provider event, and a vanished row that the next day's check finds.
     post_event(&world, "e3", "not an event").await;
     world.skip_sequence_numbers(1).await;

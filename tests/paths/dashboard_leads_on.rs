@@ -9,7 +9,7 @@ use crate::dashboard::{audit_entries, world_with_problems};
 
 const SAVE: &str = "Save as CSV";
 
-async fn revealed_list(world: &TestWorld) -> Browser<'_> {
+pub async fn revealed_list(world: &TestWorld) -> Browser<'_> {
     let mut browser = Browser::sign_in(world).await;
     browser.open("/dashboard/mails").await;
     browser

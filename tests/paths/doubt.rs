@@ -44,7 +44,7 @@ async fn a_mail_in_doubt_is_not_retried_after_its_idempotency_key_expires() {
         assert_eq!(world.state(id).await, window_closed());
         assert_eq!(world.attempts(id).await.len(), 1);
     }
-    assert_eq!(world.mailer.call_count(), 3);
+    assert_eq!(world.mailer.mail_requests().len(), 3);
 }
 
 #[tokio::test]
@@ -57,9 +57,9 @@ async fn a_mail_in_doubt_is_retried_without_an_attempt_limit_until_the_window_cl
     world.deliver_all_due().await;
     world.run_with_redelivery_for(26 * HOUR, 10 * MINUTE).await;
     assert_eq!(world.state(&id).await, window_closed());
-    assert!(world.mailer.call_count() > 12, "more than any limit on attempts");
-    let model = world.mailer.model.borrow();
-    let last = model.ledger().requests().back().expect("calls").at.since(began);
+    let calls = world.mailer.mail_requests();
+    assert!(calls.len() > 12, "more than any limit on attempts");
+    let last = calls.last().expect("calls").at.since(began);
     assert!(
         (21 * HOUR..23 * HOUR).contains(&last),
         "the window has a margin: {last:?}"
@@ -124,7 +124,7 @@ async fn a_refused_retry_of_a_mail_in_doubt_makes_it_unknown_instead_of_failed()
     }
     world.run_without_redelivery_for(HOUR, 5 * MINUTE).await;
     assert_eq!(world.statuses(&ids).await, ["unknown"; 3]);
-    assert_eq!(world.mailer.call_count(), 6);
+    assert_eq!(world.mailer.mail_requests().len(), 6);
 }
 
 #[tokio::test]

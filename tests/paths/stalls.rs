@@ -29,12 +29,18 @@ fn notice(key: usize, person: usize) -> Json {
     notice_to(&format!("k{key}"), format!("p{person}@example.com"))
 }
 
-/// Runs a tick, and returns the codes on which all three places agree.
-async fn judgement(world: &TestWorld) -> Vec<String> {
+/// Runs a tick, and returns the codes on which `/health` and the alarms agree.
+pub async fn reported(world: &TestWorld) -> Vec<String> {
     world.tick().await;
     let alarms = list_items(world, "/v1/alarms").await;
     let codes = Vec::from_iter(alarms.iter().map(|alarm| alarm["alarm"].as_str().unwrap().to_owned()));
     assert_eq!(operator_get(world, "/health").await.body["troubles"], json!(codes));
+    codes
+}
+
+/// Those on which the overview agrees too.
+async fn judgement(world: &TestWorld) -> Vec<String> {
+    let codes = reported(world).await;
     let mut browser = Browser::sign_in(world).await;
     assert_eq!(
         browser.open("/dashboard").await.contains("Mail is going out"),
@@ -86,7 +92,11 @@ async fn a_stall_takes_more_people_where_their_addresses_may_be_to_blame() {
         );
         if reply == SPAM {
             world.clock.advance(HOUR);
-            assert_eq!(judgement(&world).await, FLOWS);
+            assert_eq!(
+                judgement(&world).await.len(),
+                usize::from(is_stall),
+                "silence ends nothing"
+            );
         }
     }
 }
@@ -129,10 +139,10 @@ async fn errors_outlast_the_recovery_only_if_other_mail_flowed_between_them() {
                 attempt(&world, report_intent(&format!("r{number}"), Json::Null)).await;
             }
         }
-        for (minutes, is_fresh) in [(2, true), (55, true), (4, false)] {
+        for minutes in [2, 55, 4] {
             world.clock.advance(minutes * MINUTE);
             world.tick().await;
-            let expected = Json::from_iter((is_stall && is_fresh).then_some("provider_fails"));
+            let expected = Json::from_iter(is_stall.then_some("provider_fails"));
             assert_eq!(operator_get(&world, "/health").await.body["troubles"], expected);
         }
     }

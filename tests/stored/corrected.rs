@@ -117,6 +117,8 @@ const REWORDED: &[(&str, &str)] = &[
         "The provider took these mails within the last day, and then did not send them: a quota, a domain, a key. Its events say why.",
         "The provider accepted these mails within the last day, but did not send them. Its events give the reason, such as a quota.",
     ),
+    ("sealpost explain on", "sealpost explain ID on"),
+    ("and retry-events when", "and sealpost retry-events when"),
 ];
 
 /// Returns a recorded text in its current wording.

@@ -36,6 +36,7 @@ pub const GROUPS: &[(&str, &[(&str, &str)])] = &[
     ]),
     ("Monitor sending", &[
         ("alarms", "Lists what needs your attention now"),
+        ("dismiss", "Ends an alarm whose cause you have fixed"),
         ("causes", "Counts held-up mails by cause"),
         ("stats", "Counts a queue's mails by state"),
         ("rates", "Counts deliveries, bounces and complaints by day"),

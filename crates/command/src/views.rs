@@ -4,6 +4,7 @@
 use serde_json::{Map, Value, json};
 
 use super::response::list;
+use sealpost::mail::pause_end::PauseEnd;
 use sealpost::operate::catalogue::Operation;
 
 /// Returns the part of an operation's response that is printed.
@@ -11,11 +12,13 @@ pub(super) fn for_terminal(operation: &Operation, body: &Value) -> Value {
     match operation.name {
         "rates" => rates(body),
         "search" | "find" => {
-            let row = |mail| pick(mail, &["id", "family", "state", "createdAt"]);
+            let row = |mail| pick(mail, &["id", "family", "state", "bounceType", "createdAt"]);
             let mut fields = pick(body, &["next", "lookedBackTo", "refused"]);
             fields.insert("items".to_owned(), list(body, "items").map(row).collect());
             Value::Object(fields)
         }
+        "pauses" | "causes" => json!({ "items": Vec::from_iter(list(body, "items").map(with_pause_end)) }),
+        "explain" if body.get("why").is_some_and(|why| why == "paused") => with_pause_end(body),
         "timeline" => Value::Object(timeline_view(body)),
         "message" => {
             let head = [
@@ -31,6 +34,25 @@ pub(super) fn for_terminal(operation: &Operation, body: &Value) -> Value {
         }
         _ => body.clone(),
     }
+}
+
+/// Shows a pause's time as "Until" only if the pause ends then.
+fn with_pause_end(entry: &Value) -> Value {
+    let mut fields = entry.as_object().cloned().unwrap_or_default();
+    let reason = ["pauseReason", "reason"]
+        .iter()
+        .find_map(|name| entry.get(name)?.as_str());
+    match PauseEnd::of(reason.unwrap_or_default()) {
+        PauseEnd::Time => {}
+        PauseEnd::Probe => {
+            let at = fields.remove("until").unwrap_or_default();
+            fields.insert("nextTest".to_owned(), at);
+        }
+        PauseEnd::Never => {
+            fields.insert("until".to_owned(), "it is lifted".into());
+        }
+    }
+    Value::Object(fields)
 }
 
 /// Selects a mail's state, its numbered recipients and the steps of its timeline.
@@ -82,6 +104,20 @@ mod tests {
 
     fn shown(operation: &str, body: &Value) -> String {
         crate::show::text(&for_terminal(Operation::named(operation).unwrap(), body), Some(80))
+    }
+
+    #[test]
+    fn the_next_probe_is_not_shown_as_the_end_of_a_pause() {
+        for (reason, label) in [("provider_month_quota", "Next test"), ("maintenance", "Until")] {
+            let mail = json!({ "why": "paused", "pauseReason": reason, "until": "soon" });
+            for text in [
+                shown("pauses", &json!({ "items": [{ "reason": reason, "until": "soon" }] })),
+                shown("causes", &json!({ "items": [mail] })),
+                shown("explain", &mail),
+            ] {
+                assert!(text.contains(label) && text.matches("soon").count() == 1, "{text}");
+            }
+        }
     }
 
     #[test]

@@ -154,6 +154,18 @@ impl ModelMailer {
         requests.filter(|request| request.method == "POST").cloned().collect()
     }
 
+    /// Those that carried a mail, which a health check does not.
+    pub fn mail_requests(&self) -> Vec<RecordedRequest> {
+        let mut requests = self.send_requests();
+        requests.retain(|request| {
+            !request
+                .idempotency_key
+                .iter()
+                .any(|key| key.starts_with(HEALTH_CHECK_PREFIX))
+        });
+        requests
+    }
+
     /// The number of send requests.
     pub fn call_count(&self) -> usize {
         self.send_requests().len()

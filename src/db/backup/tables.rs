@@ -78,6 +78,16 @@ pub const TABLES: &[Table] = &[
     },
     // The raised alarms.
     table("alarms", "code"),
+    // The stalls that some of them report.
+    Table {
+        since: 32,
+        ..table("outbox_stalls", "scope,app,code")
+    },
+    // The alarms that have ended in the last week.
+    Table {
+        since: 32,
+        ..table("outbox_ended_alarms", "until,code")
+    },
     // Each day's counts of recorded, existing and sent mails.
     table("reconciliations", "day"),
     // The dashboard's chart, in steps of ten minutes.

@@ -1,11 +1,29 @@
--- Expression for statistics: when the longest-waiting unsent mail became due, or NULL. Unlike
--- earliest_due_except_expiring.sql, which is for alarms, it includes mails that are about to be marked as expired.
---
--- The view `owed_mails` has the unsent mails that are not held back on purpose, and `owed_since` is when each is due.
+-- Expression for statistics: when the longest wait of an unsent mail began, or NULL. Unlike
+-- earliest_due_except_expiring.sql, which is for alarms, it includes the mails that Sealpost's own pauses hold, and
+-- those that are about to be marked as expired.
 (
-  SELECT owed_since
-  FROM owed_mails
-  WHERE owed_since <= :now AND NOT EXISTS (SELECT 1 FROM outbox o WHERE o.id = owed_mails.id AND {is_address_trouble})
-  ORDER BY owed_since
-  LIMIT 1
+  -- The families with paused mails. Each step jumps to the next in an index.
+  WITH RECURSIVE paused_families (name) AS (
+    SELECT '' WHERE EXISTS (SELECT 1 FROM pauses WHERE set_by = 'system')
+    UNION ALL
+    SELECT (SELECT min(family) FROM paused_mails WHERE family > name) FROM paused_families WHERE name IS NOT NULL
+  )
+  SELECT min((SELECT {wait_began_at} FROM open_mails o WHERE o.id = longest.id))
+  FROM (
+    SELECT id
+    FROM (
+      -- The view `owed_mails` has the unsent mails that are neither paused nor held back on purpose.
+      SELECT id, owed_since
+      FROM owed_mails
+      WHERE owed_since <= :now
+        AND NOT EXISTS (SELECT 1 FROM outbox o WHERE o.id = owed_mails.id AND {is_address_trouble})
+      ORDER BY owed_since
+      LIMIT 1
+    )
+    UNION ALL
+    -- Every tick runs this, so only each family's 20 oldest paused mails are read.
+    SELECT oldest.id
+    FROM paused_families
+    CROSS JOIN outbox oldest ON oldest.seq IN (SELECT seq FROM paused_mails WHERE family = name ORDER BY seq LIMIT 20)
+  ) AS longest
 )

@@ -7,4 +7,5 @@ coalesce(o.resend_of, o.copy_of) AS resend_of,
 coalesce((SELECT status {from_reported_mail}), o.status) AS status,
 coalesce((SELECT cause {from_reported_mail}), o.cause) AS cause,
 -- The empty string keeps a replacement without a delivery from falling back to the original's delivery.
-nullif(coalesce((SELECT coalesce(delivery, '') {from_reported_mail}), o.delivery), '') AS delivery
+nullif(coalesce((SELECT coalesce(delivery, '') {from_reported_mail}), o.delivery), '') AS delivery,
+{reported_bounce_type} AS bounce_type

@@ -30,8 +30,8 @@ UNION ALL
 SELECT 'queue_refuses', (SELECT 1 FROM relay_health WHERE broker_error IS NOT NULL AND {mail_waits_for_queue})
 
 UNION ALL
--- 'provider_fails' counts mails, and 'mails_failing' families.
-SELECT code, iif(code = 'provider_fails', max(mails), max(1, sum(scope <> '*')))
+-- 'mails_failing' counts families, and the other stalls count mails.
+SELECT code, iif(code = 'mails_failing', count(DISTINCT family), sum(mails))
 FROM stalls
 GROUP BY code
 
@@ -49,16 +49,15 @@ WHERE set_by = 'system'
     WHEN scope LIKE 'provider:%'
       THEN iif(
         reason IN (SELECT value FROM json_each(:outage_reasons)),
-        strikes > 1 AND created_at <= :now - (:flow ->> 'stall_ms'),
+        strikes > 1 AND created_at <= :now - :stall_ms,
         created_at <= :down_since
       )
-    -- :late_since is ten minutes ago, and a pause that ran out before then is ignored. A transient fault ends without
-    -- an operator, so its pause counts only once it is ten minutes old, unless a stall has the alarm.
-    -- Any other counts at once.
-    ELSE until > :late_since
-      AND (
-        reason NOT IN (SELECT value FROM json_each(:transient_reasons))
-        OR (created_at <= :late_since AND NOT EXISTS (SELECT 1 FROM stalls))
-      )
+    -- :late_since is ten minutes ago. A pause that needs a person counts at once, and until something refutes it.
+    WHEN reason NOT IN (SELECT value FROM json_each(:transient_reasons))
+      THEN until > :late_since OR {is_pause_unrefuted}
+    -- An outage is reported as a stall. Another transient fault counts after ten minutes, unless a stall has the alarm.
+    ELSE reason NOT IN (SELECT value FROM json_each(:outage_reasons))
+      AND until > :late_since AND created_at <= :late_since
+      AND NOT EXISTS (SELECT 1 FROM stalls WHERE code IN ('provider_fails', 'mails_failing'))
   END
 GROUP BY 1

@@ -36,8 +36,8 @@ UNION ALL
 SELECT 'webhook_fails', (SELECT count(*) FROM ({failing_deliveries} AND since <= :late_since LIMIT 1000))
 
 UNION ALL
--- Mails that reached their deadline after a failed attempt, if nothing like them was sent since. While a stall or
--- a pause lasts, that has the alarm.
+-- Mails that reached their deadline after a failed attempt, if nothing like them was sent since. If a stall or
+-- a pause has cost them their time, that has the alarm, unless this one was there first.
 SELECT 'mails_expired', sum(mails)
 FROM (
   SELECT family, count(*) AS mails, max(created_at) AS last_created_at, max(was_refused) AS was_refused
@@ -47,8 +47,9 @@ FROM (
       (
         SELECT max(a.outcome = 'refused')
         FROM attempts a
-        -- These two are no failures of the provider.
-        WHERE a.outbox_id = unreached_mails.id AND a.error NOT IN ('window_missed', 'deferred_by_server')
+        -- The first two are no failures of the provider, and the third has its own alarm.
+        WHERE a.outbox_id = unreached_mails.id
+          AND a.error NOT IN ('window_missed', 'deferred_by_server', 'domain_not_verified')
       ) AS was_refused
     FROM unreached_mails
     WHERE status = 'expired' AND settled_at > :day_ago
@@ -58,8 +59,17 @@ FROM (
   WHERE was_refused IS NOT NULL
   GROUP BY family
 ) AS expired
-WHERE NOT EXISTS (SELECT 1 FROM stalls WHERE scope IN ('*', family))
-  AND NOT EXISTS (SELECT 1 FROM pauses WHERE scope IN ('*', family) AND until > :late_since)
+WHERE (
+    EXISTS (SELECT 1 FROM alarms WHERE code = 'mails_expired' AND since < :now)
+    OR NOT EXISTS (
+      SELECT 1 FROM outbox_stalls
+      WHERE (scope = expired.family OR scope LIKE 'provider:%') AND coalesce(ended_at, :now) >= last_created_at
+      UNION ALL
+      SELECT 1 FROM pauses
+      WHERE scope IN ('*', family)
+        AND until > iif(reason IN (SELECT value FROM json_each(:transient_reasons)), :late_since, last_created_at)
+    )
+  )
   AND NOT EXISTS (
     SELECT 1
     FROM (

@@ -4,8 +4,9 @@
 -- How long the oldest due mail has waited.
 -- {earliest_due_except_expiring} is when the longest-waiting unsent mail became due, or NULL.
 SELECT 'rows_late', :now - {earliest_due_except_expiring}
--- A stall of all mail is the cause, and has the alarm.
-WHERE NOT EXISTS (SELECT 1 FROM stalls WHERE scope = '*')
+-- A provider's stall is the cause, and has the alarm, unless this one was there first.
+WHERE NOT EXISTS (SELECT 1 FROM stalls WHERE scope LIKE 'provider:%')
+  OR EXISTS (SELECT 1 FROM alarms WHERE code = 'rows_late' AND since < :now)
 
 UNION ALL
 -- How long the oldest mail request that an app inserted into `letterbox` has waited.

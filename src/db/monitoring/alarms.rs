@@ -4,7 +4,8 @@
 //! condition holds. To *report* it is to log it once, and to post it to `ALARM_URL`, if that is set, on every tick
 //! until a post succeeds. Some alarms are reported only after a while, so they can end without ever being reported.
 
-use super::health::flow_rule;
+use super::ended_alarms::{self, EndedAlarm};
+use super::stalls::provider_scopes;
 use crate::config::Config;
 use crate::db::operate::pauses::{outage_reasons, transient_reasons};
 use crate::db::query::json;
@@ -12,9 +13,9 @@ use crate::db::row::{Column, derive_with, row, words};
 use crate::db::transaction::{Handle, Results, TransactionBuilder, read_all};
 use crate::mail::alarm::{Alarm, LATE_MAX, mail_page};
 use crate::mail::app_event::FAILING_FOR;
-use crate::mail::codes::Cause;
 use crate::mail::daily::day_of;
-use crate::mail::rates::{PAUSED_FOR_RATE, Tolerance, alarm_rules};
+use crate::mail::flow::STALL_MS;
+use crate::mail::rates::alarm_rules;
 use crate::mail::time::Millis;
 use crate::ports::BrokerError;
 use crate::ports::database::{Database, DatabaseError, Statement};
@@ -41,6 +42,12 @@ pub struct ActiveAlarm {
     pub figure: i64,
     /// When it was raised (Unix ms).
     pub since: i64,
+    /// When its trouble began (Unix ms).
+    pub began_at: i64,
+    /// The scope of its pause, or the family of its stall.
+    pub scope: Option<String>,
+    /// The mails that its pause holds, or that have failed in its stall.
+    pub mails: i64,
     /// When it was last reported (Unix ms), or `None` if it has not been. A successful post renews this time.
     pub told_at: Option<i64>,
     /// Whether the transaction that read it has made a report due, first or repeated. The caller must then log it.
@@ -50,7 +57,7 @@ pub struct ActiveAlarm {
     /// For `sending_paused` and `provider_down`: the reason code of the oldest pause that is not about bounces or
     /// complaints.
     pub reason: Option<String>,
-    /// The mail for which the provider gave the response that caused the pause.
+    /// The mail for which the provider gave the response that caused the pause or the stall.
     pub outbox_id: Option<String>,
     /// For `sending_paused`: the families that are paused for bounces or complaints, such as `newsletter
     /// (bounces_high)`.
@@ -61,7 +68,8 @@ pub struct ActiveAlarm {
 
 // Each field is read from the column of its name, except that `post_state` is stored as `unheard`.
 row!(ActiveAlarm {
-    code, figure, since, told_at, is_new, post_state = "unheard", reason, outbox_id, paused_families, apps
+    code, figure, since, began_at, scope, mails, told_at, is_new, post_state = "unheard",
+    reason, outbox_id, paused_families, apps
 });
 
 /// The state of an alarm's post to `ALARM_URL`.
@@ -96,36 +104,9 @@ impl ActiveAlarm {
         matches!(self.post_state, PostState::Failed)
     }
 
-    /// A link to the dashboard page of the mail that caused the pause, which shows the provider's response.
+    /// A link to the dashboard page of that mail, which shows the provider's response.
     pub fn link(&self, public_url: Option<&str>) -> Option<String> {
         Some(mail_page(public_url, self.outbox_id.as_ref()?))
-    }
-
-    /// The alarm's message for an operator. `tolerance` holds the bounce and complaint rates that the provider allows.
-    pub fn text(&self, public_url: Option<&str>, tolerance: Option<Tolerance>) -> String {
-        let limit = tolerance.and_then(|tolerance| tolerance.warning(self.code));
-        let families = self
-            .paused_families
-            .as_ref()
-            .map(|families| format!(" Paused by pause_on_bounces: {families}. {PAUSED_FOR_RATE}"));
-        let reason = self.reason.as_ref().map(|reason| format!(" The reason is {reason}."));
-        let apps = if self.code == Alarm::SendingPaused
-            && self.reason.as_deref() == Some(Cause::ProviderDayQuota.as_str())
-        {
-            let app = self.apps.as_deref().unwrap_or("app");
-            Some(format!(
-                " Urgent mail waits too, until the quota is renewed. Raise the quota, or keep room for urgent mail: add to PRODUCER_RULES \"{app}: per_day=N\", where N is the provider's daily quota, and deploy. Raise N whenever the quota grows."
-            ))
-        } else {
-            let concerned = self.apps.as_ref().filter(|_| self.code != Alarm::SendingPaused);
-            concerned.map(|apps| format!(" This concerns: {apps}."))
-        };
-        let response = self.outbox_id.as_ref().map(|id| match public_url {
-            Some(_) => format!(" For the provider's response, see {}", mail_page(public_url, id)),
-            None => format!(" For the provider's response, run sealpost message {id}"),
-        });
-        let details = [limit, reason, apps, families, response];
-        self.code.text().to_owned() + &String::from_iter(details.into_iter().flatten())
     }
 }
 
@@ -146,15 +127,27 @@ pub struct AlarmSettings {
 
 /// An alarm whose reason is gone.
 #[derive_with(row)]
-struct EndedAlarm {
+struct DeletedAlarm {
     code: Alarm,
     /// Whether it was ever reported.
     was_reported: bool,
 }
 
+/// What a check of the alarms has found.
+#[derive(Default)]
+pub struct AlarmNews {
+    /// The active alarms.
+    pub raised: Vec<ActiveAlarm>,
+    /// The ends that `ALARM_URL` has yet to accept.
+    pub ended: Vec<EndedAlarm>,
+    /// The alarms that this check has ended. One that was never reported ends silently.
+    pub over: Vec<Alarm>,
+}
+
 /// A tick's check of all alarms.
 pub(in crate::db) struct AlarmCheck {
-    over: Handle<EndedAlarm>,
+    ended: Handle<EndedAlarm>,
+    over: Handle<DeletedAlarm>,
     raised: Handle<ActiveAlarm>,
 }
 
@@ -195,24 +188,27 @@ impl AlarmCheck {
             transient_reasons = transient_reasons(),
             day_ago = now.get().saturating_sub(REPORT_AGAIN_MS),
             urgent_families = config.policy.urgent_names(),
-            flow = flow_rule(config)
+            stall_ms = STALL_MS,
+            providers = provider_scopes(config)
         ));
         if !limits.is_empty() {
             // Add the names of the apps that have nearly used up their daily quota to their alarm.
             transaction.add(query!("daily/name_near", limits = json(&limits), day = day_of(now)));
         }
         Self {
+            ended: ended_alarms::keep(transaction, config, now),
             over: transaction.fetch(query!("monitoring/end_alarms", now)),
-            raised: transaction.fetch(list_alarms(Some(now))),
+            raised: transaction.fetch(list_alarms(Some(now), config.alarm_url.is_some())),
         }
     }
 
-    /// Returns the alarms to report, and those whose end is to be logged. One that was never reported ends silently.
-    pub(in crate::db) fn read(&self, results: &Results) -> Result<(Vec<ActiveAlarm>, Vec<Alarm>), DatabaseError> {
-        let mut raised = results.all(&self.raised)?;
-        raised.retain(ActiveAlarm::is_to_be_posted);
+    pub(in crate::db) fn read(&self, results: &Results) -> Result<AlarmNews, DatabaseError> {
         let over = results.all(&self.over)?.into_iter().filter(|alarm| alarm.was_reported);
-        Ok((raised, over.map(|alarm| alarm.code).collect()))
+        Ok(AlarmNews {
+            raised: results.all(&self.raised)?,
+            ended: results.all(&self.ended)?,
+            over: over.map(|alarm| alarm.code).collect(),
+        })
     }
 }
 
@@ -223,7 +219,7 @@ impl PauseAlarm {
     /// Adds the statements that raise it.
     pub(in crate::db) fn raise(transaction: &mut TransactionBuilder, now: Millis) -> Self {
         transaction.add(query!("monitoring/raise_pause_alarm", now));
-        Self(transaction.fetch(list_alarms(Some(now))))
+        Self(transaction.fetch(list_alarms(Some(now), true)))
     }
 
     /// The alarm if this transaction raised it, and nothing if it was raised before.
@@ -236,13 +232,13 @@ impl PauseAlarm {
 
 /// Lists the raised alarms.
 pub async fn raised(database: &impl Database) -> Result<Vec<ActiveAlarm>, DatabaseError> {
-    read_all(database, list_alarms(None)).await
+    read_all(database, list_alarms(None, false)).await
 }
 
 /// The statement that lists the alarms. A transaction that raises alarms passes its time, and those that it has stamped
 /// with that `told_at` come back as `is_new`. A plain read passes `None`, so that none is new.
-fn list_alarms(now: Option<Millis>) -> Statement {
-    query!("monitoring/alarms", now)
+fn list_alarms(now: Option<Millis>, is_for_a_post: bool) -> Statement {
+    query!("monitoring/alarms", now, is_for_a_post)
 }
 
 /// The result of a post of alarms.
@@ -261,12 +257,21 @@ pub enum Posted {
 /// [`DatabaseError`]; the next tick then posts the alarms again, even if this post was accepted.
 pub async fn record_post(
     database: &impl Database,
-    alarms: &[ActiveAlarm],
+    alarms: &[&ActiveAlarm],
+    ended: &[EndedAlarm],
     posted: Posted,
     now: Millis,
 ) -> Result<(), DatabaseError> {
     let codes: Vec<&str> = alarms.iter().map(|alarm| alarm.code.as_str()).collect();
-    TransactionBuilder::repeatable_write()
+    let mut transaction = TransactionBuilder::repeatable_write();
+    for alarm in ended.iter().filter(|_| posted == Posted::Taken) {
+        transaction.add(query!(
+            "monitoring/post_end",
+            until = alarm.until,
+            code = alarm.code.as_str()
+        ));
+    }
+    transaction
         .execute(
             database,
             query!(

@@ -36,6 +36,8 @@ pub struct Stats {
     pub quarantined: i64,
     /// Mails that ended in the last day without reaching anybody.
     pub unreached: i64,
+    /// Those of them that another address would not have helped.
+    pub unreached_for_set_up: i64,
     /// Provider events that have not been matched to a mail.
     pub provider_events_waiting: i64,
     /// How many suppressions (blocked recipients) were examined for `suppressed`.
@@ -44,12 +46,14 @@ pub struct Stats {
     pub suppressed: i64,
 }
 
-/// The mails of one family that are due, and that no Worker is sending yet.
+/// The mails of one family that should have gone out.
 #[derive_with(row)]
 pub struct Waiting {
     /// The family.
     pub family: String,
     /// The number of mails.
+    pub due: i64,
+    /// Those of them that wait for nothing but a Worker.
     pub ready: i64,
     /// When the oldest of them became due (Unix ms).
     pub since: i64,

@@ -1,5 +1,6 @@
 //! Reads the stored data from which `/health` finds out whether mail is being sent.
 
+use super::stalls::{FlowRead, provider_scopes};
 use crate::config::Config;
 use crate::db::operate::pauses::{self, Pause};
 use crate::db::query::json;
@@ -7,7 +8,6 @@ use crate::db::row::{derive_with, row};
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::alarm::Alarm;
 use crate::mail::codes::Cause;
-use crate::mail::flow;
 use crate::mail::time::Millis;
 use crate::mail::wait::Wait;
 use crate::ports::database::{Database, DatabaseError};
@@ -50,18 +50,25 @@ pub struct HealthData {
     pub unknown: i64,
 }
 
-/// The argument `:flow` of the fragment `stalls`.
-pub(super) fn flow_rule(config: &Config) -> String {
-    flow::rule(&Vec::from_iter(config.policy.families().map(|family| family.name)))
+/// The faults that nothing has refuted yet.
+pub struct Faults {
+    /// The alarms that the open stalls deserve.
+    pub stalls: Vec<Alarm>,
+    /// When the last stall for an outage ended (Unix ms).
+    pub outage_ended_at: Option<i64>,
+    /// The scopes of automatic pauses, also of those that have run out without a mail to test them.
+    pub paused_scopes: Vec<String>,
 }
 
-/// Reads the health data, all pauses, and the alarms that the current stalls deserve.
+/// Reads the health data, all pauses, and the faults.
 pub async fn health_data(
     database: &impl Database,
     config: &Config,
     now: Millis,
-) -> Result<(HealthData, Vec<Pause>, Vec<Alarm>), DatabaseError> {
+) -> Result<(HealthData, Vec<Pause>, Faults), DatabaseError> {
     let mut transaction = TransactionBuilder::read();
+    // It comes first, because it reads the newest table, and a failure of the first statement means a wrong schema.
+    let flow = FlowRead::add(&mut transaction, config, now);
     // The reasons for waiting that count for `holds_urgent_mail`: all except quiet hours.
     let causes = Wait::causes(|entry| entry.cause != Cause::OutsideHours);
     let health = transaction.fetch(query!(
@@ -72,15 +79,27 @@ pub async fn health_data(
         held_ms_max = URGENT_HELD_MS_MAX,
         now
     ));
-    let stalls = transaction.fetch(query!(
-        "monitoring/stalls",
-        now,
-        flow = flow_rule(config),
-        transient_reasons = pauses::transient_reasons()
+    let paused_scopes = transaction.fetch(query!(
+        "monitoring/unrefuted_pauses",
+        providers = provider_scopes(config)
     ));
     let pauses = transaction.fetch(pauses::all());
     let results = transaction.run(database).await?;
-    let stalls: Vec<String> = results.all(&stalls)?;
-    let alarms = stalls.iter().filter_map(|code| Alarm::of(code));
-    Ok((results.one(&health)?, results.all(&pauses)?, alarms.collect()))
+    let flow = flow.read(&results)?;
+    let stalls = if flow.is_calm() {
+        flow.stalls
+    } else {
+        flow.judge(database, config, now).await?.stalls
+    };
+    let outages = stalls.iter().filter(|stall| stall.code == Alarm::ProviderFails);
+    let faults = Faults {
+        outage_ended_at: outages.filter_map(|stall| stall.ended_at).max(),
+        stalls: stalls
+            .iter()
+            .filter(|stall| stall.is_open())
+            .map(|stall| stall.code)
+            .collect(),
+        paused_scopes: results.all(&paused_scopes)?,
+    };
+    Ok((results.one(&health)?, results.all(&pauses)?, faults))
 }

@@ -2,10 +2,12 @@
 
 pub mod alarms;
 pub mod causes;
+pub mod ended_alarms;
 pub mod figures;
 pub mod health;
 pub mod metrics;
 pub mod rates;
 pub mod refusals;
 pub mod samples;
+pub mod stalls;
 pub mod trial_write;

@@ -2,6 +2,7 @@
 
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::{read_all, read_if_spare};
+use crate::mail::delivery::BounceType;
 use crate::mail::recipient_results::RecipientResults;
 use crate::mail::row_budget::RowCount;
 use crate::mail::time::Millis;
@@ -36,6 +37,8 @@ pub struct ListedMail {
     pub cause: String,
     /// The result that the provider reported, such as `delivered` or `bounced`.
     pub delivery: Option<String>,
+    /// Why the recipient's side did not take it.
+    pub bounce_type: Option<BounceType>,
     /// When it was recorded (Unix ms).
     pub created_at: i64,
     /// Not to be sent before (Unix ms).
@@ -76,6 +79,10 @@ pub struct MailFilter<'a> {
     pub family: Option<&'a str>,
     /// For waiting mails: only those with this cause or last error.
     pub cause: Option<&'a str>,
+    /// Only mails with this [`BounceType`].
+    pub bounce_type: Option<&'a str>,
+    /// For unreached mails: `address` or `set_up`.
+    pub fault: Option<&'a str>,
     /// Only mails that finished at or after this time.
     pub from: Option<Millis>,
     /// Only mails that finished at or before this time.
@@ -90,24 +97,49 @@ pub async fn mails(
     (after, after_seq): (i64, i64),
     rows_max: i64,
 ) -> Result<Vec<ListedMail>, DatabaseError> {
-    let MailFilter { family, cause, .. } = filter;
+    let MailFilter {
+        family,
+        cause,
+        bounce_type,
+        fault,
+        ..
+    } = filter;
     let from = filter.from.map_or(0, Millis::get);
     let until = filter.until.map_or(i64::MAX, Millis::get);
     let list = match which {
-        MailList::Waiting => query!("operate/waiting_mails", after, after_seq, family, cause, rows_max),
-        MailList::Sent => query!("operate/sent_mails", after, after_seq, family, rows_max, from, until),
+        MailList::Waiting => query!(
+            "operate/waiting_mails",
+            after,
+            after_seq,
+            family,
+            bounce_type,
+            cause,
+            rows_max
+        ),
+        MailList::Sent => query!(
+            "operate/sent_mails",
+            after,
+            after_seq,
+            family,
+            bounce_type,
+            rows_max,
+            from,
+            until
+        ),
         MailList::Unreached => query!(
             "operate/unreached_mails",
             after,
             after_seq,
             family,
+            bounce_type,
+            fault,
             rows_max,
             from,
             until
         ),
     };
-    // No index leads to a family's finished mails.
-    if family.is_some() && which != MailList::Waiting {
+    // No index leads to the finished mails of a family or a bounce type.
+    if family.or(bounce_type).is_some() && which != MailList::Waiting {
         return read_if_spare(database, ALL_MAILS, list).await?.decode();
     }
     read_all(database, list).await

@@ -231,6 +231,8 @@ pub struct ListedContent {
     pub mail: StoredMail,
     /// Whether its template data, if it has any, were too large to be read.
     pub is_cut: Option<bool>,
+    /// The hash and the reason of each recipient who is suppressed for good after a bounce or a complaint.
+    pub suppressions: Vec<Vec<String>>,
     /// The outcome for each recipient.
     pub outcomes: RecipientResults,
 }

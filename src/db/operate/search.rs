@@ -59,6 +59,8 @@ pub struct Filter<'a> {
     pub apps: Option<&'a [String]>,
     /// Only mails in this state, such as `delivered` or `bounced`.
     pub state: Option<&'a str>,
+    /// Only mails with this bounce type, such as `mailbox_full`.
+    pub bounce_type: Option<&'a str>,
     /// Recorded at or after this time.
     pub from: Millis,
     /// Recorded at or before this time.
@@ -72,7 +74,7 @@ pub struct Filter<'a> {
 impl Filter<'_> {
     const fn skips_mails(&self) -> bool {
         let has_period = self.from.get() > 0 || self.until.get() < i64::MAX;
-        has_period || self.family.is_some() || self.apps.is_some() || self.state.is_some()
+        has_period || self.family.is_some() || self.apps.is_some() || self.state.is_some() || self.bounce_type.is_some()
     }
 }
 
@@ -96,6 +98,7 @@ macro_rules! filtered_query {
             family = $filter.family,
             apps = $filter.apps.map(|names| json(&names)),
             state = $filter.state,
+            bounce_type = $filter.bounce_type,
             from = $filter.from,
             until = $filter.until,
             before = $filter.before,

@@ -5,14 +5,14 @@ use super::allowance::Allowance;
 use super::{counts, delete, prune};
 use crate::config::Config;
 use crate::db::backup;
-use crate::db::monitoring::alarms::{ActiveAlarm, AlarmCheck, AlarmSettings};
+use crate::db::monitoring::alarms::{AlarmCheck, AlarmNews, AlarmSettings};
+use crate::db::monitoring::stalls::{Flow, FlowRead};
 use crate::db::monitoring::{rates, samples};
 use crate::db::operate::operator_log::{self, Linked};
 use crate::db::operate::pauses;
 use crate::db::provider_events::{events, reconciliations};
 use crate::db::query::json;
 use crate::db::transaction::TransactionBuilder;
-use crate::mail::alarm::Alarm;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
@@ -55,10 +55,10 @@ pub struct TickFollowUp {
     pub cleanup: Cleanup,
     /// Whether the daily consistency check (reconciliation) is due, and fits into today's rows.
     pub is_reconciliation_due: bool,
-    /// Alarms that are new, and those that `ALARM_URL` has not accepted yet.
-    pub alarms: Vec<ActiveAlarm>,
-    /// Alarms that are over.
-    pub over: Vec<Alarm>,
+    /// The alarms, by the stalls as they were stored.
+    pub alarms: AlarmNews,
+    /// Those stalls, and whether there is anything to judge.
+    pub flow: Flow,
     /// Lines of the operator log that have yet to be linked into the hash chain that makes tampering evident.
     pub unlinked: Vec<Linked>,
     /// The id of a backup that was started and then abandoned. Its change tracking still slows every write.
@@ -86,13 +86,18 @@ pub async fn record_tick(
     let guarded_families = Vec::from_iter(guarded.map(|family| family.name));
     rates::pause_bouncing(&mut transaction, &guarded_families, now);
 
+    // This read needs the time of the last judgement, which the next statement renews.
+    let checks_alarms = tick.allowance.checks_alarms(now);
+    let flow = checks_alarms.then(|| FlowRead::add(&mut transaction, config, now));
+
     // Record this run for `/health`, and count the mails that are still due.
     let remaining = transaction.fetch(query!(
         "relay/tick",
         now,
         published = tick.published,
         moved = tick.moved,
-        broker_error = tick.queue_error
+        broker_error = tick.queue_error,
+        judged_at = checks_alarms.then_some(now)
     ));
 
     // Delete the rows of idle rate limits.
@@ -145,17 +150,11 @@ pub async fn record_tick(
 
     // Update the dashboard's chart, and raise or end alarms.
     samples::record_sample(&mut transaction, now);
-    let alarms = allowance
-        .checks_alarms(now)
-        .then(|| AlarmCheck::add(&mut transaction, now, tick.alarm_settings, config));
+    let alarms = checks_alarms.then(|| AlarmCheck::add(&mut transaction, now, tick.alarm_settings, config));
     let unlinked = transaction.fetch(operator_log::unlinked());
     let abandoned = transaction.fetch(backup::read::abandoned(now));
 
     let results = transaction.run(database).await?;
-    let (alarms, over) = alarms
-        .map(|check| check.read(&results))
-        .transpose()?
-        .unwrap_or_default();
     Ok(TickFollowUp {
         remaining: results.one(&remaining)?,
         cleanup: Cleanup {
@@ -165,8 +164,11 @@ pub async fn record_tick(
         is_reconciliation_due: results
             .first(&reconciliation_due)?
             .is_some_and(|rows| allowance.may_read(rows)),
-        alarms,
-        over,
+        alarms: alarms
+            .map(|check| check.read(&results))
+            .transpose()?
+            .unwrap_or_default(),
+        flow: flow.map(|flow| flow.read(&results)).transpose()?.unwrap_or_default(),
         unlinked: results.all(&unlinked)?,
         abandoned_backup: results.first(&abandoned)?,
     })

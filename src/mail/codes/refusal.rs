@@ -103,6 +103,7 @@ codes! {
             BodyWasCut = "body_was_cut",
             BodyGone = "body_gone",
             EntryClosed = "entry_closed",
+            NothingToDismiss = "nothing_to_dismiss",
             NothingMissing = "nothing_missing";
         /// Some events after this cursor have been deleted. Ask without `after`.
         410 => CursorExpired = "cursor_expired";

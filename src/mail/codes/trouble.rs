@@ -15,6 +15,10 @@ codes! {
         ProviderFails = "provider_fails";
         /// Mail has stalled, because the provider refuses it. `sealpost mails --which unreached` lists the mails, and each one's page has the response. Fix its cause, and [send failed mails again](support.md#can-you-send-it-again).
         MailsFailing = "mails_failing";
+        /// The provider refuses a sender that mails name in `from`, while other mail may flow. A mail's page shows it. Verify it at the provider, or change it in the app, and retry the failed mails.
+        SenderRefused = "sender_refused";
+        /// An app's requests do not fit the deployed families or its `PRODUCER_RULES`, and are [refused](monitoring.md#refused-requests). Deploy what is missing or fix the app, and have it send the mails again.
+        RequestsRefused = "requests_refused";
         /// A mail is more than ten minutes late. Run `sealpost causes`.
         RowsLate = "rows_late";
         /// A row has waited in the [letterbox](flows.md#the-letterbox) for more than ten minutes. The log line `letters_not_adopted` says why.

@@ -21,8 +21,8 @@
 
 use super::ArgumentType::{Flag, Number, Text, Texts, Time, Word};
 use super::parts::{
-    ADDRESS, AFTER, APP, DAY, DEAD_CLASS, FAMILY, HASH, IDS, LIMIT, MAIL_ID, NOTE, QUEUE, RECIPIENT, RECORDED_FROM,
-    RECORDED_UNTIL, REQUIRED_NOTE, STATE, changes, choice, operations, optional, required, shown, shows,
+    ADDRESS, AFTER, APP, BOUNCE_TYPE, DAY, DEAD_CLASS, FAMILY, HASH, IDS, LIMIT, MAIL_ID, NOTE, QUEUE, RECIPIENT,
+    RECORDED_FROM, RECORDED_UNTIL, REQUIRED_NOTE, STATE, changes, choice, operations, optional, required, shown, shows,
 };
 use super::{Operation, Shown};
 use crate::config::Role;
@@ -41,6 +41,9 @@ operations! {
     shows(Viewer, "alarms", "/v1/alarms", alarms::list => Alarms(Items<alarms::RaisedAlarm>),
         "Lists the alarms that need an operator's attention now.",
         []),
+    changes(Admin, "dismiss", "/v1/alarms/{alarm}/dismiss", alarms::dismiss => Dismiss(alarms::DismissedAlarm),
+        "Ends the alarm of a stall without waiting for a mail to succeed. It returns if mails go on failing.",
+        [required("alarm", Text, "Its code, such as provider_fails"), NOTE]),
     shows(Viewer, "causes", "/v1/causes", causes::respond => Causes(Items<causes::Holdup>),
         "Groups held-up mails by cause, with their number and since when they have waited.",
         []),
@@ -56,6 +59,8 @@ operations! {
             choice("which", &["waiting", "sent", "unreached"],
                 "Not sent yet; accepted by the provider; or failed for at least one recipient"),
             optional("cause", Text, "Only mails that wait for this cause"),
+            optional("fault", Word(mails::FAULTS), "Only unreached mails whose cure lies there"),
+            BOUNCE_TYPE,
             FAMILY,
             optional("settledFrom", Time, "Sent, or ended, at or after this time"),
             optional("settledUntil", Time, "Sent, or ended, at or before this time"),
@@ -67,13 +72,13 @@ operations! {
         [
             optional("q", Text,
                 "An address or its hash, an id, an idempotency key, or the values of a family's key in their order"),
-            FAMILY, APP, STATE, RECORDED_FROM, RECORDED_UNTIL, LIMIT, AFTER,
+            FAMILY, APP, STATE, BOUNCE_TYPE, RECORDED_FROM, RECORDED_UNTIL, LIMIT, AFTER,
         ]).by_post(),
     shows(Support, "find", "/v1/mails/find", find::respond => Find(find::WordSearchResults),
         "Finds mails by any part of an address, name or subject, or by an id or key, newest first, and logs who asked.",
         [
             required("q", Text, "What you know of the mail, typed or pasted; all its words must occur, in any case and with any accents"),
-            FAMILY, APP, STATE, RECORDED_FROM, RECORDED_UNTIL, LIMIT, AFTER, NOTE,
+            FAMILY, APP, STATE, BOUNCE_TYPE, RECORDED_FROM, RECORDED_UNTIL, LIMIT, AFTER, NOTE,
         ]).by_post().reveals(),
     shows(Support, "reveal_mails", "/v1/mails/reveal", reveal::list => RevealMails(Items<reveal::RevealedMail>),
         "Shows the recipients and subjects of up to 100 mails, and logs who asked.",

@@ -191,5 +191,10 @@ pub(super) const ADDRESS: Argument = optional("address", Text, "The recipient, o
 pub(super) const RECIPIENT: Argument = optional("recipientHash", Text, "The recipient's hash, or else address");
 pub(super) const IDS: Argument = optional("ids", Texts(100), "These intents");
 pub(super) const STATE: Argument = optional("state", Word(STATES), "Only mails in this state");
+pub(super) const BOUNCE_TYPE: Argument = optional(
+    "bounceType",
+    Word(&["permanent", "mailbox_full", "transient", "undetermined"]),
+    "Only mails that bounced, or that a mail server refused, in this way",
+);
 pub(super) const RECORDED_FROM: Argument = optional("recordedFrom", Time, "Recorded at or after this time");
 pub(super) const RECORDED_UNTIL: Argument = optional("recordedUntil", Time, "Recorded at or before this time");

@@ -196,6 +196,7 @@ responses! {
         may: &'static [Remedy],
         paused_for: Option<String>,
         pause_reason: Option<String>,
+        /// The end of an operator's pause. For a provider's fault or quota, only the time of the next probe.
         until: Option<Time>,
         /// For a pause: the dashboard's page with the provider's response; only its path without `PUBLIC_URL`.
         #[serde(skip_serializing_if = "Option::is_none")]

@@ -14,6 +14,7 @@ use crate::config::Config;
 use crate::db::consume::claim::Claimed;
 use crate::db::consume::health_checks::{finish, start};
 use crate::mail::codes::LogCode;
+use crate::mail::codes::provider::is_outage;
 use crate::mail::facts::Pause;
 use crate::mail::id::claim_token;
 use crate::mail::message::address;
@@ -22,13 +23,13 @@ use crate::mail::pause_changes::PauseChanges;
 use crate::mail::proof::frozen::Assembled;
 use crate::mail::route::Route;
 use crate::mail::time::Millis;
-use crate::ports::subrequests::{HEALTH_CHECK_COST, REQUEST_COST};
+use crate::ports::subrequests::{HEALTH_CHECK_COST, REQUEST_COST, Subrequests};
 use crate::ports::{Clock as _, HEALTH_CHECK_PREFIX, MailRequest, Mailer as _, World};
 use crate::provider;
 
 /// How many consecutive checks must pass, unless an urgent mail waits. One is too few, since a provider may fail only
 /// every other call.
-const PASSES: u32 = 3;
+pub(in crate::pipeline) const PASSES: u32 = 3;
 /// The interval between those checks, long enough for the lowest rate limit.
 const CHECK_INTERVAL: Duration = Duration::from_millis(1_100);
 /// For how long a test of an outage keeps other tests away, if it risks no mail. A call that hangs must not hide the
@@ -126,6 +127,36 @@ impl<W: World> Run<'_, W> {
         self.waking.has_ended_pause |= !changes.ended.is_empty();
         Some((pauses, !changes.pauses.is_empty()))
     }
+}
+
+/// The result of checks that concern no pause.
+pub(in crate::pipeline) enum Checked {
+    Passed,
+    Outage,
+    AccountRefused,
+    Nothing,
+}
+
+/// Checks a provider until `passes` checks have passed, or one has not. It stores nothing.
+pub(in crate::pipeline) async fn check_provider(
+    world: &impl World,
+    config: &Config,
+    subrequests: &mut Subrequests,
+    provider: &str,
+    passes: u32,
+) -> Checked {
+    for _ in 0..passes {
+        // The tick's probe may have been the last call.
+        world.clock().sleep(CHECK_INTERVAL).await;
+        subrequests.take(REQUEST_COST);
+        match check_once(world, config, provider).await {
+            Some(Signal::Accepted | Signal::MailRefused | Signal::Unexplained(_)) => {}
+            Some(Signal::Fails(plan)) if is_outage(plan.reason) => return Checked::Outage,
+            Some(Signal::Fails(_)) => return Checked::AccountRefused,
+            _ => return Checked::Nothing,
+        }
+    }
+    Checked::Passed
 }
 
 /// Makes one call. Returns `None` if that is impossible, as with an unknown provider or an invalid sender address.

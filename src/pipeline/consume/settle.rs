@@ -76,7 +76,7 @@ impl<W: World> Run<'_, W> {
             }
         }
         // Alarms are posted only after the mails are stored.
-        alarms::post(self.world, self.config, &mut self.subrequests, &raised_alarms).await;
+        alarms::post(self.world, self.config, &mut self.subrequests, &raised_alarms, &[]).await;
     }
 
     /// Follows up a transaction that has succeeded: notes each mail's stored state, and logs what was written.

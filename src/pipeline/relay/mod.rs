@@ -12,7 +12,7 @@
 //!    (`consume/wake.rs`), and if one has ended, the bulk mails behind it are published.
 //! 2. *Record* the tick for `/health`, in a transaction that also prunes old content, wakes waiting mails and raises
 //!    alarms.
-//! 3. *Follow up* on what that transaction found, for example by posting the alarms.
+//! 3. *Follow up* on what that transaction found: judge whether mail flows, and post the alarms (`follow_up.rs`).
 //! 4. *Maintain*: delete unreferenced attachments, ask the provider about one mail whose outcome is unknown, and remove
 //!    more old data (`maintenance.rs`).
 //!
@@ -22,7 +22,9 @@
 //! Cloudflare limits an invocation's subrequests (outgoing calls). `budget.rs` divides them among the steps.
 
 mod budget;
+mod follow_up;
 mod maintenance;
+mod stalls;
 
 use core::pin::pin;
 use core::time::Duration;
@@ -30,14 +32,11 @@ use core::time::Duration;
 use futures_util::future::{Either, select};
 
 use crate::config::Config;
-use crate::db::backup;
 use crate::db::consume::wake::Woken;
 use crate::db::monitoring::alarms::AlarmSettings;
-use crate::db::operate::operator_log::link_lines;
-use crate::db::provider_events::reconciliations::reconcile;
 use crate::db::publish::{MailToPublish, Probes, reserve_page};
 use crate::db::quota::give_turns;
-use crate::db::relay::tick::{Cleanup, TickFollowUp, TickRecord, record_tick};
+use crate::db::relay::tick::{Cleanup, TickRecord, record_tick};
 use crate::mail::alarm::LATE_MAX;
 use crate::mail::codes::LogCode;
 use crate::mail::facts::Pause;
@@ -46,11 +45,11 @@ use crate::mail::sorting::StableSort;
 use crate::mail::time::Millis;
 use crate::pipeline::admission::{admit, bulk_page_size};
 use crate::pipeline::consume::test_pauses;
+use crate::pipeline::files;
 use crate::pipeline::letterbox::{RowSelection, adopt_letterbox_rows};
 use crate::pipeline::publish::{Published, Publisher, publish};
-use crate::pipeline::{alarms, files};
 use crate::ports::database::DatabaseError;
-use crate::ports::subrequests::{ADOPTION_COST, PAGE_COST, RECONCILIATION_COST, REQUEST_COST, Subrequests};
+use crate::ports::subrequests::{ADOPTION_COST, PAGE_COST, REQUEST_COST, Subrequests};
 use crate::ports::{Broker, Clock as _, Field, Level, Log as _, World};
 
 /// The most pages of one tick. 100 pages of 100 mails exceed what usual rate limits allow in two ticks. Any remainder
@@ -325,7 +324,15 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
         match record_tick(world.database(), config, now, &record).await {
             Ok(follow_up) => {
                 self.tick.remaining = Some(follow_up.remaining);
-                self.follow_up(&follow_up, now).await;
+                Box::pin(follow_up::run(
+                    world,
+                    config,
+                    &mut self.subrequests,
+                    &follow_up,
+                    record.alarm_settings,
+                    now,
+                ))
+                .await;
                 follow_up.cleanup
             }
             Err(error) => {
@@ -333,52 +340,6 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
                 Cleanup::default()
             }
         }
-    }
-
-    /// Step 3: acts on what the recording of the tick has found.
-    async fn follow_up(&mut self, follow_up: &TickFollowUp, now: Millis) {
-        let (world, subrequests) = (self.world, &mut self.subrequests);
-        // The subrequests for this step were set aside before publishing, and may be used from here on.
-        subrequests.give_back(budget::FOLLOW_UP_COST);
-        alarms::log(world, &follow_up.alarms);
-        for alarm in &follow_up.over {
-            let fields = [("alarm", Field::Code(alarm.as_str()))];
-            world.log().write(Level::Info, LogCode::AlarmOver, &fields);
-        }
-        alarms::post(world, self.config, subrequests, &follow_up.alarms).await;
-        // End a backup that was started and abandoned, because its change tracking slows every write.
-        if let Some(id) = &follow_up.abandoned_backup
-            && subrequests.try_take(REQUEST_COST)
-        {
-            let ended = backup::read::end(world.database(), id, None).await;
-            world.ok_or_warn(LogCode::DatabaseFailed, ended);
-        }
-        self.reconcile_or_link_log(follow_up, now).await;
-    }
-
-    /// Does one of two chores, because the subrequests that were set aside are meant for only one:
-    ///
-    /// - The first tick of a day *reconciles* the previous day's mail counts.
-    /// - Other ticks *link* the new lines of the operator log into its hash chain, which makes later changes evident.
-    ///
-    /// A tick whose reconciliation fails links too. Every tick retries the reconciliation, so a lasting failure would
-    /// otherwise leave the log unlinked.
-    async fn reconcile_or_link_log(&mut self, follow_up: &TickFollowUp, now: Millis) {
-        let (world, subrequests) = (self.world, &mut self.subrequests);
-        // The subrequest for linking is counted in advance, even if a successful reconciliation then leaves it unused.
-        let may_link = follow_up.is_reconciliation_due || !follow_up.unlinked.is_empty();
-        if may_link {
-            subrequests.take(REQUEST_COST);
-        }
-        if follow_up.is_reconciliation_due {
-            subrequests.take(RECONCILIATION_COST);
-            match reconcile(world.database(), self.config.policy, now).await {
-                Ok(()) => return,
-                Err(error) => world.log().warn(LogCode::DayNotReconciled, error.code()),
-            }
-        }
-        let linked = link_lines(world.database(), &follow_up.unlinked).await;
-        world.ok_or_warn(LogCode::LogNotLinked, linked);
     }
 }
 

@@ -45,7 +45,7 @@ const LOGIN_INVALID: u16 = 535;
 const GMAIL_DAILY_LIMIT: &str = "5.4.5";
 
 const SENDER_KEYWORDS: &str =
-    "sender address|sender identity|sender verif|sendasdenied|send as this|sending domain|from address";
+    "sender address|sender identity|sender verif|sendasdenied|send as this|sending domain|sender domain|from address";
 
 /// Classifies the refusal that ended the dialogue at `step`. The first case that applies decides:
 ///

@@ -14,6 +14,7 @@ const SMALL_TABLES: &[&str] = &[
     "outbox_feed",
     "outbox_refusals",
     "outbox_quotas",
+    "outbox_stalls",
     "outbox_streaks",
     "parking",
     "pauses",

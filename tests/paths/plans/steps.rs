@@ -82,10 +82,21 @@ pub async fn run_tour() -> Tour {
     tour.tick_and_deliver().await;
     tour.cover_urgent_mails().await;
     Box::pin(tour.cover_quota()).await;
+    Box::pin(tour.cover_dismissal()).await;
     tour
 }
 
 impl Tour {
+    async fn cover_dismissal(&mut self) {
+        let world = Box::pin(crate::troubles::world_with_missing_family()).await;
+        operator_post(&world, "/v1/alarms/requests_refused/dismiss", &json!({})).await;
+        world.clock.advance(MINUTE);
+        world.tick().await;
+        let usual = std::mem::replace(&mut self.world, world);
+        self.collect_statements().await;
+        self.world = usual;
+    }
+
     /// Lets the provider refuse for its quota, and gives the backlog a turn.
     async fn cover_quota(&mut self) {
         let mut world = TestWorld::with(config_with(SETTINGS)).await;

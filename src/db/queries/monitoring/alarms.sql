@@ -10,10 +10,16 @@ WITH paused AS (
   FROM pauses
   -- `strikes` is 0 once an operator has lifted the pause.
   WHERE set_by = 'system' AND strikes > 0
+),
+causes AS (
+  -- The pauses and the stalls. The first of an alarm's causes stands for all.
+  SELECT code, scope, outbox_id, 0 AS mails, is_for_reputation, created_at FROM paused
+  UNION ALL
+  SELECT code, family, outbox_id, mails, 0, since FROM outbox_stalls WHERE ended_at IS NULL
 )
 SELECT
   -- `figure` is the measured value, such as a count or a delay. `told_at` is when the alarm was last reported.
-  code, figure, since, told_at,
+  code, figure, since, coalesce(began_at, since) AS began_at, told_at,
   -- Whether the alarm is to be reported now, in which case `told_at` has already been set to :now.
   coalesce(told_at = :now, 0) AS is_new,
   -- The state of the post to ALARM_URL: 0 if nothing is left to post, 1 if it failed, and 2 if it is yet to be made.
@@ -35,14 +41,22 @@ SELECT
     ORDER BY created_at
     LIMIT 1
   ) AS reason,
-  (
-    -- The mail whose failure began the oldest pause, again preferring one that is not about bounces or complaints.
-    SELECT outbox_id
-    FROM paused
-    WHERE paused.code = alarms.code
-    ORDER BY is_for_reputation, created_at
-    LIMIT 1
-  ) AS outbox_id,
+  (SELECT outbox_id FROM causes WHERE code = alarms.code ORDER BY is_for_reputation, created_at LIMIT 1) AS outbox_id,
+  (SELECT scope FROM causes WHERE code = alarms.code ORDER BY is_for_reputation, created_at LIMIT 1) AS scope,
+  iif(
+    -- Only a post needs the number of held mails.
+    code = 'sending_paused' AND unheard > 0 AND :is_for_a_post,
+    (
+      SELECT count(*)
+      FROM (
+        SELECT 1 FROM outbox INDEXED BY outbox_waiting
+        WHERE status = 'retry' AND next_attempt_at IS NOT NULL
+          AND cause IN (SELECT reason FROM paused UNION SELECT 'paused' UNION SELECT 'provider_refuses')
+        LIMIT 1000
+      )
+    ),
+    (SELECT coalesce(max(mails), 0) FROM causes WHERE code = alarms.code)
+  ) AS mails,
   (
     -- For example "newsletter (bounces_high), digest (complaints_high)".
     SELECT group_concat(scope || ' (' || reason || ')', ', ')
@@ -50,9 +64,10 @@ SELECT
     WHERE paused.code = alarms.code AND is_for_reputation
   ) AS paused_families
 FROM alarms
--- A row of `alarms` reflects the last periodic check (`seen_at`), so it can outlast the pause that raised it. An alarm
--- about pauses is therefore listed only while a pause remains that existed at that check.
-WHERE code NOT IN ('sending_paused', 'provider_down')
-  OR EXISTS (SELECT 1 FROM paused WHERE paused.code = alarms.code AND created_at <= alarms.seen_at)
+-- A row of `alarms` reflects the last periodic check (`seen_at`), so it can outlast the pause or the stall that raised
+-- it. Such an alarm is therefore listed only while a cause remains that existed at that check.
+WHERE code NOT IN
+    ('sending_paused', 'provider_down', 'provider_fails', 'mails_failing', 'sender_refused', 'requests_refused')
+  OR EXISTS (SELECT 1 FROM causes WHERE code = alarms.code AND created_at <= alarms.seen_at)
 ORDER BY since, code
 LIMIT 100

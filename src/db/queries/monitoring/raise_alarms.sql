@@ -16,7 +16,7 @@
 -- - `told_figure` is the lowest figure since that report.
 -- - `unheard` says whether the report must still be posted to the operators' webhook: 0 is no, 1 is yes because the
 --   post failed, and 2 is yes because it has not been tried.
-WITH stalls AS MATERIALIZED ({stalls}),
+WITH stalls AS MATERIALIZED (SELECT * FROM outbox_stalls WHERE ended_at IS NULL),
 measured (code, figure) AS MATERIALIZED (
   -- Each check gives a row such as ('dead_letters', 3). The checks come in groups, because a Durable Object allows only
   -- five terms in a compound SELECT.
@@ -38,15 +38,31 @@ raised AS (
     -- This figure counts the unreadable inputs in quarantine, and :quarantined_alarm_at is its threshold.
     AND (code <> 'input_parked' OR figure >= :quarantined_alarm_at)
 )
-INSERT INTO alarms (code, figure, since, seen_at, told_at, told_figure, unheard, apps)
+INSERT INTO alarms (code, figure, since, seen_at, told_at, told_figure, unheard, apps, began_at)
 SELECT
   code, figure, :now, :now, iif(starts_silent, NULL, :now) AS told_at, figure, iif(starts_silent, 0, 2) AS unheard,
   -- What a stall concerns, such as "sign_in_code (refused_by_server)".
   (
-    SELECT coalesce(group_concat(nullif(scope, '*') || ' (' || reason || ')', ', '), 'all mail (' || max(reason) || ')')
-    FROM stalls
-    WHERE stalls.code = raised.code
-  )
+    SELECT coalesce(replace(group_concat(DISTINCT named), ',', ', '), 'all mail (' || max(reason) || ')')
+    FROM (
+      SELECT
+        reason,
+        CASE
+          WHEN scope LIKE 'provider:%' THEN iif(code = 'provider_fails', 'all mail', NULL)
+          ELSE iif(family = '', 'an invalid family name', family)
+        END
+          || iif(app = '', '', ' from the app ' || app) || ' (' || reason || ')' AS named
+      FROM stalls
+      WHERE stalls.code = raised.code
+      ORDER BY since DESC
+      LIMIT 8
+    )
+  ),
+  CASE
+    WHEN code IN ('rows_late', 'letters_late') THEN :now - figure
+    WHEN code = 'provider_down' THEN (SELECT max(created_at) FROM pauses WHERE scope LIKE 'provider:%' AND strikes > 0)
+    ELSE (SELECT min(since) FROM stalls WHERE stalls.code = raised.code)
+  END
 FROM raised
 -- `WHERE true` lets SQLite parse ON CONFLICT after a SELECT.
 WHERE true
@@ -73,9 +89,18 @@ SET
       SELECT
         -- `starts_silent` is out of scope here, but it is true exactly if the proposed row has no `told_at`.
         excluded.told_at IS NULL AND since > :late_since AS is_still_silent,
-        -- Delays, and the mails behind an outage, grow by themselves, so their doubling does not count.
+        -- Delays, and the mails behind a stall, grow by themselves, so their doubling does not count.
         told_at > :day_ago
-        AND (excluded.figure < 2 * told_figure OR code IN ('rows_late', 'letters_late', 'provider_fails'))
-          AS last_report_stands
+        -- A further stall is news too: a provider's at once, and others at most once an hour.
+        AND NOT EXISTS (
+          SELECT 1 FROM outbox_stalls s
+          WHERE s.code = excluded.code AND ended_at IS NULL AND s.since > told_at
+            AND (scope LIKE 'provider:%' OR told_at <= :now - 3600000)
+        )
+        AND (
+          excluded.figure < 2 * told_figure
+          OR code IN ('rows_late', 'letters_late', 'mails_expired')
+          OR code IN ('provider_fails', 'sender_refused', 'requests_refused')
+        ) AS last_report_stands
     )
   )

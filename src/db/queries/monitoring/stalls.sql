@@ -1,2 +1,3 @@
--- Lists the codes of the current stalls, for `/health`.
-SELECT DISTINCT code FROM ({stalls})
+-- Lists the open stalls, and those that have ended.
+SELECT scope, app, code, family, reason, outbox_id, since, mails, is_seen_by_checks, proven_after, ended_at, ending
+FROM outbox_stalls

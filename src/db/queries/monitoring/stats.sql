@@ -1,7 +1,7 @@
 -- Reads the queue statistics for operators, as one row. To stay cheap, each count stops at :rows_max or :others_max.
 -- The dashboard passes 0 for :others_max, to skip counts that it does not show.
 SELECT
-  -- The counts of the three subqueries in the FROM below.
+  -- The counts of three subqueries in the FROM below.
   open.*, dead.*, suppressed.*,
   -- {earliest_due_at} is when the longest-waiting unsent mail became due, or NULL.
   {earliest_due_at} AS oldest_owed_at,
@@ -14,11 +14,8 @@ SELECT
     FROM (SELECT 1 FROM parking WHERE state = 'parked' AND source <> 'outbox' LIMIT :rows_max)
   ) AS quarantined,
   -- Mails of the last day that failed, bounced, expired or were suppressed, or have trouble with their address.
-  (
-    SELECT count(*)
-    -- 86400000 is a day in ms.
-    FROM (SELECT 1 FROM unreached_mails WHERE settled_at > :now - 86400000 LIMIT :rows_max)
-  ) + (SELECT count(*) FROM ({mails_with_address_trouble}) WHERE updated_at > :now - 86400000) AS unreached,
+  ended.mails + (SELECT count(*) FROM ({mails_with_address_trouble}) WHERE updated_at > :now - 86400000) AS unreached,
+  ended.unreached_for_set_up,
   (
     SELECT count(*)
     -- Providers' reports, such as bounces, that match no mail yet. `received_at > 0` only makes SQLite use an index.
@@ -43,6 +40,11 @@ FROM
     -- `seq > 0` is always true, and makes SQLite search an index instead of scanning.
     FROM (SELECT dead_class FROM outbox WHERE status = 'dead_letter' AND seq > 0 ORDER BY seq LIMIT :rows_max)
   ) AS dead,
+  (
+    SELECT count(*) AS mails, count(*) FILTER (WHERE fault = 'set_up') AS unreached_for_set_up
+    -- 86400000 is a day in ms.
+    FROM (SELECT {fault} AS fault FROM unreached_mails o WHERE settled_at > :now - 86400000 LIMIT :rows_max)
+  ) AS ended,
   (
     SELECT
       -- All rows of the list of blocked addresses, and the people who are blocked now.

@@ -10,7 +10,7 @@ SELECT
     SELECT count(*)
     FROM outbox
     -- Count from the previous run (`seen_at`), but at most from ten minutes ago (:since).
-    WHERE settled_at > max(:since, coalesce((SELECT max(seen_at) FROM samples), 0))
+    WHERE settled_at > max(:since, coalesce((SELECT seen_at FROM samples WHERE at > 0 ORDER BY at DESC LIMIT 1), 0))
       AND settled_at <= :now
       -- `pruned_at` is set once a mail's content has been deleted after its retention period.
       AND pruned_at IS NULL

@@ -7,7 +7,16 @@
 -- - {listed_content} is the content `l` without HTML, text and oversized template data.
 -- - {recipient_outcomes} is the columns from which each recipient's state is derived.
 SELECT {stored_mail}, {content_size} > :data_bytes_max AS is_cut, {listed_content} AS content,
-  o.status, o.delivery, {recipient_outcomes}
+  o.status, o.delivery, {recipient_outcomes},
+  (
+    -- The recipients who are suppressed for good after a bounce or a complaint, each as [hash, reason].
+    SELECT json_group_array(json_array(s.recipient_hash, s.reason))
+    FROM suppressions s
+    WHERE s.recipient_hash IN (
+        SELECT o.recipient_hash UNION ALL SELECT recipient_hash FROM outbox_recipients WHERE outbox_id = o.id
+      )
+      AND s.family = '*' AND s.reason IN ('bounced', 'complained') AND s.lifted_at IS NULL AND s.until IS NULL
+  ) AS suppressions
 FROM json_each(:ids) j
 CROSS JOIN outbox o ON o.id = j.value
 LEFT JOIN letters l ON l.outbox_id = o.id

@@ -2,19 +2,22 @@
 -- first. `place` and `seq` are the cursor for the next page.
 --
 -- Mails that have not ended, but have trouble with their address, stand at the time when they were recorded.
-SELECT id, seq, family, status, cause, delivery, created_at, NULL AS waits_until, settled_at, settled_at AS place
+SELECT id, seq, family, status, cause, delivery, created_at, NULL AS waits_until, settled_at, settled_at AS place,
+  {bounce_type} AS bounce_type
 FROM unreached_mails o
 WHERE (settled_at, seq) < (:after, :after_seq)
   AND settled_at BETWEEN :from AND :until
-  AND (:family IS NULL OR family = :family)
+  AND {passes_list_filter}
+  AND (:fault IS NULL OR {fault} = :fault)
   -- Leave out a mail that an operator has replaced. {from_reported_mail} is a FROM and WHERE that find `reported`: the
   -- mail to the same person whose state is reported for `o`.
   AND NOT EXISTS (SELECT 1 {from_reported_mail} AND reported.seq <> o.seq)
 UNION ALL
-SELECT id, seq, family, status, cause, delivery, created_at, next_attempt_at, settled_at, created_at
-FROM ({mails_with_address_trouble})
+SELECT id, seq, family, status, cause, delivery, created_at, next_attempt_at, settled_at, created_at, {bounce_type}
+FROM ({mails_with_address_trouble}) o
 WHERE (created_at, seq) < (:after, :after_seq)
   AND created_at BETWEEN :from AND :until
-  AND (:family IS NULL OR family = :family)
+  AND {passes_list_filter}
+  AND :fault IS NOT 'set_up'
 ORDER BY place DESC, seq DESC
 LIMIT :rows_max

@@ -5,11 +5,11 @@
 SELECT
   id, seq, family, status, cause, delivery, created_at,
   iif(next_attempt_at IS NULL, not_before, {next_attempt}) AS waits_until,
-  settled_at, relay_at AS place
-FROM outbox
+  settled_at, relay_at AS place, {bounce_type} AS bounce_type
+FROM outbox o
 WHERE relay_at IS NOT NULL
   AND (relay_at, seq) > (:after, :after_seq)
-  AND (:family IS NULL OR family = :family)
+  AND {passes_list_filter}
   AND (:cause IS NULL OR :cause IN (cause, last_error))
 ORDER BY relay_at, seq
 LIMIT :rows_max

@@ -1,0 +1,36 @@
+-- Lists the mails that did not go out, with the members of `Failure`.
+SELECT
+  o.id AS outbox_id, '' AS app, o.family, '' AS provider, o.recipient_hash, o.fate, 1 AS times,
+  CASE
+    WHEN o.status = 'expired' THEN coalesce(a.error, '')
+    -- Both of its providers are paused. If that is for an outage, it is not its family's fault.
+    WHEN o.cause = 'provider_down' AND o.last_error IN (SELECT value FROM json_each(:transient_reasons)) THEN o.cause
+    ELSE coalesce(o.pause_reason, o.last_error, o.cause)
+  END AS reason,
+  -- A mail in doubt counts from its first call, and one that was not refused for good from when it was due or held.
+  coalesce(o.window_anchor_at, iif(o.status = 'failed', a.closed_at, NULL), o.due_at) AS since,
+  coalesce(a.closed_at, 0) AS failed_at,
+  iif(
+    a.outcome = 'refused' AND a.error IN (SELECT value FROM json_each(:sender_codes)) AND o.pause_reason IS NULL,
+    coalesce({own_sender}, ''), NULL
+  ) AS sender,
+  (
+    SELECT settled_at
+    FROM (
+      SELECT settled_at, provider FROM outbox INDEXED BY outbox_sent
+      WHERE o.status = 'unknown' AND status = 'sent' AND settled_at > a.closed_at ORDER BY settled_at LIMIT 20
+    )
+    WHERE provider = o.provider
+  ) AS overtaken_at
+FROM ({failed_mails}) o
+LEFT JOIN attempts a ON a.id = (
+  SELECT id FROM attempts WHERE outbox_id = o.id AND error <> 'window_missed' ORDER BY opened_at DESC LIMIT 1
+)
+UNION ALL
+SELECT
+  NULL, app, family, '', recipient_hash, 'refused', mail.count, code,
+  -- Of one person's repeated refusals, only the last has its time. The total's first may be of another family.
+  iif(mail.count > iif(json_array_length(total.places) = 1, 1, 9), total.first_at, mail.last_at),
+  mail.last_at, NULL, NULL
+FROM ({failed_requests}) mail
+CROSS JOIN outbox_refusals total USING (app, code)

@@ -1,0 +1,176 @@
+//! Weighs a mail that did not go out. The more likely its recipient or a visitor is to blame, the less it weighs.
+
+use super::Subject;
+use crate::mail::alarm::Alarm;
+use crate::mail::codes::provider::{ProviderCode as Code, is_outage};
+use crate::mail::codes::{Cause, FieldCode};
+use crate::mail::intent::may_need_deployment;
+use crate::mail::providers::pause_scope;
+use crate::mail::string_enum::string_enum;
+
+/// The sum over different people that makes a stall.
+pub(super) const STALL_WEIGHT: i64 = 6;
+pub(super) const ERROR_WEIGHT: i64 = 3;
+const REFUSAL_WEIGHT: i64 = 2;
+const ADDRESS_WEIGHT: i64 = 1;
+
+/// Providers also use the last three for an address that they cannot use.
+const USUALLY_ABOUT_THE_ADDRESS: [Code; 6] = [
+    Code::RecipientUnknown,
+    Code::DeferredByServer,
+    Code::SuppressedByProvider,
+    Code::ValidationError,
+    Code::BadRequest,
+    Code::UnclearDelivery,
+];
+
+/// The codes with which a provider refuses a mail's sender.
+pub const SENDER_CODES: [&str; 2] = [Code::DomainNotVerified.as_str(), Code::InvalidFromAddress.as_str()];
+
+/// Sealpost's refusals that only the app's code or the deployment can cause.
+const SET_UP_CODES: [FieldCode; 9] = [
+    FieldCode::FamilyUnknown,
+    FieldCode::FamilyNotAllowed,
+    FieldCode::SenderNotAllowed,
+    FieldCode::AttachmentsUnexpected,
+    FieldCode::BusinessAtRequired,
+    FieldCode::ContentUnexpected,
+    FieldCode::DataRequired,
+    FieldCode::DataUnexpected,
+    FieldCode::KeyNotDeclared,
+];
+
+/// The codes of Sealpost's own refusals that count as failures. Those about an address never do.
+pub fn refusal_codes() -> Vec<&'static str> {
+    let counts = |code: &&FieldCode| SET_UP_CODES.contains(code) || may_need_deployment(**code, "");
+    FieldCode::ALL.iter().filter(counts).map(|code| code.as_str()).collect()
+}
+
+string_enum! {
+    /// What has become of a mail that did not go out.
+    pub enum Fate {
+        /// It waits for a retry.
+        Waits = "waits",
+        /// A full pause of its family holds it.
+        Held = "held",
+        /// A full pause of all mail holds it.
+        HeldWithAll = "held_with_all",
+        /// It has failed or expired, or is unknown.
+        Ended = "ended",
+        /// Sealpost has refused the app's request.
+        Refused = "refused",
+    }
+}
+
+/// A mail that did not go out.
+#[derive(Clone, Debug)]
+pub struct Failure {
+    /// Its id, if it was recorded.
+    pub outbox_id: Option<String>,
+    /// The app whose request was refused; empty for a recorded mail.
+    pub app: String,
+    /// Its family.
+    pub family: String,
+    /// Its family's provider.
+    pub provider: String,
+    /// The scope of its sender, if the provider has refused that.
+    pub sender: Option<String>,
+    /// The hash of its recipient.
+    pub recipient_hash: String,
+    /// What has become of it.
+    pub fate: Fate,
+    /// The code of its error or its pause.
+    pub reason: String,
+    /// Since when it has not got through (Unix ms).
+    pub since: i64,
+    /// When it last failed (Unix ms).
+    pub failed_at: i64,
+    /// How many mails it stands for. Refused requests for one person are stored as one.
+    pub times: i64,
+    /// When its provider next accepted another mail (Unix ms), if this one has ended.
+    pub overtaken_at: Option<i64>,
+}
+
+impl Failure {
+    pub(super) const fn waits(&self) -> bool {
+        !matches!(self.fate, Fate::Ended | Fate::Refused)
+    }
+
+    /// Whether it was refused for a fault of the set-up that other mails of its app and family need not have.
+    pub(super) fn may_spare_others(&self) -> bool {
+        let is_of_family = [FieldCode::FamilyUnknown, FieldCode::FamilyNotAllowed]
+            .iter()
+            .any(|code| *code == self.reason.as_str());
+        self.fate == Fate::Refused && self.weight() > ADDRESS_WEIGHT && !is_of_family
+    }
+
+    /// The subjects that it is evidence about.
+    pub(super) fn subjects(&self) -> Vec<Subject> {
+        if self.fate == Fate::Refused {
+            return vec![Subject {
+                scope: self.family.clone(),
+                app: self.app.clone(),
+            }];
+        }
+        if let Some(sender) = &self.sender {
+            return vec![Subject::of(sender)];
+        }
+        let mut subjects = vec![Subject::of(&pause_scope(&self.provider))];
+        // A family that only waits its turn at a limit, or behind a pause of all mail, has no trouble of its own.
+        let reason = self.reason.as_str();
+        if self.fate != Fate::HeldWithAll && Cause::ProviderRateLimited != reason && Cause::ProviderDown != reason {
+            subjects.push(Subject::of(&self.family));
+        }
+        subjects
+    }
+
+    /// Whether it still counts although its subject worked at that time. A mail that others have overtaken is itself at
+    /// fault, unless a pause holds it.
+    pub(super) fn counts_after(&self, worked_at: i64) -> bool {
+        self.weight() > 0
+            && match self.fate {
+                Fate::Held | Fate::HeldWithAll => true,
+                Fate::Waits | Fate::Ended => self.since > worked_at,
+                Fate::Refused => self.failed_at > worked_at,
+            }
+    }
+
+    pub(super) fn weight(&self) -> i64 {
+        let reason = self.reason.as_str();
+        match (self.fate, Code::of(reason)) {
+            // A single one may be a developer's trial.
+            (Fate::Refused, _) if SET_UP_CODES.iter().any(|code| *code == reason) => {
+                if self.times > 1 {
+                    STALL_WEIGHT
+                } else {
+                    ERROR_WEIGHT
+                }
+            }
+            (Fate::Refused, _) => ADDRESS_WEIGHT,
+            (Fate::Held | Fate::HeldWithAll, _) => STALL_WEIGHT,
+            _ if self.sender.is_some() => STALL_WEIGHT,
+            (_, Some(code)) if USUALLY_ABOUT_THE_ADDRESS.contains(&code) => ADDRESS_WEIGHT,
+            // It has begun a pause, which has its own alarm.
+            (_, Some(code)) if code.is_account_fault() && code != Code::TestingRecipient => 0,
+            _ if is_outage(reason) || Cause::ProviderRateLimited == reason || Cause::ProviderDown == reason => {
+                ERROR_WEIGHT
+            }
+            (_, Some(_)) => REFUSAL_WEIGHT,
+            _ if Cause::ProviderRefuses == reason => ADDRESS_WEIGHT,
+            _ => 0,
+        }
+    }
+
+    /// The alarm of a stall whose weightiest failure it is.
+    pub(super) fn alarm(&self) -> Alarm {
+        if self.fate == Fate::Refused {
+            Alarm::RequestsRefused
+        } else if self.sender.is_some() {
+            Alarm::SenderRefused
+        } else if self.weight() >= ERROR_WEIGHT {
+            Alarm::ProviderFails
+        } else {
+            Alarm::MailsFailing
+        }
+    }
+}
