@@ -33,6 +33,7 @@ pub mod replays;
 pub mod resubscribe;
 pub mod row;
 mod shared;
+mod splice;
 pub mod stored_mail;
 mod transaction;
 pub mod unsubscribe;
