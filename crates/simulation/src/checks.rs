@@ -33,6 +33,11 @@ const CHECKS: &[Check] = &[
         super::days::self_check::check_outages_cost_no_more,
     ),
     ("days::every_wait_has_a_bound", super::days::self_check::check_waits),
+    (
+        "days::health_can_be_wrong_both_ways",
+        super::days::self_check::check_health,
+    ),
+    ("days::trouble_has_two_posts", super::days::self_check::check_posts),
     ("losses::figures_only_fall", super::losses::check_recording),
     ("ceiling::lateness_is_counted_apart", super::ceiling::check_ceiling),
     ("days::a_day_always_runs_the_same", super::days::self_check::check_same),

@@ -6,7 +6,9 @@ use std::rc::Rc;
 use sealpost_testkit::scramble;
 
 use super::clock::DayClock;
-use super::day::{DAY_MS, Day, Failure, Fault, HOUR_MS, Limit, MIDNIGHT_MS, MINUTE_MS, Provider, SECOND_MS};
+use super::day::{
+    DAY_MS, Day, Failure, Family, Fault, HOUR_MS, Limit, MIDNIGHT_MS, MINUTE_MS, Mistake, Provider, SECOND_MS,
+};
 
 /// The wait that Resend names with a 429. The other providers name none.
 pub const RETRY_AFTER_MS: i64 = SECOND_MS;
@@ -21,6 +23,7 @@ pub enum Outcome {
     /// A working provider's response to a health check.
     NoRecipient,
     BadAddress,
+    BadSender,
     OverLimit,
     OverQuota,
     LoginRefused,
@@ -143,6 +146,11 @@ impl Account {
         matches!(&self.fault, Fault::RefusesLogin(time) if time.contains(&self.now()))
     }
 
+    fn refuses_sender_of(&self, mail: usize) -> bool {
+        self.day.mails[mail].family == Family::Invoice
+            && self.day.mistake_at(self.now()) == Some(Mistake::UnverifiedSender)
+    }
+
     pub fn is_over_quota(&self, mails: usize) -> bool {
         self.limit.is_quota()
             && self.day.limit_at(self.now()).is_quota()
@@ -190,6 +198,8 @@ impl Account {
             Outcome::OverQuota
         } else if mails.is_empty() {
             Outcome::NoRecipient
+        } else if mails.iter().any(|mail| self.refuses_sender_of(*mail)) {
+            Outcome::BadSender
         } else if mails.iter().any(|mail| self.day.mails[*mail].has_typo) {
             Outcome::BadAddress
         } else if key.is_some() && self.calls.borrow().iter().any(has_key) {

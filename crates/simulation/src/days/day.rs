@@ -51,6 +51,8 @@ pub enum Family {
     Welcome,
     Mailing,
     Receipt,
+    /// It has a sender of its own, at a subdomain.
+    Invoice,
     Newsletter,
     BatchedNewsletter,
 }
@@ -65,6 +67,7 @@ impl Family {
             Self::Welcome => "welcome",
             Self::Mailing => "mailing",
             Self::Receipt => "receipt",
+            Self::Invoice => "invoice",
             Self::Newsletter => "newsletter",
             Self::BatchedNewsletter => "batched_newsletter",
         }
@@ -122,6 +125,14 @@ pub enum Fault {
     Slow(i64),
 }
 
+/// A mistake in the set-up, which only invoices meet.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Mistake {
+    UnverifiedSender,
+    /// The app was deployed before the family that it uses.
+    MissingFamily,
+}
+
 #[derive(Clone, Copy, Debug)]
 pub struct Mail {
     pub asked_at: i64,
@@ -154,6 +165,8 @@ pub struct Day {
     pub upgrade_at: Option<i64>,
     /// When a deployment brings another credential.
     pub new_key_at: Option<i64>,
+    /// It is there from the start, and corrected at this time.
+    pub mistake: Option<(Mistake, i64)>,
     /// A mail's index is its number.
     pub mails: Vec<Mail>,
     /// The numbers of the mails that the app asks for together.
@@ -172,6 +185,7 @@ impl Day {
             is_on_free_plan: false,
             upgrade_at: None,
             new_key_at: None,
+            mistake: None,
             mails: Vec::new(),
             jobs: Vec::new(),
         }
@@ -205,6 +219,25 @@ impl Day {
         } else {
             self.limit
         }
+    }
+
+    pub fn mistake_at(&self, at: i64) -> Option<Mistake> {
+        self.mistake
+            .and_then(|(mistake, fixed_at)| (at < fixed_at).then_some(mistake))
+    }
+
+    pub fn meets_mistake(&self, mail: &Mail) -> bool {
+        mail.family == Family::Invoice && self.mistake_at(mail.asked_at).is_some()
+    }
+
+    /// When a deployment brings a new key, or corrects the mistake.
+    pub fn deployment_at(&self) -> Option<i64> {
+        self.new_key_at.or(self.mistake.map(|(_, fixed_at)| fixed_at))
+    }
+
+    /// How often an uptime monitor asks. A daily quota is played for several days, which must stay cheap.
+    pub const fn monitor_interval_minutes(&self) -> u8 {
+        if self.limit.is_daily() { 10 } else { 1 }
     }
 
     pub fn first_request_at(&self) -> i64 {
@@ -265,13 +298,13 @@ impl Day {
         format!("{}/{number}", self.mails[number].family.name())
     }
 
-    /// The mails with a good address, and their numbers.
+    /// The mails with a good address and set-up, and their numbers.
     pub fn wanted(&self) -> impl Iterator<Item = (usize, Mail)> {
         self.mails
             .iter()
             .copied()
             .enumerate()
-            .filter(|(_, mail)| !mail.has_typo)
+            .filter(|(_, mail)| !mail.has_typo && !self.meets_mistake(mail))
     }
 }
 

@@ -3,6 +3,7 @@
 use super::day::Family::{self, Account, BatchedNewsletter, Code, Mailing, Newsletter, Receipt, Reset, Welcome};
 use super::day::Provider::{Cloudflare, Resend, Ses, Smtp};
 use super::day::{DAY_MS, Day, Failure, Fault, HOUR_MS, Limit, MIDNIGHT_MS, MINUTE_MS, Provider, SECOND_MS};
+use super::quiet;
 
 /// When each family's first mail is asked for. None coincides with a tick.
 const FIRST_CODE_MS: i64 = 7 * SECOND_MS;
@@ -68,16 +69,21 @@ pub fn all() -> Vec<Day> {
             plays.push(day.through_emails());
         }
     }
+    // These are long, so only one other family comes first: one that neither expires nor may be sent twice.
+    for day in quiet::all() {
+        plays.push(day.clone());
+        plays.extend(with_first(&day, Receipt));
+    }
     plays
 }
 
 /// Whether `npm test` has the time for this play.
 pub fn is_quick(play: &Day) -> bool {
     let name = play.name.as_str();
-    if name.starts_with("crowd-") || name.starts_with("quota-") {
+    if ["crowd-", "quota-", "quiet-"].iter().any(|kind| name.starts_with(kind)) {
         matches!(
             name,
-            "crowd-resend-emails" | "quota-resend-100-a-day" | "quota-resend-upgrade-next-morning"
+            "crowd-resend-emails" | "quota-resend-100-a-day" | "quota-resend-upgrade-next-morning" | "quiet-smtp-1h"
         )
     } else {
         !name.contains(FAMILY_SEPARATOR) || name.starts_with("one-503-")

@@ -50,6 +50,11 @@ pub async fn call(account: &Account, mails: &[usize], key: &str, is_batch: bool,
                 "Invalid `to` field."
             },
         ),
+        Outcome::BadSender => (
+            403,
+            ["validation_error", "MessageRejected", "E_SENDER_NOT_VERIFIED"],
+            "The billing.example.com domain is not verified.",
+        ),
         Outcome::OverQuota if account.limit.is_daily() => (
             429,
             [

@@ -6,7 +6,7 @@ use sealpost::db::hrana::{Exchange, Repeating, WireError};
 use sealpost::mail::codes::LogCode;
 use sealpost::ports::database::{Rows, Transaction};
 use sealpost::ports::handover::Handover;
-use sealpost::ports::{CallResult, Field, Level, Log, LookUp, MailRequest, Mailer, World, line};
+use sealpost::ports::{AlarmSink, CallResult, Field, Level, Log, LookUp, MailRequest, Mailer, World, line};
 use sealpost::provider::smtp::{Client, Smtp};
 use sealpost::provider::{Call, Provider as _};
 use sealpost_testkit::{BundledZones, Seeded, TestGate};
@@ -73,6 +73,9 @@ impl World for Invocation {
     fn gate(&self) -> &TestGate {
         &TestGate
     }
+    fn alarm_sink(&self) -> &impl AlarmSink {
+        self
+    }
 }
 
 impl Mailer for Invocation {
@@ -116,11 +119,16 @@ impl Mailer for Invocation {
 
 impl Log for Invocation {
     fn write(&self, level: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]) {
-        if let (LogCode::AlarmRaised, Some((_, Field::Code(alarm)))) = (code, fields.first()) {
-            let at = self.outbox.clock.kernel.now();
-            self.outbox.reports.borrow_mut().alarms.push((at, (*alarm).to_owned()));
-        }
         self.clock().note(|| format!("log {}", line(level, code, fields)));
+    }
+}
+
+impl AlarmSink for Invocation {
+    async fn post(&self, _url: &str, body: &str) -> bool {
+        self.clock().note(|| format!("post {body}"));
+        let body = serde_json::from_str(body).expect("a post is JSON");
+        self.outbox.reports.borrow_mut().receive(self.clock(), &body);
+        true
     }
 }
 

@@ -16,6 +16,7 @@ mod outbox;
 mod project;
 mod promises;
 mod queue;
+mod quiet;
 mod random;
 mod record;
 mod reports;
@@ -23,6 +24,7 @@ mod rival;
 pub mod self_check;
 mod smtp;
 mod table;
+mod trouble;
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -54,6 +56,9 @@ pub struct DayArgs {
     /// Prints the calls, queue messages and changes of state, and every violation.
     #[arg(long, requires = "name")]
     trace: bool,
+    /// Prints only what the team's chat gets, with the times.
+    #[arg(long, requires = "name", conflicts_with_all = ["trace", "record"])]
+    posts: bool,
     /// Plays this many random days instead.
     #[arg(long, value_name = "COUNT", conflicts_with = "name")]
     random: Option<u64>,
@@ -80,6 +85,7 @@ enum Recording {
 #[derive(Default)]
 struct Verdict {
     trace: Vec<String>,
+    posts: Vec<String>,
     name: String,
     row: Option<table::Row>,
     /// One for each broken promise.
@@ -97,6 +103,10 @@ pub fn main(args: &DayArgs) -> bool {
         return false;
     }
     let verdicts = judge_all(&names, args.trace);
+    if args.posts {
+        print_posts(&verdicts);
+        return verdicts.iter().filter(|verdict| verdict.row.is_some()).count() == names.len();
+    }
     print_table(&verdicts, args.name.is_some() || args.random.is_some());
     let losses = Vec::from_iter(verdicts.iter().flat_map(|verdict| verdict.losses.clone()));
     if let Some(recording) = args.record {
@@ -158,6 +168,15 @@ fn print_table(verdicts: &[Verdict], has_random_days: bool) {
         }
     }
     println!();
+}
+
+fn print_posts(verdicts: &[Verdict]) {
+    for verdict in verdicts {
+        if verdicts.len() > 1 {
+            println!("# {}\n", verdict.name);
+        }
+        verdict.posts.iter().for_each(|post| println!("{post}"));
+    }
 }
 
 fn with_day(seeds: Range<u64>) -> impl Iterator<Item = u64> {
@@ -232,6 +251,7 @@ fn judge_named(name: &str, store: &Rc<Store>, keeps_trace: bool) -> Verdict {
     Verdict {
         name: name.to_owned(),
         trace: ran.trace,
+        posts: Vec::new(),
         row: None,
         losses: Loss::of_seed(seed, &ran.broken),
     }
@@ -288,5 +308,6 @@ fn judge(day: &Day, store: &Rc<Store>, keeps_trace: bool) -> Verdict {
         }
     }
     verdict.row = Some(table::row(&record));
+    verdict.posts = record.reports.posts;
     verdict
 }

@@ -17,11 +17,12 @@ use serde_json::Value as Json;
 
 use super::account::{Account, Call};
 use super::clock::DayClock;
-use super::day::{Day, HOUR_MS, MINUTE_MS, Provider, SECOND_MS};
+use super::day::{Day, HOUR_MS, MINUTE_MS, Mistake, Provider, SECOND_MS};
 use super::invocation::Invocation;
 use super::project;
 use super::queue::Queue;
 use super::reports::Reports;
+use super::trouble::REPORTED_WITHIN_MS;
 use crate::kernel::TaskId;
 use crate::store::Store;
 
@@ -41,7 +42,7 @@ pub struct Outbox {
     pub random: Seeded,
     pub reports: RefCell<Reports>,
     pub day: Rc<Day>,
-    /// Before and after the deployment of a new key.
+    /// Before and after the day's deployment.
     configs: [Config; 2],
     accounts: [Rc<Account>; 4],
     /// The mails' numbers, by the ids that the app was given.
@@ -51,7 +52,7 @@ pub struct Outbox {
 }
 
 /// A mail at the end of the day.
-#[derive(Clone, Default)]
+#[derive(Clone)]
 pub struct Ending {
     pub state: String,
     pub queue_operations: usize,
@@ -68,7 +69,7 @@ pub fn play(day: &Rc<Day>, clock: &DayClock, store: &Rc<Store>) -> (Vec<Call>, V
     store.clear();
     let outbox = Rc::new(Outbox {
         clock: clock.clone(),
-        configs: [false, true].map(|has_new_key| project::config(day, has_new_key)),
+        configs: [false, true].map(|is_deployed_again| project::config(day, is_deployed_again)),
         store: Rc::clone(store),
         queue: Queue::default(),
         random: Seeded::new(day.mails.iter().map(|mail| mail.asked_at.unsigned_abs()).sum()),
@@ -96,16 +97,11 @@ pub fn play(day: &Rc<Day>, clock: &DayClock, store: &Rc<Store>) -> (Vec<Call>, V
     // The project is deployed in the hour of its first mail.
     let mut now = day.first_request_at() / HOUR_MS * HOUR_MS;
     while !may_end(now) || (now < end && outbox.has_work()) {
-        outbox.spawn_at(now, async |outbox| {
-            let invocation = Invocation::new(&outbox);
-            tick(&invocation, &invocation, outbox.config()).await;
-        });
-        // Without a downtime, only the first trouble is judged.
-        if day.downtime().is_some() || outbox.reports.borrow().troubles.is_empty() {
-            outbox.spawn_at(now + MINUTE_MS / 2, async |outbox| outbox.ask_health().await);
-        }
-        now += MINUTE_MS;
-        clock.run_until(now);
+        now = outbox.play_minute(now);
+    }
+    let last_post_at = day.downtime().map_or(now, |time| time.end.max(now)) + REPORTED_WITHIN_MS;
+    while now < last_post_at && outbox.reports.borrow().awaits_end() {
+        now = outbox.play_minute(now);
     }
     clock.kernel.end();
     let mut calls = Vec::from_iter(outbox.accounts.iter().flat_map(|account| account.calls.take()));
@@ -119,8 +115,21 @@ impl Outbox {
         self.clock.spawn_at(at, async move { Box::pin(work(outbox)).await })
     }
 
+    /// Plays the minute that begins now, and returns its end.
+    fn play_minute(self: &Rc<Self>, now: i64) -> i64 {
+        self.spawn_at(now, async |outbox| {
+            let invocation = Invocation::new(&outbox);
+            tick(&invocation, &invocation, outbox.config()).await;
+        });
+        if now % (i64::from(self.day.monitor_interval_minutes()) * MINUTE_MS) == 0 {
+            self.spawn_at(now + MINUTE_MS / 2, async |outbox| outbox.ask_health().await);
+        }
+        self.clock.run_until(now + MINUTE_MS);
+        now + MINUTE_MS
+    }
+
     pub fn config(&self) -> &Config {
-        &self.configs[usize::from(self.day.new_key_at.is_some_and(|at| self.clock.kernel.now() >= at))]
+        &self.configs[usize::from(self.day.deployment_at().is_some_and(|at| self.clock.kernel.now() >= at))]
     }
 
     pub fn account(&self, provider: &str) -> &Rc<Account> {
@@ -145,7 +154,12 @@ impl Outbox {
         let list = body.get("intents").or_else(|| body.get("data"));
         for (position, mail) in mails.enumerate() {
             let Some(id) = list.map_or(&body, |list| &list[position])["id"].as_str() else {
-                panic!("the intake refused a mail: {body}");
+                let mistake = self.day.mistake_at(self.day.mails[mail].asked_at);
+                assert!(
+                    mistake == Some(Mistake::MissingFamily),
+                    "the intake refused a mail: {body}"
+                );
+                return;
             };
             self.numbers.borrow_mut().insert(id.to_owned(), mail);
         }
@@ -196,11 +210,10 @@ impl Outbox {
         };
         let response = respond_whole(&Invocation::new(self), self.config(), &request).await;
         let troubles = response.body["troubles"].as_array().expect("a list");
-        if let Some(trouble) = troubles.iter().find(|trouble| *trouble != "receipt_door_closed") {
-            self.reports
-                .borrow_mut()
-                .troubles
-                .push((self.clock.kernel.now(), trouble.to_string()));
+        let (at, mut reports) = (self.clock.kernel.now(), self.reports.borrow_mut());
+        match troubles.iter().find(|trouble| *trouble != "receipt_door_closed") {
+            Some(trouble) => reports.troubles.push((at, trouble.to_string())),
+            None => reports.ok_at.push(at),
         }
     }
 
@@ -215,7 +228,12 @@ impl Outbox {
 
     fn endings(&self) -> Vec<Ending> {
         let (rows, operations) = (self.store.outbox(), self.queue.operations.borrow());
-        let mut endings = vec![Ending::default(); self.day.mails.len()];
+        // For the app, a mail whose request was refused has failed.
+        let refused = Ending {
+            state: "failed".to_owned(),
+            queue_operations: 0,
+        };
+        let mut endings = vec![refused; self.day.mails.len()];
         for (id, number) in self.numbers.borrow().iter() {
             endings[*number] = Ending {
                 state: rows[id].status.clone(),

@@ -1,4 +1,4 @@
-//! The project that plays the days: the starter's families, two bulk families, and the settings that `init` writes.
+//! The project that plays the days: the starter's families, a few more, and the settings that `init` writes.
 
 use std::ops::Range;
 use std::sync::LazyLock;
@@ -10,7 +10,7 @@ use sealpost_templates::{Folder, compile};
 use sealpost_testkit::config_with;
 use serde_json::{Value as Json, json};
 
-use super::day::{Api, Day, Family, Provider};
+use super::day::{Api, Day, Family, Mistake, Provider};
 
 const STARTER: &str = include_str!("../../../../npm/starter/families.toml");
 const MORE_FAMILIES: &str = r#"
@@ -25,11 +25,19 @@ key = ["reference"]
 bulk = true
 batch = true
 "#;
+const INVOICES: &str = r#"
+[family.invoice]
+key = ["reference"]
+from = "invoices@billing.example.com"
+"#;
+
+static POLICY: LazyLock<Policy> = LazyLock::new(|| policy_with(INVOICES));
+static POLICY_WITHOUT_INVOICES: LazyLock<Policy> = LazyLock::new(|| policy_with(""));
 
 /// A process has only one set of templates, and it is not the starter's. So the app brings each mail's text.
-static POLICY: LazyLock<Policy> = LazyLock::new(|| {
+fn policy_with(family: &str) -> Policy {
     let lines = STARTER.lines().filter(|line| !line.starts_with("template ="));
-    let text = Vec::from_iter(lines).join("\n") + MORE_FAMILIES;
+    let text = Vec::from_iter(lines).join("\n") + MORE_FAMILIES + family;
     let folder = Folder {
         read: &|_| Ok(text.clone().into_bytes()),
         templates: &[],
@@ -42,7 +50,7 @@ static POLICY: LazyLock<Policy> = LazyLock::new(|| {
             .map(|family| FamilyVersion { family, version: None })
             .collect(),
     )
-});
+}
 
 /// The credentials of each provider, before and after a deployment replaces them.
 const KEYS: [[&str; 4]; 2] = [
@@ -60,13 +68,16 @@ const KEYS: [[&str; 4]; 2] = [
     ],
 ];
 
-pub fn config(day: &Day, has_new_key: bool) -> Config {
+pub fn config(day: &Day, is_deployed_again: bool) -> Config {
+    let has_new_key = is_deployed_again && day.new_key_at.is_some();
     let [resend_key, smtp_url, aws_id, aws_secret] = KEYS[usize::from(has_new_key)];
     let uses = |provider| day.provider == provider || day.fallback == Some(provider);
     let if_used = |provider, value| if uses(provider) { value } else { "" };
     let mut config = config_with(&[
         ("PROVIDER", day.provider.name()),
         ("FALLBACK_PROVIDER", day.fallback.map_or("", Provider::name)),
+        ("ALARM_URL", "https://chat.example.com/hook"),
+        ("DEPLOY_TARGET", "--env test"),
         ("CALLS_AT_ONCE", "6"),
         ("RESEND_API_KEY", if_used(Provider::Resend, resend_key)),
         ("SMTP_URL", if_used(Provider::Smtp, smtp_url)),
@@ -81,7 +92,14 @@ pub fn config(day: &Day, has_new_key: bool) -> Config {
         ("SUBREQUEST_BUDGET", ""),
         ("WEBHOOK_SECRETS", ""),
     ]);
-    config.policy = &POLICY;
+    let has_invoices = day
+        .mistake
+        .is_some_and(|(mistake, _)| is_deployed_again || mistake != Mistake::MissingFamily);
+    config.policy = if has_invoices {
+        &POLICY
+    } else {
+        &POLICY_WITHOUT_INVOICES
+    };
     config.timing = config.timing.for_families(config.policy);
     config
 }
@@ -115,7 +133,12 @@ pub fn request(day: &Day, mails: Range<usize>) -> (&'static str, Json) {
 }
 
 fn email(day: &Day, number: usize) -> Json {
-    json!({ "from": "mail@example.com", "to": day.address_of(number), "subject": "Hello", "text": "Good news." })
+    let from = if day.mails[number].family == Family::Invoice {
+        "invoices@billing.example.com"
+    } else {
+        "mail@example.com"
+    };
+    json!({ "from": from, "to": day.address_of(number), "subject": "Hello", "text": "Good news." })
 }
 
 fn intent(day: &Day, number: usize) -> Json {

@@ -6,7 +6,8 @@ use super::day::{Failure, Family, Fault, MINUTE_MS, Mail, SECOND_MS, seconds};
 use super::excuses::{copies_allowed, deadline, leaves_doubt, named_waits_ms, possible_copies, primary_calls};
 use super::project::rules_of;
 use super::record::Record;
-use super::reports::{missed_alarm, needless_alarm};
+use super::reports::{missed_alarm, needless_alarm, wrong_counts, wrong_end};
+use super::trouble::{falsely_ok, falsely_troubled};
 use crate::invariant::Class::{self, Lateness, Safety};
 
 const LONE_MAIL_MS_MAX: i64 = 5 * SECOND_MS;
@@ -92,7 +93,7 @@ pub const PROMISES: &[Promise] = &[
     promise(
         "R12",
         Lateness,
-        "an outage is reported once, within three minutes",
+        "trouble is reported once, within three minutes",
         Check::Day(missed_alarm),
     ),
     promise(
@@ -124,6 +125,25 @@ pub const PROMISES: &[Promise] = &[
         Lateness,
         "a hang leads to the fallback within 15 seconds",
         Check::Mail(behind_hang),
+    ),
+    promise("R18", Lateness, "/health is not ok in trouble", Check::Day(falsely_ok)),
+    promise(
+        "R19",
+        Lateness,
+        "/health is ok without trouble",
+        Check::Day(falsely_troubled),
+    ),
+    promise(
+        "R20",
+        Lateness,
+        "the end is posted once, when it is over",
+        Check::Day(wrong_end),
+    ),
+    promise(
+        "R21",
+        Lateness,
+        "the end counts what happened",
+        Check::Day(wrong_counts),
     ),
 ];
 

@@ -1,24 +1,57 @@
 //! What the team is told on a day, and the promises about that.
 
+use std::ops::Range;
+
+use sealpost::ports::Clock as _;
+use serde_json::Value as Json;
+
 use super::breach::Breach;
-use super::day::{Failure, Fault, MINUTE_MS, Provider, seconds};
+use super::clock::DayClock;
+use super::day::{Api, Failure, Family, Fault, MINUTE_MS, Mail, Provider, SECOND_MS, seconds};
 use super::record::Record;
+use super::trouble::{LATE_AFTER_MS, LastingFault, REPORTED_WITHIN_MS};
 
 /// A day is good if no mail waits longer than this, unless it stands in a large job.
 const HARMLESS_WAIT_MS: i64 = 90_000;
-const REPORTED_WITHIN_MS: i64 = 3 * MINUTE_MS + 15_000;
-/// So many people must be without their mail before it is surely no trouble of their addresses.
-const PEOPLE_MIN: usize = 3;
+/// This alarm asks for decisions about single mails, so it is no part of a trouble's beginning or end.
+const UNKNOWN_MAILS: &str = "outcomes_unknown";
+/// Sealpost learns of an acceptance after the provider, and posts after it has counted. Both take less than this.
+const LAG_MS_MAX: i64 = SECOND_MS;
 
-/// Codes, each with its time.
+/// What the chat and an uptime monitor got, each with its time.
 #[derive(Default)]
 pub struct Reports {
+    /// The codes of the posted alarms.
     pub alarms: Vec<(i64, String)>,
-    /// The failed requests of an uptime monitor, which asks each minute.
+    /// The entries of the posts' `ended`.
+    pub ends: Vec<(i64, Json)>,
+    /// The posts as a person reads them.
+    pub posts: Vec<String>,
+    /// The monitor's failed requests, and their codes.
     pub troubles: Vec<(i64, String)>,
+    /// Its other requests.
+    pub ok_at: Vec<i64>,
 }
 
 impl Reports {
+    pub fn receive(&mut self, clock: &DayClock, post: &Json) {
+        let at = clock.kernel.now();
+        let list = |name: &str| post[name].as_array().into_iter().flatten();
+        let text = |value: &Json| value.as_str().expect("a text").to_owned();
+        self.alarms
+            .extend(list("alarms").map(|alarm| (at, text(&alarm["alarm"]))));
+        self.ends.extend(list("ended").map(|end| (at, end.clone())));
+        self.posts.push(format!("[{}]\n{}\n", clock.now(), text(&post["text"])));
+    }
+
+    fn beginnings(&self) -> usize {
+        self.alarms.iter().filter(|(_, code)| code != UNKNOWN_MAILS).count()
+    }
+
+    pub fn awaits_end(&self) -> bool {
+        self.beginnings() > self.ends.len()
+    }
+
     pub fn cell(&self) -> Option<String> {
         let mut codes = Vec::from_iter(self.alarms.iter().map(|(_, code)| format!("`{code}`")));
         codes.sort();
@@ -41,7 +74,7 @@ pub fn needless_alarm(record: &Record) -> Option<Breach> {
         Fault::Outage(_, Failure::MailsOnly) if day.provider == Provider::Smtp || day.fallback.is_some() => false,
         Fault::Outage(time, _) => day.fallback.is_none() || time.end - time.start < MINUTE_MS,
         Fault::None | Fault::Slow(_) | Fault::ThrottlesOnce(_) | Fault::FailsOnce(..) => {
-            day.fallback.is_none() || !day.limit.is_quota()
+            day.mistake.is_none() && (day.fallback.is_none() || !day.limit.is_quota())
         }
     };
     let (at, code) = reports.alarms.first().or(reports.troubles.first())?;
@@ -51,23 +84,20 @@ pub fn needless_alarm(record: &Record) -> Option<Breach> {
 }
 
 pub fn missed_alarm(record: &Record) -> Option<Breach> {
-    let (day, reports, downtime) = (&record.day, &record.reports, record.day.downtime()?);
-    let affected = day
-        .wanted()
-        .filter(|(_, mail)| !mail.family.is_bulk() && downtime.contains(&mail.asked_at));
-    let mut asked_at = Vec::from_iter(affected.map(|(_, mail)| mail.asked_at));
-    asked_at.sort_unstable();
-    let deadline = (asked_at.first()? + REPORTED_WITHIN_MS).max(asked_at.get(PEOPLE_MIN - 1)? + HARMLESS_WAIT_MS);
-    // Unknown mails need a person for their own sake.
-    let alarms = Vec::from_iter(reports.alarms.iter().filter(|(_, code)| code != "outcomes_unknown"));
-    let is_missing =
-        |first: Option<&(i64, String)>| deadline < downtime.end && first.is_none_or(|(at, _)| *at > deadline);
-    let last_left_at = day
-        .wanted()
-        .filter(|(_, mail)| mail.asked_at < downtime.end + MINUTE_MS)
-        .filter_map(|(number, _)| record.sealpost.left_at(number))
-        .max();
-    let flows_from = last_left_at.filter(|at| *at > downtime.end).unwrap_or(i64::MAX);
+    let (day, reports, fault) = (&record.day, &record.reports, LastingFault::of(record)?);
+    let deadline = fault.known_by.unwrap_or(i64::MAX);
+    // Nobody need decide about a code or a link that has run out by then.
+    let needs_decision = day.mails.iter().zip(&record.endings).any(|(mail, ending)| {
+        ending.state == "unknown" && (day.api == Api::Emails || !matches!(mail.family, Family::Code | Family::Reset))
+    });
+    let alarms = Vec::from_iter(
+        reports
+            .alarms
+            .iter()
+            .filter(|(_, code)| code != UNKNOWN_MAILS || !needs_decision),
+    );
+    let is_missing = |first: Option<&(i64, String)>| first.map_or(i64::MAX, |(at, _)| *at) > deadline;
+    let flows_from = backlog_left_at(record, &fault).unwrap_or(i64::MAX);
     if is_missing(alarms.first().copied()) || (day.fallback.is_none() && is_missing(reports.troubles.first())) {
         Some(Breach::counted(
             1,
@@ -85,4 +115,86 @@ pub fn missed_alarm(record: &Record) -> Option<Breach> {
             format!("{code} still at {} s", seconds(*at)),
         ))
     }
+}
+
+/// When the last mail left that was asked for during the fault or in the minute after it, if that was after the fault.
+fn backlog_left_at(record: &Record, fault: &LastingFault) -> Option<i64> {
+    let backlog = record
+        .day
+        .wanted()
+        .filter(|(_, mail)| mail.asked_at < fault.fixed_at + MINUTE_MS);
+    let last = backlog
+        .filter_map(|(number, _)| record.sealpost.left_at(number))
+        .max()?;
+    (last > fault.fixed_at).then_some(last.max(fault.proved_at?))
+}
+
+pub fn wrong_end(record: &Record) -> Option<Breach> {
+    let reports = &record.reports;
+    let (beginnings, ends) = (reports.beginnings(), reports.ends.len());
+    let miscounted = || Breach::counted(ends.max(1), format!("{beginnings} alarms had {ends} ends"));
+    if ends > beginnings {
+        return Some(miscounted());
+    }
+    let fault = LastingFault::of(record).filter(|_| beginnings > 0)?;
+    match reports.ends[..] {
+        [(at, _), ..] if at < fault.fixed_at => Some(Breach::timed(
+            fault.fixed_at - at,
+            format!("an end at {} s, while it was broken", seconds(at)),
+        )),
+        [(at, _)] => {
+            let delay_ms = at - backlog_left_at(record, &fault).or(fault.proved_at)?;
+            (delay_ms > REPORTED_WITHIN_MS)
+                .then(|| Breach::timed(delay_ms, format!("it came {} s after the end", seconds(delay_ms))))
+        }
+        [] if fault.proved_at.is_none() => None,
+        _ => Some(miscounted()),
+    }
+}
+
+pub fn wrong_counts(record: &Record) -> Option<Breach> {
+    let ([(posted_at, end)], Some(_)) = (&record.reports.ends[..], LastingFault::of(record)) else {
+        return None;
+    };
+    let mails = || record.day.mails.iter().enumerate();
+    let said = |name: &str| serde_json::from_value::<usize>(end[name].clone()).unwrap_or_default();
+    // The mails that were accepted in this time, and had waited too long by then or by the post.
+    let overdue = |accepted: Range<i64>, lag_ms: i64| {
+        let is_overdue = |(number, mail): &(usize, &Mail)| {
+            let left_at = record.sealpost.left_at(*number).filter(|at| accepted.contains(at));
+            left_at.is_some_and(|at| at.min(*posted_at) + lag_ms - mail.asked_at > LATE_AFTER_MS)
+        };
+        mails().filter(is_overdue).count()
+    };
+    let counted_at = posted_at - LAG_MS_MAX;
+    let waiting = overdue(*posted_at..i64::MAX, -LAG_MS_MAX);
+    let never_left = mails().filter(|(number, _)| record.sealpost.left_at(*number).is_none());
+    // A mail that still waits may end otherwise after the post. One to a mistyped address may count or not, since a
+    // provider that is down does not say which those are.
+    let ended_as = |state: &'static str| {
+        let ended = || mails().filter(|(number, _)| record.endings[*number].state == state);
+        let wanted = ended().filter(|(_, mail)| !mail.has_typo).count();
+        (
+            state,
+            wanted.saturating_sub(said("waiting").saturating_sub(waiting)),
+            ended().count(),
+        )
+    };
+    let counts = [
+        ("late", overdue(0..counted_at, 0), overdue(0..*posted_at, LAG_MS_MAX)),
+        (
+            "waiting",
+            waiting,
+            overdue(counted_at..i64::MAX, LAG_MS_MAX) + never_left.count(),
+        ),
+        ended_as("expired"),
+        ended_as("failed"),
+        ended_as("unknown"),
+    ];
+    let wrong = counts.into_iter().filter_map(|(name, least, most)| {
+        let said = said(name);
+        let error = said.abs_diff(said.clamp(least, most));
+        (error > 0).then(|| Breach::counted(error, format!("it says {said} {name}, and there were {least}")))
+    });
+    wrong.max_by_key(|breach| breach.figure)
 }

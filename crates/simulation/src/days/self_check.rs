@@ -1,8 +1,10 @@
 //! Self-tests of the days: each promise must notice a record that was spoiled for it, and each exception must be
 //! narrow.
 
+use serde_json::json;
+
 use super::account::{Call, Outcome};
-use super::day::{Day, Failure, Family, Fault, HOUR_MS, Limit, MINUTE_MS, Provider, SECOND_MS};
+use super::day::{Day, Failure, Family, Fault, HOUR_MS, Limit, MINUTE_MS, Mistake, Provider, SECOND_MS};
 use super::outbox::Ending;
 use super::promises::PROMISES;
 use super::record::{Record, Seen};
@@ -131,6 +133,7 @@ pub fn check_bounds() {
         let reports = Reports {
             troubles: alarms.clone(),
             alarms,
+            ..Reports::default()
         };
         Record {
             reports,
@@ -176,6 +179,84 @@ pub fn check_waits() {
         .fault(Fault::Outage(0..HOUR_MS, Failure::Silence))
         .fallback(Provider::Resend);
     tells_apart("R17", [15, 16].map(|at| sent(&hang, &[(at, OK)])));
+}
+
+/// A day whose first code meets an outage of an hour.
+fn quiet_outage(failure: Failure) -> Day {
+    day(Provider::Smtp, Family::Code).fault(Fault::Outage(0..HOUR_MS, failure))
+}
+
+pub fn check_health() {
+    let asked = |day: &Day, ours: Calls<'_>, second: i64| {
+        let mut record = record(day, ours, &[], "expired");
+        record.reports.ok_at.push(second * SECOND_MS);
+        record.reports.troubles.push((second * SECOND_MS, String::new()));
+        record
+    };
+    let (outage, unseen) = (quiet_outage(UNAVAILABLE), quiet_outage(Failure::MailsOnly));
+    let two_people = unseen.clone().job(1, Family::Code, 10 * MINUTE_MS);
+    let invoices = day(Provider::Resend, Family::Invoice).job(1, Family::Invoice, 0);
+    let mistake = Day {
+        mistake: Some((Mistake::MissingFamily, HOUR_MS)),
+        ..invoices.clone()
+    };
+    for day in [&outage, &mistake] {
+        tells_apart("R18", [180, 200].map(|second| asked(day, &[], second)));
+        tells_apart("R18", [3_600, 3_599].map(|second| asked(day, &[], second)));
+    }
+    tells_apart("R18", [&unseen, &two_people].map(|day| asked(day, &[], 900)));
+    tells_apart(
+        "R18",
+        [1, 0].map(|room| asked(&invoices.clone().limit(Limit::PerHour(room)), &[], 200)),
+    );
+
+    tells_apart("R19", [3_780, 3_800].map(|second| asked(&outage, &[], second)));
+    tells_apart("R19", [&unseen, &outage].map(|day| asked(day, &[], 3_800)));
+    tells_apart("R19", [61, 60].map(|left_at| asked(&outage, &[(left_at, OK)], 30)));
+    tells_apart(
+        "R19",
+        [4_180, 4_200].map(|second| asked(&mistake, &[(4_000, OK)], second)),
+    );
+}
+
+pub fn check_posts() {
+    let outage = quiet_outage(UNAVAILABLE);
+    let posted = |mut record: Record, alarms: &[&str], ends: &[i64], counted: &str| {
+        let reports = &mut record.reports;
+        reports
+            .alarms
+            .extend(alarms.iter().map(|code| (MINUTE_MS, (*code).to_owned())));
+        reports.troubles.clone_from(&reports.alarms);
+        reports
+            .ends
+            .extend(ends.iter().map(|second| (second * SECOND_MS, json!({ counted: 1 }))));
+        record
+    };
+    let ended = |alarms: &[&str], ends: &[i64]| posted(record(&outage, &[], &[], "expired"), alarms, ends, "expired");
+    let alarm = &["provider_fails"][..];
+    for id in ["R12", "R20"] {
+        tells_apart(id, [alarm, &[]].map(|alarms| ended(alarms, &[3_660])));
+    }
+    for bad in [&[][..], &[3_599], &[3_800], &[3_660, 3_720]] {
+        tells_apart("R20", [&[3_780][..], bad].map(|ends| ended(alarm, ends)));
+    }
+    let in_doubt = |day| {
+        posted(
+            record(day, &[], &[], "unknown"),
+            &["provider_fails", "outcomes_unknown"],
+            &[],
+            "",
+        )
+    };
+    let never_expires = outage.clone().through_emails();
+    tells_apart("R12", [&never_expires, &outage].map(in_doubt));
+
+    let counted = |ours: Calls<'_>, state, name| posted(record(&outage, ours, &[], state), alarm, &[3_660], name);
+    tells_apart("R21", [61, 59].map(|at| counted(&[(at, OK)], "sent", "late")));
+    tells_apart("R21", [3_700, 3_600].map(|at| counted(&[(at, OK)], "sent", "waiting")));
+    for state in ["expired", "failed", "unknown"] {
+        tells_apart("R21", [state, "nothing"].map(|name| counted(&[], state, name)));
+    }
 }
 
 /// Each family of the starter is sent by the same rules as one that the faults meet first.

@@ -97,6 +97,7 @@ impl Session {
                 self.reply("450 4.1.2 Recipient address rejected: Domain not found")
             }
             Outcome::BadAddress => self.reply("550 5.1.1 Recipient address rejected: User unknown"),
+            Outcome::BadSender => self.reply("550 5.7.1 Sender address rejected: not owned by user"),
             Outcome::LoginRefused => self.reply("535 5.7.8 Authentication credentials invalid"),
             Outcome::OverLimit | Outcome::OverQuota => self.reply(match self.account.limit {
                 Limit::Connections(_) => "432 4.3.2 Concurrent connections limit exceeded",

@@ -1,14 +1,16 @@
 //! The Markdown table of played days.
 
+use super::breach::Breach;
 use super::day::{DAY_MS, Family, Mail, seconds};
 use super::outbox::Ending;
 use super::record::{Record, Seen};
+use super::trouble::{falsely_ok, falsely_troubled};
 
 const LEGEND: &str = "Times are in seconds, and the rival's figures in brackets. The slowest code and reset are among those that \
 the rival got through. A lost mail was never accepted and is not `unknown`; expired codes count, and typos do not. The \
 backlog and the stay at the fallback are timed from the provider's recovery or the upgrade. Each figure is the worst \
 of the day's plays, in which the fault meets different families first. A code has arrived if it left within ten minutes; \
-later codes come after the period in which a quota first refused.";
+later codes come after the period in which a quota first refused. `/health` has three minutes to follow a change.";
 
 /// A figure of one play. The greater one is the worse.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
@@ -80,6 +82,20 @@ const COLUMNS: &[Column] = &[
         ],
     ),
     (
+        "Minutes of a wrong `/health`: ok, troubled",
+        &[
+            |record| Some(size(falsely_ok(record))),
+            |record| Some(size(falsely_troubled(record))),
+        ],
+    ),
+    (
+        "Posted alarms, ends",
+        &[
+            |record| Some(count(record.reports.alarms.len())),
+            |record| Some(count(record.reports.ends.len())),
+        ],
+    ),
+    (
         "Alarms",
         &[|record| {
             Some(Figure {
@@ -137,6 +153,10 @@ fn count(count: usize) -> Figure {
         badness: count as i64,
         text: count.to_string(),
     }
+}
+
+fn size(breach: Option<Breach>) -> Figure {
+    count(breach.map_or(0, |breach| breach.figure as usize))
 }
 
 fn both(record: &Record, figure: impl Fn(&Seen) -> Option<Figure>) -> Option<Figure> {
