@@ -2,10 +2,10 @@
 
 use maud::{Markup, html};
 
-use super::format::duration;
 use super::frame::Visit;
 use super::parts::{plain, table};
 use crate::db::monitoring::ended_alarms::{EndedAlarm, LISTED_ALARMS_MAX};
+use crate::mail::numbers::exact_duration;
 use crate::mail::time::Millis;
 use crate::pipeline::alarms::outcome;
 
@@ -18,7 +18,7 @@ pub(super) fn list(visit: &Visit<'_>, ended: &[EndedAlarm]) -> Markup {
                 @if let Some(concerned) = &alarm.concerned { br; small { (concerned) } }
             },
             html! { (visit.zone.moment(Millis::new(alarm.since))) },
-            plain(&duration(alarm.until.saturating_sub(alarm.since))),
+            plain(&exact_duration(alarm.until.saturating_sub(alarm.since)).replace(' ', "\u{a0}")),
             plain(&outcome(alarm)),
         ]
     };

@@ -86,6 +86,8 @@ pub(super) async fn read(context: &PageContext<'_, impl World>) -> Troubles {
         harmful.retain(|group| !has_class(group, Class::Queue));
     }
     let all_is_well = all_reads_succeeded && relay_card.is_none() && harmful.is_empty() && codes.is_empty();
+    // Refusals are shown for days, so they come after what is wrong now.
+    let (refused, harmful): (Vec<_>, Vec<_>) = harmful.into_iter().partition(|group| has_class(group, Class::Refused));
     let shown = html! {
         @if let Some(limit) = &health.plan_limit {
             (alert(&limit.detail))
@@ -95,6 +97,7 @@ pub(super) async fn read(context: &PageContext<'_, impl World>) -> Troubles {
         (relay_card.unwrap_or_default())
         @for group in harmful { (holdup_card(visit, group)) }
         @for code in codes { (alarm_card(visit, code, &alarms)) }
+        @for group in refused { (holdup_card(visit, group)) }
         @if all_is_well { p.note.good { "Mail is going out, and no alarm is raised." } }
         @if visit.config.alarm_url.is_none() { p.note.warn { (NO_ALARM_URL) } }
         (holdup_card(visit, &typos))

@@ -44,8 +44,9 @@ macro_rules! argument {
 /// If the file names an unknown fragment.
 pub fn statement_text(file: &str) -> String {
     const FRAGMENTS: &[(&str, &str)] = &include!(concat!(env!("OUT_DIR"), "/fragments.rs"));
-    #[expect(clippy::expect_used, reason = "only tests call this")]
-    super::splice::splice(file, FRAGMENTS).expect("the fragments exist")
+    let text = super::splice::splice(file, FRAGMENTS);
+    assert!(text.is_ok(), "{text:?}");
+    text.unwrap_or_default()
 }
 
 /// A list as an argument that `json_each` reads.

@@ -30,3 +30,11 @@ pub(crate) fn duration(ms: i64) -> String {
         _ => format!("{} days", ms / DAY_MS),
     }
 }
+
+/// Like [`duration`], but hours come with their minutes.
+pub(crate) fn exact_duration(ms: i64) -> String {
+    match ms {
+        3_600_000..172_800_000 => format!("{} h {} min", ms / 3_600_000, ms / 60_000 % 60),
+        _ => duration(ms),
+    }
+}

@@ -51,7 +51,7 @@ struct Call {
 }
 
 fn calls(world: &TestWorld) -> Vec<Call> {
-    let sends = world.mailer.mail_requests().into_iter();
+    let sends = world.mailer.send_requests().into_iter();
     sends
         .map(|request| Call {
             path: request.path,

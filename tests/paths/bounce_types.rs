@@ -82,7 +82,11 @@ async fn each_providers_stored_bounce_shows_a_full_mailbox() {
     world.clock.advance(100 * DAY);
     world.tick().await;
     assert_eq!(types_found(&world).await, "permanent");
-    for query in ["bounceType=soft", "fault=address", "which=unreached&fault=ours"] {
+    for query in [
+        "bounceType=soft",
+        "which=sent&fault=address",
+        "which=unreached&fault=ours",
+    ] {
         assert_eq!(operator_get(&world, &format!("/v1/mails?{query}")).await.status, 422);
     }
 }
@@ -132,7 +136,7 @@ async fn each_recipient_has_their_own_type_and_the_file_names_only_the_suppresse
         assert_eq!(found.as_array().unwrap().len(), mails, "{name}");
     }
     let mut browser = revealed_list(&world).await;
-    let page = browser.submit("Filter", &[("bounceType", "permanent")]).await;
+    let page = browser.open("/dashboard/search?bounceType=permanent").await;
     assert!(
         page.contains("<small>Dead address<")
             && page.contains("cy@example.com</bdi></span><small>Bounced: Mailbox full"),

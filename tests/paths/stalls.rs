@@ -10,6 +10,7 @@ use crate::smtp::{SETTINGS, script_acceptance};
 
 const SPAM: (&str, u16, &str) = ("End", 554, "5.7.1 Message rejected as spam");
 const NO_DOMAIN: (&str, u16, &str) = ("Recipient", 450, "4.1.2 Recipient address rejected: Domain not found");
+const FULL: (&str, u16, &str) = ("Recipient", 552, "5.2.2 Mailbox full");
 const FLOWS: [&str; 0] = [];
 
 fn script(world: &TestWorld, (step, code, text): (&str, u16, &str)) {
@@ -99,6 +100,24 @@ async fn a_stall_takes_more_people_where_their_addresses_may_be_to_blame() {
             );
         }
     }
+}
+
+#[tokio::test]
+async fn three_full_mailboxes_in_a_row_wake_nobody() {
+    let world = TestWorld::with(config_with(SETTINGS)).await;
+    for number in 0..3 {
+        let (step, code, text) = FULL;
+        let reply = json!({ "code": code, "text": text });
+        let refused = json!([[format!("p{number}@example.com"), reply]]);
+        world.mailer.script_response(
+            code,
+            &json!({ "id": "m", "step": step, "reply": reply, "refused": refused }),
+        );
+        attempt(&world, notice(number, number)).await;
+    }
+    world.clock.advance(2 * MINUTE);
+    assert_eq!(world.count_in_state("failed").await, 3);
+    assert_eq!(judgement(&world).await, FLOWS);
 }
 
 #[tokio::test]

@@ -55,12 +55,7 @@ async fn five_hundred_mails_outlast_ten_minutes_of_503_without_a_burst() {
         let key = call.idempotency_key.as_deref().expect("a key");
         by_key.entry(key).or_default().push(call.at.get());
     }
-    let checks = world.mailer.call_count() - world.mailer.mail_requests().len();
-    assert_eq!(
-        (by_key.len(), checks),
-        (MAILS + 1, 1),
-        "one key each, and one health check"
-    );
+    assert_eq!(by_key.len(), MAILS, "one key each");
     let mut all: Vec<i64> = by_key.values().flatten().copied().collect();
     let peak_calls = most_within(&mut all, 1_000);
     assert!(peak_calls <= PER_SECOND, "{peak_calls} calls within a second");

@@ -9,10 +9,11 @@ use serde_json::json;
 use super::alarms::{AlarmCheck, AlarmNews, AlarmSettings};
 use crate::config::Config;
 use crate::db::operate::operator_log::Attribution;
-use crate::db::operate::pauses::{self, Pause, transient_reasons};
+use crate::db::operate::pauses::transient_reasons;
 use crate::db::query::json;
 use crate::db::row::{derive_with, parts, row, words};
 use crate::db::transaction::{Handle, Results, TransactionBuilder};
+use crate::mail::facts::Pause;
 use crate::mail::flow::{
     Acceptance, Ending, Evidence, Failure, Fate, SENDER_CODES, SENDER_PREFIX, Stall, Subject, judge, refusal_codes,
 };
@@ -196,7 +197,7 @@ impl Flow {
                 suspects.chain(self.open().map(|stall| stall.family.as_str()))
             ))
         ));
-        let pauses = transaction.fetch(pauses::all());
+        let pauses = transaction.fetch(query!("pauses"));
         let results = transaction.run(database).await?;
 
         let mut evidence = Evidence {

@@ -17,7 +17,7 @@ codes! {
         MailsFailing = "mails_failing";
         /// The provider refuses a sender that mails name in `from`, while other mail may flow. A mail's page shows it. Verify it at the provider, or change it in the app, and retry the failed mails.
         SenderRefused = "sender_refused";
-        /// An app's requests do not fit the deployed families or its `PRODUCER_RULES`, and are [refused](monitoring.md#refused-requests). Deploy what is missing or fix the app, and have it send the mails again.
+        /// An app's requests do not fit the deployed families or its `PRODUCER_RULES`, and are [refused](monitoring.md#refused-requests). Deploy what is missing or fix the app, and have it repeat the requests with the same keys; an outbox in D1 does that by itself.
         RequestsRefused = "requests_refused";
         /// A mail is more than ten minutes late. Run `sealpost causes`.
         RowsLate = "rows_late";

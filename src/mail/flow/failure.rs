@@ -156,7 +156,8 @@ impl Failure {
                 ERROR_WEIGHT
             }
             (_, Some(_)) => REFUSAL_WEIGHT,
-            _ if Cause::ProviderRefuses == reason => ADDRESS_WEIGHT,
+            // `failures.sql` uses the second for a mail server's refusal of the recipient, as for a full mailbox.
+            _ if Cause::ProviderRefuses == reason || reason == "recipient_refused" => ADDRESS_WEIGHT,
             _ => 0,
         }
     }

@@ -14,6 +14,7 @@ use failure::{ERROR_WEIGHT, STALL_WEIGHT};
 use super::alarm::Alarm;
 use super::codes::FieldCode;
 use super::codes::provider::is_outage;
+use super::facts::Pause;
 use super::providers::{PAUSE_PREFIX, pause_scope};
 use super::string_enum::string_enum;
 
@@ -77,6 +78,17 @@ string_enum! {
     }
 }
 
+/// What the health checks of one tick have found.
+#[derive(Clone, Copy, Debug)]
+pub enum Checked {
+    /// All have passed.
+    Passed,
+    /// One got an error, or no response.
+    Outage,
+    /// The provider has refused the account, as for its login.
+    AccountRefused,
+}
+
 /// A stall, or the last one of its subject and code.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stall {
@@ -110,21 +122,36 @@ impl Stall {
         self.ended_at.is_none()
     }
 
-    /// Ends it.
-    pub const fn end(&mut self, ending: Ending, now: i64) {
+    /// Passing checks end it only if one has failed before, since some faults show only with a mail.
+    pub const fn note_check(&mut self, checked: Checked, now: i64) {
+        match (checked, self.is_seen_by_checks) {
+            (Checked::Outage, _) => self.is_seen_by_checks = Some(true),
+            (Checked::Passed, Some(true)) => self.end(Ending::Check, now),
+            // Repeating a refused login could lock the account.
+            (Checked::Passed | Checked::AccountRefused, _) => self.is_seen_by_checks = Some(false),
+        }
+    }
+
+    const fn end(&mut self, ending: Ending, now: i64) {
         (self.ended_at, self.ending) = (Some(now), Some(ending));
     }
 
-    /// Whether a health check can tell something: first whether checks meet the outage, and then, once no mail is left
-    /// to test the provider, whether it is over.
-    pub fn wants_check(&self, failures: &[Failure]) -> bool {
-        let is_probe = |mail: &Failure| mail.waits() && mail.subjects().contains(&self.subject);
-        self.is_open()
-            && is_outage(&self.reason)
+    /// Returns the pause of its outage if a health check is due: no mail is left to test the provider, nobody has asked
+    /// for a wait, and checks are not known to miss the fault.
+    pub fn pause_to_check<'a>(&self, failures: &[Failure], pauses: &'a [Pause], now: i64) -> Option<&'a Pause> {
+        let own = || {
+            pauses
+                .iter()
+                .filter(|pause| pause.scope == "*" || pause.scope == self.family)
+        };
+        let is_due = self.is_open()
             && self.code == Alarm::ProviderFails
-            && self
-                .is_seen_by_checks
-                .is_none_or(|is_seen| is_seen && !failures.iter().any(is_probe))
+            && self.is_seen_by_checks != Some(false)
+            && !failures
+                .iter()
+                .any(|mail| mail.waits() && mail.subjects().contains(&self.subject))
+            && own().all(|pause| pause.until <= now);
+        own().find(|pause| is_due && pause.is_for_an_outage())
     }
 }
 
@@ -208,16 +235,10 @@ fn find_stall(
         .accepted_at
         .unwrap_or_else(|| open_since.fold(last.unread_until, i64::min));
     let ended_at = related().filter_map(|stall| stall.ended_at).max().unwrap_or_default();
-    let is_known_as_partial = related().any(|stall| stall.proven_after.is_some());
-    let proven_after = partial_until(
-        &failures,
-        ended_at,
-        if is_known_as_partial {
-            Some(now)
-        } else {
-            last.accepted_at
-        },
-    );
+    // Refusals that return after an accepted mail has ended their stall are of that kind too.
+    let is_known_as_partial =
+        related().any(|stall| stall.ending == Some(Ending::Mail) || (stall.is_open() && stall.proven_after.is_some()));
+    let proven_after = partial_until(&failures, ended_at, last.accepted_at, is_known_as_partial);
     let worked_at = if proven_after.is_some() {
         ended_at
     } else {
@@ -234,7 +255,15 @@ fn find_stall(
         .filter(|mail| !mail.waits())
         .map(|mail| mail.times)
         .sum();
-    if weight_of_people(&failures) < STALL_WEIGHT || (now.saturating_sub(since) < STALL_MS && lost < FLOOD_MAILS) {
+    // No address causes an outage's errors again and again while its provider accepts nothing.
+    let keeps_failing = |mail: &&Failure| {
+        mail.weight() >= ERROR_WEIGHT
+            && is_outage(&mail.reason)
+            && mail.failed_at.saturating_sub(mail.since) >= STALL_MS
+    };
+    let is_enough =
+        weight_of_people(&failures) >= STALL_WEIGHT || (subject.is_provider() && failures.iter().any(keeps_failing));
+    if !is_enough || (now.saturating_sub(since) < STALL_MS && lost < FLOOD_MAILS) {
         return None;
     }
     let worst = failures.iter().max_by_key(|mail| (mail.weight(), mail.failed_at))?;
@@ -255,7 +284,7 @@ fn find_stall(
 
 /// Finds lasting refusals of only some mails of a family, such as those with one sender. Nothing that is stored tells
 /// them from the accepted ones, so this returns until when an acceptance does not refute them.
-fn partial_until(failures: &[&Failure], ended_at: i64, accepted_at: Option<i64>) -> Option<i64> {
+fn partial_until(failures: &[&Failure], ended_at: i64, accepted_at: Option<i64>, is_known: bool) -> Option<i64> {
     let refused = || {
         failures
             .iter()
@@ -266,7 +295,7 @@ fn partial_until(failures: &[&Failure], ended_at: i64, accepted_at: Option<i64>)
     let has_lasted =
         last_at.saturating_sub(first_at) >= STALL_MS && refused().map(|mail| mail.times).sum::<i64>() >= PARTIAL_MAILS;
     // Whole hours, so that not every refusal is a change to be stored.
-    (has_lasted && accepted_at > Some(first_at)).then(|| {
+    (is_known || (has_lasted && accepted_at > Some(first_at))).then(|| {
         (last_at / HOUR_MS)
             .saturating_add(PARTIAL_HOURS + 1)
             .saturating_mul(HOUR_MS)

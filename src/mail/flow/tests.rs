@@ -143,3 +143,24 @@ fn accepted_mail_neither_hides_nor_ends_the_refusals_of_a_part_of_its_family() {
         }
     }
 }
+
+#[test]
+fn one_mail_that_keeps_meeting_errors_is_an_outage_unless_others_pass() {
+    let mails = [Failure {
+        failed_at: 1 + STALL_MS,
+        ..failure("code", 0, Fate::Waits, "service_unavailable", 1)
+    }];
+    assert_eq!(judged(&mut Vec::new(), &mails, &[], YEAR_MS), ["provider:ses"]);
+    assert!(judged(&mut Vec::new(), &mails, &[("provider:ses", 2)], YEAR_MS).is_empty());
+}
+
+#[test]
+fn refusals_that_return_after_an_accepted_mail_outlast_the_next() {
+    let mut stalls = Vec::new();
+    for (at, left) in [(HOUR_MS, 0), (2 * HOUR_MS, 1)] {
+        let failures = [1, 2].map(|n| failure("account", n, Fate::Refused, "attachments_unexpected", at));
+        let now = at + STALL_MS;
+        assert_eq!(judged(&mut stalls, &failures, &[], now).len(), 1);
+        assert_eq!(judged(&mut stalls, &failures, &[("account", now)], now).len(), left);
+    }
+}

@@ -10,7 +10,7 @@ use crate::mail::alarm::{Alarm, mail_page};
 use crate::mail::codes::Cause;
 use crate::mail::codes::provider::ends_by_itself;
 use crate::mail::flow::Ending;
-use crate::mail::numbers::{counted, duration, grouped};
+use crate::mail::numbers::{counted, duration, exact_duration, grouped};
 use crate::mail::providers::PAUSE_PREFIX;
 use crate::mail::rates::PAUSED_FOR_RATE;
 use crate::mail::time::Millis;
@@ -65,7 +65,10 @@ pub(super) fn posted_text(alarm: &ActiveAlarm, config: &Config) -> String {
             .strip_prefix(PAUSE_PREFIX)
             .unwrap_or(config.providers.of_family(scope))
     });
-    let providers = provider.map_or_else(|| providers_in_use(config), str::to_owned);
+    let mut providers = provider.map_or_else(|| providers_in_use(config), str::to_owned);
+    if let Some(fallback) = config.providers.fallback {
+        providers.extend(["; fallback: ", fallback]);
+    }
     let mut lines = vec![
         format!(
             "{}. Since {}; provider: {providers}.",
@@ -81,14 +84,14 @@ pub(super) fn posted_text(alarm: &ActiveAlarm, config: &Config) -> String {
         .filter(|(reason, _)| !ends_by_itself(reason))
     {
         let cure = if Cause::ProviderMonthQuota == reason {
-            Some("The month's quota is used up, and lasts until the provider renews it. Raise it, or change PROVIDER.")
+            Some("The month's quota is used up until the provider renews it. Raise it, or change PROVIDER.")
         } else {
             provider
                 .and_then(provider::named)
                 .and_then(|provider| provider.remedy(reason))
         };
         lines.extend(cure.map(str::to_owned));
-        lines.push(format!("To lift the pause: `sealpost lift-pause \"{scope}\"`"));
+        lines.push(format!("Waiting mails expire at their deadlines. Lift the pause in the dashboard, or run `sealpost lift-pause \"{scope}\"`"));
     }
     if matches!(code, Alarm::SenderRefused | Alarm::MailsFailing) {
         let from = Millis::new(alarm.began_at);
@@ -98,7 +101,7 @@ pub(super) fn posted_text(alarm: &ActiveAlarm, config: &Config) -> String {
     }
     if code.is_for_a_stall() {
         lines.push(format!(
-            "You get a post when it is over. To end the alarm yourself: `sealpost dismiss {}`",
+            "You get a post when it is over. To end the alarm yourself, use the dashboard or `sealpost dismiss {}`",
             code.as_str()
         ));
     }
@@ -131,6 +134,7 @@ pub(super) fn heading(alarm: &ActiveAlarm) -> String {
     let figure = alarm.figure;
     let size = match alarm.code {
         Alarm::RowsLate | Alarm::LetterboxLate => duration(figure),
+        Alarm::SendingPaused if alarm.mails == 0 => counted(figure, "pause"),
         Alarm::SendingPaused => counted(alarm.mails, "waiting mail"),
         Alarm::MailsFailing => counted(alarm.mails, "mail"),
         Alarm::QueueStuck => counted(figure, "message"),
@@ -186,7 +190,9 @@ pub fn outcome(alarm: &EndedAlarm) -> String {
         (Ending::Deployment, _) => "The missing family is deployed.",
         (Ending::Operator, _) => "An operator has dismissed the alarm.",
         (Ending::Lift, _) => "An operator or new credentials have lifted the pause. No mail has tested that yet.",
-        (Ending::Cleared, Alarm::SendingPaused | Alarm::ProviderDown) => "The pause has ended.",
+        (Ending::Cleared, Alarm::SendingPaused | Alarm::ProviderDown) => {
+            "The pause has ended, and mail can go through the provider again."
+        }
         (Ending::Cleared, Alarm::MailsDropped | Alarm::MailsExpired | Alarm::RecipientLimit) => {
             "No further mail has ended that way lately."
         }
@@ -198,7 +204,9 @@ pub fn outcome(alarm: &EndedAlarm) -> String {
     };
     if alarm.code == Alarm::RequestsRefused {
         let mails = counted(alarm.failed, "request");
-        return format!("{how} Sealpost refused {mails}. Those mails go out only if the app sends them again.");
+        return format!(
+            "{how} Sealpost refused {mails}. Rows of an outbox in D1 are offered again by themselves. Other mails go out only if the app sends them again."
+        );
     }
     if !alarm.code.holds_up_mail() {
         return how.to_owned();
@@ -218,10 +226,10 @@ pub fn outcome(alarm: &EndedAlarm) -> String {
 
 /// All that a post says about an alarm's end after its code.
 pub(super) fn end_text(alarm: &EndedAlarm) -> String {
-    let lasted = duration(alarm.until.saturating_sub(alarm.since));
+    let lasted = exact_duration(alarm.until.saturating_sub(alarm.since));
     let has_losses = alarm.code.holds_up_mail() && alarm.expired.max(alarm.failed).max(alarm.unknown) > 0;
     let rest = if has_losses {
-        " Expired, failed and unknown mails are not sent again by themselves."
+        " Expired, failed and unknown mails are not sent again by themselves. The dashboard lists them, and a mail's page offers to send it again."
     } else {
         ""
     };

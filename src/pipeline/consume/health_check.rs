@@ -16,6 +16,7 @@ use crate::db::consume::health_checks::{finish, start};
 use crate::mail::codes::LogCode;
 use crate::mail::codes::provider::is_outage;
 use crate::mail::facts::Pause;
+use crate::mail::flow::Checked;
 use crate::mail::id::claim_token;
 use crate::mail::message::address;
 use crate::mail::next_step::{NextStep, next_step};
@@ -29,7 +30,7 @@ use crate::provider;
 
 /// How many consecutive checks must pass, unless an urgent mail waits. One is too few, since a provider may fail only
 /// every other call.
-pub(in crate::pipeline) const PASSES: u32 = 3;
+const PASSES: u32 = 3;
 /// The interval between those checks, long enough for the lowest rate limit.
 const CHECK_INTERVAL: Duration = Duration::from_millis(1_100);
 /// For how long a test of an outage keeps other tests away, if it risks no mail. A call that hangs must not hide the
@@ -129,34 +130,38 @@ impl<W: World> Run<'_, W> {
     }
 }
 
-/// The result of checks that concern no pause.
-pub(in crate::pipeline) enum Checked {
-    Passed,
-    Outage,
-    AccountRefused,
-    Nothing,
-}
-
-/// Checks a provider until `passes` checks have passed, or one has not. It stores nothing.
+/// Checks whether an outage is over although no mail waits. It holds the pause's probe meanwhile, and leaves the pause
+/// to the next mail. Returns `None` if somebody else is testing it, or nothing was learnt.
 pub(in crate::pipeline) async fn check_provider(
     world: &impl World,
     config: &Config,
     subrequests: &mut Subrequests,
-    provider: &str,
-    passes: u32,
-) -> Checked {
-    for _ in 0..passes {
-        // The tick's probe may have been the last call.
-        world.clock().sleep(CHECK_INTERVAL).await;
-        subrequests.take(REQUEST_COST);
-        match check_once(world, config, provider).await {
-            Some(Signal::Accepted | Signal::MailRefused | Signal::Unexplained(_)) => {}
-            Some(Signal::Fails(plan)) if is_outage(plan.reason) => return Checked::Outage,
-            Some(Signal::Fails(_)) => return Checked::AccountRefused,
-            _ => return Checked::Nothing,
+    pause: &Pause,
+) -> Option<Checked> {
+    let (token, now) = (claim_token(world.random()), world.now());
+    subrequests.take(HEALTH_CHECK_COST);
+    let is_reserved = start(world.database(), pause, &token, now, now.plus(HARMLESS_TEST_TIME)).await;
+    world.ok_or_warn(LogCode::DatabaseFailed, is_reserved)?.then_some(())?;
+    let mut checked = None;
+    for pass in 1..=PASSES {
+        checked = match check_once(world, config, config.providers.of_pause(pause)).await {
+            Some(Signal::Accepted | Signal::MailRefused | Signal::Unexplained(_)) => Some(Checked::Passed),
+            Some(Signal::Fails(plan)) if is_outage(plan.reason) => Some(Checked::Outage),
+            Some(Signal::Fails(_)) => Some(Checked::AccountRefused),
+            _ => None,
+        };
+        if pass == PASSES || !matches!(checked, Some(Checked::Passed)) {
+            break;
         }
+        world.clock().sleep(CHECK_INTERVAL).await;
     }
-    Checked::Passed
+    let changes = PauseChanges {
+        probed: vec![pause.scope.clone()],
+        ..PauseChanges::default()
+    };
+    let released = finish(world.database(), &token, world.now(), &changes, None).await;
+    world.ok_or_warn(LogCode::DatabaseFailed, released);
+    checked
 }
 
 /// Makes one call. Returns `None` if that is impossible, as with an unknown provider or an invalid sender address.

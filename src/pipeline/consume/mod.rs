@@ -59,7 +59,7 @@ mod slots;
 mod wake;
 
 pub use ack_or_retry::{AckOrRetry, ReceivedMessage, redelivery_delay};
-pub(super) use health_check::{Checked, PASSES as CHECK_PASSES, check_provider};
+pub(super) use health_check::check_provider;
 pub(super) use inline::send_inline;
 pub use run::consume;
 pub(super) use wake::test_pauses;

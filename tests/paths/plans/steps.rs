@@ -92,6 +92,7 @@ impl Tour {
         operator_post(&world, "/v1/alarms/requests_refused/dismiss", &json!({})).await;
         world.clock.advance(MINUTE);
         world.tick().await;
+        Box::pin(crate::browser::Browser::sign_in(&world)).await;
         let usual = std::mem::replace(&mut self.world, world);
         self.collect_statements().await;
         self.world = usual;

@@ -3,6 +3,7 @@ SELECT
   o.id AS outbox_id, '' AS app, o.family, '' AS provider, o.recipient_hash, o.fate, 1 AS times,
   CASE
     WHEN o.status = 'expired' THEN coalesce(a.error, '')
+    WHEN o.cause = 'refused_by_server' AND {fault} = 'address' THEN 'recipient_refused'
     -- Both of its providers are paused. If that is for an outage, it is not its family's fault.
     WHEN o.cause = 'provider_down' AND o.last_error IN (SELECT value FROM json_each(:transient_reasons)) THEN o.cause
     ELSE coalesce(o.pause_reason, o.last_error, o.cause)

@@ -2,7 +2,7 @@
 -- mails that have suffered since the trouble began, among 1000 that wait and 10000 of each other kind.
 WITH ended AS MATERIALIZED (
   SELECT
-    code, apps, figure, coalesce(began_at, since) AS began_at,
+    code, apps, figure, unheard, coalesce(began_at, since) AS began_at,
     code IN (SELECT value FROM json_each(:counted)) AS is_counted,
     -- A mailing takes its time anyway, unless nothing can be sent.
     code IN ('provider_fails', 'sending_paused') AS counts_bulk,
@@ -63,6 +63,8 @@ SELECT
     ),
     coalesce(failed, 0)
   ),
-  coalesce(unknown, 0), :has_alarm_url
+  coalesce(unknown, 0),
+  -- No end is posted if no post of the beginning was tried.
+  :has_alarm_url AND unheard <> 2
 FROM ended
 LEFT JOIN suffered USING (code)
