@@ -3,5 +3,5 @@
 NOT EXISTS (
   SELECT 1
   FROM (SELECT family FROM outbox INDEXED BY outbox_sent WHERE status = 'sent' AND settled_at > pauses.until LIMIT 200)
-  WHERE pauses.scope <> '*' AND {provider_of_family} = coalesce(:providers ->> pauses.scope, :providers ->> '$."*"')
+  WHERE pauses.scope <> '*' AND {provider_of_family} = coalesce(:providers ->> pauses.scope, :providers ->> 'USUAL')
 )

@@ -1,2 +1,2 @@
--- Expression: the scope of the provider of the column `family`. :providers has each family's, and under '*' the usual.
-coalesce(:providers ->> family, :providers ->> '$."*"')
+-- Expression: the scope of the provider of the column `family`. :providers has it under the family, or under 'USUAL'.
+coalesce(:providers ->> family, :providers ->> 'USUAL')

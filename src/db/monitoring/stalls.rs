@@ -79,7 +79,7 @@ pub(super) fn provider_scopes(config: &Config) -> Value {
         .of_families
         .iter()
         .map(|(family, provider)| (family.as_str(), *provider));
-    let all = own.chain([("*", config.providers.usual)]);
+    let all = own.chain([("USUAL", config.providers.usual)]);
     json(&serde_json::Value::from_iter(
         all.map(|(family, provider)| (family, pause_scope(provider))),
     ))

@@ -41,7 +41,7 @@ suffered AS MATERIALIZED (
     AND iif(
       code = 'sender_refused',
       EXISTS (SELECT 1 FROM attempts WHERE outbox_id = o.id AND error IN (SELECT value FROM json_each(:sender_codes))),
-      families IS NULL OR families ->> o.family IS NOT NULL
+      families IS NULL OR o.family IN (SELECT key FROM json_each(families))
     )
   GROUP BY code
 )
