@@ -4,8 +4,6 @@ WITH ended AS MATERIALIZED (
   SELECT
     code, apps, figure, unheard, coalesce(began_at, since) AS began_at,
     code IN (SELECT value FROM json_each(:counted)) AS is_counted,
-    -- A mailing takes its time anyway, unless nothing can be sent.
-    code IN ('provider_fails', 'sending_paused') AS counts_bulk,
     (SELECT ending FROM outbox_stalls s WHERE s.code = alarms.code ORDER BY ended_at DESC LIMIT 1) AS ending,
     -- NULL stands for all families.
     (
@@ -35,7 +33,7 @@ suffered AS MATERIALIZED (
       WHEN o.status = 'unknown' THEN coalesce(o.window_anchor_at, o.created_at) >= began_at - :late_ms
       WHEN o.status = 'sent' OR o.relay_at IS NOT NULL
         THEN coalesce(o.settled_at, :now) - max(o.created_at, coalesce(o.not_before, 0)) > :late_ms
-          AND (counts_bulk OR NOT o.bulk) AND o.cause NOT IN ('held', 'outside_hours', 'app_limit')
+          AND o.cause NOT IN ('held', 'outside_hours', 'app_limit')
       ELSE true
     END
     AND iif(
