@@ -268,3 +268,20 @@ async fn the_overview_says_when_alarms_reach_nobody() {
         );
     }
 }
+
+#[tokio::test]
+async fn mail_of_another_family_refutes_a_pause_for_the_key_but_not_one_for_the_sender() {
+    for (reason, troubles) in [("invalid_api_key", 0), ("domain_not_verified", 1)] {
+        let world = TestWorld::new().await;
+        let id = attempt(&world, notice(0, 0)).await;
+        let pause =
+            "INSERT INTO pauses (scope, reason, outbox_id, until, created_at) VALUES ('notice', ?1, ?2, ?3, ?3)";
+        world
+            .sql(pause, vec![reason.into(), id.into(), world.clock.now().get().into()])
+            .await;
+        world.clock.advance(HOUR);
+        assert_eq!(reported(&world).await, ["sending_paused"]);
+        attempt(&world, report_intent("r", Json::Null)).await;
+        assert_eq!(reported(&world).await.len(), troubles, "{reason}");
+    }
+}
