@@ -26,8 +26,8 @@ const LONG_TESTS = ['ten_minute_outage', 'over_200_days', 'five_hundred_mails', 
 const DEPLOYMENTS = ['advice', 'alarms', 'deploy', 'deploy-first', 'deploy-more', 'init', 'live', 'one-account', 'placement', 'removal', 'settings', 'team', 'tokens'].map((name) => `${name}.test.mjs`);
 const GUIDE = 'guide.test.mjs';
 
-/** The files of tests/e2e/ that change their process, and so get one each. They start no stack. */
-const APART = /^(cut-off|deploy-)/;
+/** The files of tests/e2e/ that change their process, and so get one each. */
+const APART = /^(check\.|cut-off|deploy-)/;
 
 /** The file of tests/e2e/ with the largest uploads, which gets a process of its own. */
 const LARGE_FILES = 'large-files.test.mjs';

@@ -4,7 +4,7 @@
 (
   -- The families with paused mails. Each step jumps to the next in an index.
   WITH RECURSIVE paused_families (name) AS (
-    SELECT '' WHERE EXISTS (SELECT 1 FROM pauses WHERE set_by = 'system')
+    SELECT '' WHERE (SELECT count(*) FROM pauses WHERE set_by = 'system') > 0
     UNION ALL
     SELECT (SELECT min(family) FROM paused_mails WHERE family > name) FROM paused_families WHERE name IS NOT NULL
   )

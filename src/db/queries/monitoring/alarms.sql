@@ -13,6 +13,7 @@ WITH paused AS (
 ),
 causes AS (
   -- The pauses and the stalls. The first of an alarm's causes stands for all.
+  -- They are few, so `+code` keeps SQLite from building an index on them.
   SELECT code, scope, outbox_id, 0 AS mails, is_for_reputation, created_at FROM paused
   UNION ALL
   SELECT code, family, outbox_id, mails, 0, since FROM outbox_stalls WHERE ended_at IS NULL
@@ -41,8 +42,8 @@ SELECT
     ORDER BY created_at
     LIMIT 1
   ) AS reason,
-  (SELECT outbox_id FROM causes WHERE code = alarms.code ORDER BY is_for_reputation, created_at LIMIT 1) AS outbox_id,
-  (SELECT scope FROM causes WHERE code = alarms.code ORDER BY is_for_reputation, created_at LIMIT 1) AS scope,
+  (SELECT outbox_id FROM causes WHERE +code = alarms.code ORDER BY is_for_reputation, created_at LIMIT 1) AS outbox_id,
+  (SELECT scope FROM causes WHERE +code = alarms.code ORDER BY is_for_reputation, created_at LIMIT 1) AS scope,
   iif(
     -- Only a post needs the number of held mails.
     code = 'sending_paused' AND unheard > 0 AND :is_for_a_post,
@@ -55,7 +56,7 @@ SELECT
         LIMIT 1000
       )
     ),
-    (SELECT coalesce(max(mails), 0) FROM causes WHERE code = alarms.code)
+    (SELECT coalesce(max(mails), 0) FROM causes WHERE +code = alarms.code)
   ) AS mails,
   (
     -- For example "newsletter (bounces_high), digest (complaints_high)".
@@ -68,6 +69,6 @@ FROM alarms
 -- it. Such an alarm is therefore listed only while a cause remains that existed at that check.
 WHERE code NOT IN
     ('sending_paused', 'provider_down', 'provider_fails', 'mails_failing', 'sender_refused', 'requests_refused')
-  OR EXISTS (SELECT 1 FROM causes WHERE code = alarms.code AND created_at <= alarms.seen_at)
+  OR EXISTS (SELECT 1 FROM causes WHERE +code = alarms.code AND created_at <= alarms.seen_at)
 ORDER BY since, code
 LIMIT 100
