@@ -15,6 +15,8 @@ undated AS MATERIALIZED (
       -- {is_for_app} is true here for an outcome such as 'sent' or 'failed'.
       WHEN {is_for_app} THEN 'state'
       WHEN coalesce(e.id_status, e.to_status) NOT IN ('pending', 'enqueued', 'processing', 'retry') THEN NULL
+      -- It was waiting already, even if the event that said so has left the feed unread.
+      WHEN e.from_status IN ('pending', 'enqueued', 'processing', 'retry') THEN NULL
       -- The id may have ended before: this is a retry, or concerns a mail that was sent in another's place.
       WHEN e.from_status IN ('failed', 'canceled', 'dead_letter') OR e.id_status IS NOT NULL THEN 'requeue'
       WHEN e.from_status IS NULL AND (SELECT first_id <> id FROM outbox WHERE id = e.outbox_id) THEN 'requeue'
