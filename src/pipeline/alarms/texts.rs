@@ -229,7 +229,7 @@ pub(super) fn end_text(alarm: &EndedAlarm) -> String {
     let lasted = exact_duration(alarm.until.saturating_sub(alarm.since));
     let has_losses = alarm.code.holds_up_mail() && alarm.expired.max(alarm.failed).max(alarm.unknown) > 0;
     let rest = if has_losses {
-        " Expired, failed and unknown mails are not sent again by themselves. The dashboard lists them, and a mail's page offers to send it again."
+        " Expired, failed and unknown mails are not sent again by themselves. Only the app can send a mail anew after its deadline. For the others, each mail's page says what to do."
     } else {
         ""
     };
