@@ -11,6 +11,7 @@ DELETE FROM alarms WHERE code IN ('sender_refused', 'requests_refused');
 
 DROP TABLE outbox_ended_alarms;
 DROP TABLE outbox_stalls;
+ALTER TABLE outbox_refused_mails DROP COLUMN is_failure;
 ALTER TABLE alarms DROP COLUMN began_at;
 ALTER TABLE relay_health DROP COLUMN judged_at;
 DROP INDEX outbox_quota_backlog;

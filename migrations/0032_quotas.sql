@@ -36,7 +36,10 @@ ALTER TABLE relay_health ADD COLUMN judged_at INTEGER;
 -- When the trouble began, which is before its alarm was raised.
 ALTER TABLE alarms ADD COLUMN began_at INTEGER;
 
--- `Stall` describes the columns.
+-- Whether the refusal counts towards a stall.
+ALTER TABLE outbox_refused_mails ADD COLUMN is_failure INTEGER NOT NULL DEFAULT 0;
+
+-- `Stall` describes the columns. `found_at` is when it was first stored.
 CREATE TABLE outbox_stalls (
   scope TEXT NOT NULL,
   app TEXT NOT NULL,
@@ -45,6 +48,7 @@ CREATE TABLE outbox_stalls (
   reason TEXT NOT NULL,
   outbox_id TEXT,
   since INTEGER NOT NULL,
+  found_at INTEGER NOT NULL,
   mails INTEGER NOT NULL,
   is_seen_by_checks INTEGER,
   proven_after INTEGER,
@@ -54,8 +58,8 @@ CREATE TABLE outbox_stalls (
 ) STRICT, WITHOUT ROWID;
 
 -- A raised alarm goes on, until the provider of the last attempt accepts a mail.
-INSERT INTO outbox_stalls (scope, app, code, family, reason, since, mails)
-SELECT 'provider:' || provider, '', code, family, coalesce(last_error, code), seen_at, figure
+INSERT INTO outbox_stalls (scope, app, code, family, reason, since, found_at, mails)
+SELECT 'provider:' || provider, '', code, family, coalesce(last_error, code), seen_at, since, figure
 FROM alarms
 CROSS JOIN outbox ON seq = (SELECT seq FROM outbox WHERE provider IS NOT NULL ORDER BY seq DESC LIMIT 1)
 WHERE code IN ('provider_fails', 'mails_failing');

@@ -1146,6 +1146,7 @@ CREATE TABLE outbox_refused_mails (
   count INTEGER NOT NULL,
   last_at INTEGER NOT NULL,
   field TEXT NOT NULL DEFAULT '',
+  is_failure INTEGER NOT NULL DEFAULT 0,
   PRIMARY KEY (recipient_hash, app, family, code)
 ) STRICT;
 
@@ -1271,6 +1272,7 @@ CREATE TABLE outbox_stalls (
   reason TEXT NOT NULL,
   outbox_id TEXT,
   since INTEGER NOT NULL,
+  found_at INTEGER NOT NULL,
   mails INTEGER NOT NULL,
   is_seen_by_checks INTEGER,
   proven_after INTEGER,

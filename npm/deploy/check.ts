@@ -231,6 +231,7 @@ async function submitMail(
   to: string,
 ): Promise<string> {
   const content = {
+    // The Worker knows the test mail by the start of this subject (`CHECK_SUBJECT`).
     subject: `Sealpost check of ${environment.title}`,
     text: `\`${environment.checkCommand}\` sent this mail to see that the deployment works.`,
   };

@@ -14,6 +14,7 @@ use crate::db::monitoring::refusals::{self, Refusal};
 use crate::http::message::{Request, Response};
 use crate::mail::codes::{FieldCode, LogCode, RefusalCode};
 use crate::mail::family::is_name;
+use crate::mail::flow::is_refusal_a_failure;
 use crate::mail::intent::{INTENTS_MAX, read_document};
 use crate::mail::problem::FieldError;
 use crate::mail::proof::keys::recipient_hash;
@@ -24,6 +25,8 @@ use crate::ports::{Clock as _, Field, Level, Log as _, World};
 const COUNT_TIMEOUT: Duration = Duration::from_secs(1);
 /// The most recipients of one request for whom the refusal is stored.
 const NOTED_RECIPIENTS_MAX: usize = 10 * INTENTS_MAX;
+/// How the subject of `sealpost check` begins. Whoever runs that sees its refusal, which therefore raises no alarm.
+const CHECK_SUBJECT: &str = "Sealpost check of ";
 
 /// Returns the code under which a refusal is counted: the code of its first invalid field, or else its own. Reusing an
 /// idempotency key with different content is always counted under its own code.
@@ -111,10 +114,14 @@ impl<'a> RefusedMails<'a> {
         let family = self.config.policy.family(name);
         // Operators need to know which family to deploy. The length bounds how many names one request can store.
         let is_undeployed = code == FieldCode::FamilyUnknown.as_str() && self.list.len() < INTENTS_MAX && is_name(name);
+        let field = path.map(|path| field_name(path, family)).unwrap_or_default();
+        let subject = mail.pointer("/content/subject").and_then(Value::as_str);
+        let is_check = subject.is_some_and(|subject| subject.starts_with(CHECK_SUBJECT));
         self.list.push(Refusal {
             code,
             family: if family.is_some() || is_undeployed { name } else { "" }.to_owned(),
-            field: path.map(|path| field_name(path, family)).unwrap_or_default(),
+            is_failure: !is_check && is_refusal_a_failure(code, &field),
+            field,
             hashes,
         });
     }

@@ -150,7 +150,7 @@ impl Alarm {
         match self {
             // The consumer sends mails from the queue.
             Self::RowsLate => {
-                "Mails have been due for more than ten minutes. Run `sealpost explain ID` on one to see why: relay, queue, consumer or provider."
+                "Mails have been due for more than ten minutes. Run `sealpost causes` to see why: relay, queue, consumer or provider."
             }
             // The letterbox is a table into which apps insert mails by SQL.
             Self::LetterboxLate => {
@@ -166,7 +166,7 @@ impl Alarm {
                 "The provider gives only errors or no response. Look at its status page, and consider a FALLBACK_PROVIDER if it lasts. Waiting mails go out by themselves when it recovers, unless they expire."
             }
             Self::SendingPaused => {
-                "Sending is paused, and the mails wait. Run `sealpost causes` to see what to fix, then lift the pause."
+                "The paused mails wait. Run `sealpost causes` to see what to fix, then lift the pause."
             }
             // The fallback is a second provider, for outages.
             Self::ProviderDown => {
@@ -179,7 +179,7 @@ impl Alarm {
                 "Sealpost could not read some input. Look at it in the quarantine (`sealpost parking`), and replay or discard it."
             }
             Self::DeadLetters => {
-                "These mails cannot be sent as they are. Run `sealpost explain ID` on each to see whether to retry or cancel it."
+                "These mails cannot be sent as they are. List them with `sealpost dead-letters`, and run `sealpost explain ID` on each to see whether to retry or cancel it."
             }
             Self::MailsDropped => {
                 "The provider accepted these mails within the last day, but did not send them. Its events give the reason, such as a quota."

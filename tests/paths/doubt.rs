@@ -112,7 +112,8 @@ async fn without_idempotency_keys_a_mail_in_doubt_is_not_retried() {
     world.run_without_redelivery_for(HOUR, 5 * MINUTE).await;
     assert_eq!(world.state(&crashed).await, window_closed());
     let recipients = Vec::from_iter(world.mailer.send_requests().iter().map(|call| call.to.len()));
-    assert_eq!(recipients, [1, 0, 0, 0, 1]);
+    // No mail is known to have succeeded since, so two ticks check whether the error was an outage.
+    assert_eq!(recipients, [1, 0, 0, 0, 1, 0, 0]);
 }
 
 #[tokio::test]

@@ -243,6 +243,32 @@ async fn an_id_with_a_sent_and_an_external_mail_is_stored_as_sent() {
     }
 }
 
+#[tokio::test]
+async fn an_outage_that_was_reported_before_the_upgrade_stays_open_and_is_no_news() {
+    let (database, _, clock) = empty_database().await;
+    migrate(&database, &MIGRATIONS[..31], clock.now())
+        .await
+        .expect("schema 31");
+    let rows = [
+        "INSERT INTO outbox (id, idempotency_key, status, provider, last_error, family, cause, fingerprint,
+           fingerprint_version, fingerprint_secret_id, recipient_hash, letter_bytes, created_at, updated_at, settled_at)
+         VALUES ('ntc_first', 'k', 'expired', 'ses', 'timed_out', 'notice', 'a_test', 'f', 1, 'k1', 'r', 1, 1, 1, 1)",
+        "INSERT INTO alarms (code, figure, since, seen_at, told_at, told_figure)
+         VALUES ('provider_fails', 3, 10, 20, 10, 3), ('dead_letters', 1, 10, 20, 10, 1)",
+    ];
+    let insert = Transaction::write(rows.map(|sql| Statement::new(sql, vec![])).into());
+    database.run(insert).await.expect("a mail and two alarms");
+    migrate(&database, MIGRATIONS, clock.now())
+        .await
+        .expect("the newest schema");
+    let open = "SELECT format('%s %s %s %d', scope, code, reason, mails) FROM outbox_stalls
+                WHERE ended_at IS NULL AND found_at <= 10";
+    assert_eq!(
+        column(&database, open).await,
+        ["provider:ses provider_fails timed_out 3"]
+    );
+}
+
 #[test]
 fn no_migration_supports_a_release_that_an_earlier_one_has_dropped() {
     assert!(MIGRATIONS.is_sorted_by_key(|migration| migration.serves_from));

@@ -285,3 +285,29 @@ async fn mail_of_another_family_refutes_a_pause_for_the_key_but_not_one_for_the_
         assert_eq!(reported(&world).await.len(), troubles, "{reason}");
     }
 }
+
+#[tokio::test]
+async fn a_stall_stands_for_the_late_mails_and_the_pauses_of_its_own_provider_only() {
+    for (provider, codes) in [
+        ("smtp", "provider_fails"),
+        ("resend", "provider_fails rows_late sending_paused"),
+    ] {
+        let mut world = TestWorld::with(config_with(SETTINGS)).await;
+        world.config.providers.of_families.insert("emails".to_owned(), "resend");
+        world.record_one(notice(0, 0)).await;
+        let now = world.clock.now().get();
+        let stall = "INSERT INTO outbox_stalls (scope, app, code, family, reason, since, found_at, mails)
+                     VALUES ('provider:' || ?1, '', 'provider_fails', 'emails', 'timed_out', ?2, ?2, 1)";
+        world.sql(stall, vec![provider.into(), now.into()]).await;
+        let pause = "INSERT INTO pauses (scope, reason, until, created_at)
+                     VALUES ('*', 'provider_rate_limited', ?1 + 900000, ?1)";
+        world.sql(pause, vec![now.into()]).await;
+        world.clock.advance(11 * MINUTE);
+        world.tick().await;
+        let alarms = list_items(&world, "/v1/alarms").await;
+        assert_eq!(
+            Vec::from_iter(alarms.iter().map(|alarm| alarm["alarm"].as_str().unwrap())).join(" "),
+            codes
+        );
+    }
+}

@@ -2,7 +2,7 @@
 
 use sealpost_testkit::{
     APP, DAY, HOUR, MINUTE, SECOND, TestWorld, config_with, list_items, notice_to, operator_get, operator_post,
-    policy_with,
+    policy_with, report_intent,
 };
 use serde_json::{Value as Json, json};
 
@@ -214,4 +214,94 @@ async fn a_wrong_key_stays_trouble_after_its_mails_have_expired() {
     send_notice(&world, "cy").await;
     assert_eq!(reported(&world).await, FLOWS);
     assert_eq!(the_end(&world)["expired"], 2);
+}
+
+/// Has a notice with these changed members refused.
+async fn refuse(world: &TestWorld, name: &str, changes: &Json) {
+    let mut mail = notice_to(name, format!("{name}@example.com"));
+    mail.as_object_mut()
+        .unwrap()
+        .extend(changes.as_object().unwrap().clone());
+    let response = world.post("/v1/intents", APP, &json!({ "intents": [mail] })).await;
+    assert_eq!(response.status, 422);
+}
+
+#[tokio::test]
+async fn refused_requests_count_by_their_field_and_once_for_all_their_recipients() {
+    let check = json!({ "subject": "Sealpost check of staging", "text": "A test" });
+    for (changes, mails) in [
+        (json!({ "idempotencyKey": null, "key": { "former": "1" } }), Some(2)),
+        (json!({ "idempotencyKey": null, "key": {} }), Some(2)),
+        (json!({ "family": "missing", "bcc": ["archive@example.com"] }), Some(2)),
+        (json!({ "content": { "text": "No subject" } }), Some(6)),
+        (json!({ "cc": ["typo@example"] }), None),
+        (json!({ "family": "missing", "content": check }), None),
+    ] {
+        let world = quiet_world().await;
+        for number in 1..=mails.unwrap_or(6) {
+            refuse(&world, &format!("p{number}"), &changes).await;
+            let is_trouble = reported_after(&world, 2 * MINUTE).await == ["requests_refused"];
+            assert_eq!(is_trouble, Some(number) == mails, "{number} of {changes}");
+        }
+        if let Some(mails) = mails {
+            assert_eq!(the_post(&world)["alarms"][0]["figure"], mails);
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_further_stall_is_posted_once_although_its_first_failure_came_before_the_last_post() {
+    let world = quiet_world().await;
+    for (name, family) in [("ada", "receipt"), ("bo", "reminder"), ("cy", "reminder")] {
+        refuse(&world, name, &json!({ "family": format!("new_{family}") })).await;
+    }
+    reported_after(&world, 2 * MINUTE).await;
+    assert_says(&the_post(&world), &["concerns: new_reminder"]);
+    refuse(&world, "di", &json!({ "family": "new_receipt" })).await;
+    reported_after(&world, 2 * MINUTE).await;
+    assert!(world.logs.posted_alarms.take().is_empty());
+    for _ in 0..3 {
+        reported_after(&world, HOUR).await;
+    }
+    assert_says(&the_post(&world), &["new_receipt", "new_reminder"]);
+}
+
+#[tokio::test]
+async fn each_further_pause_is_posted_with_its_own_cure() {
+    let mut world = quiet_world().await;
+    world.config.policy = policy_with(|family| {
+        family.expires_after_s = Some(30);
+        family.from = Some("Billing <invoices@billing.example.net>");
+    });
+    let unverified =
+        json!({ "name": "validation_error", "message": "The billing.example.net domain is not verified." });
+    let wrong_key = json!({ "name": "invalid_api_key", "message": "API key is invalid" });
+    let intent = |mail: Json| ("/v1/intents", json!({ "intents": [mail] }));
+    for ((path, body), refusal, parts) in [
+        (
+            intent(notice_to("a", "ada@example.com")),
+            &unverified,
+            [
+                "paused for the family notice.",
+                "the from of notice in families.toml, at billing.example.net.",
+            ],
+        ),
+        (
+            intent(report_intent("b", Json::Null)),
+            &unverified,
+            ["the families notice, report.", r#"lift-pause "report""#],
+        ),
+        (
+            ("/emails", email("cy")),
+            &wrong_key,
+            ["paused for all mail.", "Set RESEND_API_KEY"],
+        ),
+    ] {
+        world.clock.advance(SECOND);
+        world.mailer.script_response(403, refusal);
+        world.post(path, APP, &body).await;
+        world.deliver_all_due().await;
+        assert_eq!(reported_after(&world, MINUTE).await, ["sending_paused"]);
+        assert_says(&the_post(&world), &parts);
+    }
 }

@@ -117,7 +117,12 @@ const REWORDED: &[(&str, &str)] = &[
         "The provider took these mails within the last day, and then did not send them: a quota, a domain, a key. Its events say why.",
         "The provider accepted these mails within the last day, but did not send them. Its events give the reason, such as a quota.",
     ),
-    ("sealpost explain on", "sealpost explain ID on"),
+    ("sealpost explain on one", "sealpost causes"),
+    (
+        "Run sealpost explain on each",
+        "List them with sealpost dead-letters, and run sealpost explain ID on each",
+    ),
+    ("Sending is paused, and the mails wait.", "The paused mails wait."),
     ("and retry-events when", "and sealpost retry-events when"),
 ];
 

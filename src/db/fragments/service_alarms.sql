@@ -55,9 +55,13 @@ WHERE set_by = 'system'
     -- :late_since is ten minutes ago. A pause that needs a person counts at once, and until something refutes it.
     WHEN reason NOT IN (SELECT value FROM json_each(:transient_reasons))
       THEN (until > :late_since OR {is_pause_unrefuted}) AND NOT {is_pause_of_reported_outage}
-    -- An outage is reported as a stall. Another transient fault counts after ten minutes, unless a stall has the alarm.
+    -- An outage is reported as a stall. Another transient fault counts after ten minutes, if it is no stall.
     ELSE reason NOT IN (SELECT value FROM json_each(:outage_reasons))
       AND until > :late_since AND created_at <= :late_since
-      AND NOT EXISTS (SELECT 1 FROM stalls WHERE code IN ('provider_fails', 'mails_failing'))
+      AND NOT EXISTS (
+        SELECT 1 FROM stalls s
+        WHERE s.app = ''
+          AND s.scope IN (pauses.scope, coalesce(:providers ->> pauses.scope, :providers ->> 'USUAL'))
+      )
   END
 GROUP BY 1

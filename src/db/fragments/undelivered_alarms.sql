@@ -40,7 +40,9 @@ UNION ALL
 -- a pause has cost them their time, that has the alarm, unless this one was there first.
 SELECT 'mails_expired', sum(mails)
 FROM (
-  SELECT family, count(*) AS mails, max(created_at) AS last_created_at, max(was_refused) AS was_refused
+  SELECT
+    family, {provider_of_family} AS provider_scope,
+    count(*) AS mails, max(created_at) AS last_created_at, max(was_refused) AS was_refused
   FROM (
     SELECT
       family, created_at,
@@ -63,7 +65,7 @@ WHERE (
     EXISTS (SELECT 1 FROM alarms WHERE code = 'mails_expired' AND since < :now)
     OR NOT EXISTS (
       SELECT 1 FROM outbox_stalls
-      WHERE (scope = expired.family OR scope LIKE 'provider:%') AND coalesce(ended_at, :now) >= last_created_at
+      WHERE scope IN (expired.family, provider_scope) AND coalesce(ended_at, :now) >= last_created_at
       UNION ALL
       SELECT 1 FROM pauses
       WHERE scope IN ('*', family)

@@ -4,9 +4,15 @@
 -- How long the oldest due mail has waited.
 -- {earliest_due_except_expiring} is when the longest-waiting unsent mail became due, or NULL.
 SELECT 'rows_late', :now - {earliest_due_except_expiring}
--- A provider's stall is the cause, and has the alarm, unless this one was there first.
+-- The stall of the late mails' provider is the cause, and has the alarm, unless this one was there first.
 WHERE NOT EXISTS (SELECT 1 FROM stalls WHERE scope LIKE 'provider:%')
   OR EXISTS (SELECT 1 FROM alarms WHERE code = 'rows_late' AND since < :now)
+  OR EXISTS (
+    SELECT 1
+    FROM (SELECT id, owed_since FROM owed_mails WHERE owed_since <= :late_since ORDER BY owed_since DESC LIMIT 50)
+    CROSS JOIN outbox USING (id)
+    WHERE {provider_of_family} NOT IN (SELECT scope FROM stalls)
+  )
 
 UNION ALL
 -- How long the oldest mail request that an app inserted into `letterbox` has waited.

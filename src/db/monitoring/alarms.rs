@@ -54,11 +54,14 @@ pub struct ActiveAlarm {
     pub is_new: bool,
     /// The state of the post to `ALARM_URL`.
     pub post_state: PostState,
-    /// For `sending_paused` and `provider_down`: the reason code of the oldest pause that is not about bounces or
-    /// complaints.
+    /// For `sending_paused` and `provider_down`: the reason code of that pause, unless it is about bounces or complaints.
     pub reason: Option<String>,
     /// The mail for which the provider gave the response that caused the pause or the stall.
     pub outbox_id: Option<String>,
+    /// That mail's family.
+    pub family: Option<String>,
+    /// The scopes of all its pauses, separated by commas.
+    pub paused_scopes: Option<String>,
     /// For `sending_paused`: the families that are paused for bounces or complaints, such as `newsletter
     /// (bounces_high)`.
     pub paused_families: Option<String>,
@@ -69,7 +72,7 @@ pub struct ActiveAlarm {
 // Each field is read from the column of its name, except that `post_state` is stored as `unheard`.
 row!(ActiveAlarm {
     code, figure, since, began_at, scope, mails, told_at, is_new, post_state = "unheard",
-    reason, outbox_id, paused_families, apps
+    reason, outbox_id, family, paused_scopes, paused_families, apps
 });
 
 /// The state of an alarm's post to `ALARM_URL`.
@@ -238,7 +241,12 @@ pub async fn raised(database: &impl Database) -> Result<Vec<ActiveAlarm>, Databa
 /// The statement that lists the alarms. A transaction that raises alarms passes its time, and those that it has stamped
 /// with that `told_at` come back as `is_new`. A plain read passes `None`, so that none is new.
 fn list_alarms(now: Option<Millis>, is_for_a_post: bool) -> Statement {
-    query!("monitoring/alarms", now, is_for_a_post)
+    query!(
+        "monitoring/alarms",
+        now,
+        is_for_a_post,
+        transient_reasons = transient_reasons()
+    )
 }
 
 /// The result of a post of alarms.

@@ -79,6 +79,8 @@ pub struct Refusal {
     pub family: String,
     /// The wrong field, such as `data.amount`; empty if none of this mail is known to be wrong.
     pub field: String,
+    /// Whether it counts towards a stall. It does so once, under its first recipient.
+    pub is_failure: bool,
     /// The hashes of its valid recipients.
     pub hashes: Vec<String>,
 }

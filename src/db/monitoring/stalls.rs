@@ -15,7 +15,8 @@ use crate::db::row::{derive_with, parts, row, words};
 use crate::db::transaction::{Handle, Results, TransactionBuilder};
 use crate::mail::facts::Pause;
 use crate::mail::flow::{
-    Acceptance, Ending, Evidence, Failure, Fate, SENDER_CODES, SENDER_PREFIX, Stall, Subject, judge, refusal_codes,
+    Acceptance, Ending, Evidence, Failure, Fate, SENDER_CODES, SENDER_PREFIX, Stall, Subject, judge,
+    unconfirmed_outages,
 };
 use crate::mail::message::address::Address;
 use crate::mail::proof::keys::recipient_hash;
@@ -59,6 +60,7 @@ row!(Failure {
     recipient_hash,
     fate,
     reason,
+    field,
     since,
     failed_at,
     times,
@@ -118,8 +120,7 @@ impl FlowRead {
                 now,
                 ended_after = None::<i64>,
                 families = family_names(config),
-                transient_reasons = transient_reasons(),
-                refusal_codes = json(&refusal_codes())
+                transient_reasons = transient_reasons()
             )),
             news_after: transaction.fetch(query!("monitoring/news_after")),
         }
@@ -149,6 +150,8 @@ pub struct Flow {
 pub struct Judgement {
     /// The open stalls, and those that have ended.
     pub stalls: Vec<Stall>,
+    /// The stalls that a failing health check would begin.
+    pub unconfirmed: Vec<Stall>,
     /// The failures that were judged.
     pub failures: Vec<Failure>,
     /// All pauses.
@@ -176,7 +179,6 @@ impl Flow {
             ended_after = if self.suspects.is_empty() { now.get() } else { 0 },
             families = family_names(config),
             transient_reasons = transient_reasons(),
-            refusal_codes = json(&refusal_codes()),
             sender_codes = json(&SENDER_CODES)
         ));
         let acceptances = transaction.fetch(query!(
@@ -213,6 +215,7 @@ impl Flow {
             now.get(),
         );
         Ok(Judgement {
+            unconfirmed: unconfirmed_outages(&stalls, &evidence, now.get()),
             stalls,
             failures: evidence.failures,
             pauses: results.all(&pauses)?,
@@ -291,6 +294,7 @@ pub async fn store(
     for stall in changed {
         transaction.add(query!(
             "monitoring/store_stall",
+            now,
             scope = &stall.subject.scope,
             app = &stall.subject.app,
             code = stall.code.as_str(),

@@ -103,8 +103,9 @@ codes! {
             BodyWasCut = "body_was_cut",
             BodyGone = "body_gone",
             EntryClosed = "entry_closed",
-            NothingToDismiss = "nothing_to_dismiss",
             NothingMissing = "nothing_missing";
+        /// No [stall](monitoring.md#whether-mail-flows) with this code is open. Other alarms end only with their cause; `sealpost alarms` says what to do.
+        409 => NothingToDismiss = "nothing_to_dismiss";
         /// Some events after this cursor have been deleted. Ask without `after`.
         410 => CursorExpired = "cursor_expired";
         /// Send fewer or smaller mails.

@@ -28,7 +28,7 @@ const USUALLY_ABOUT_THE_ADDRESS: [Code; 6] = [
 pub const SENDER_CODES: [&str; 2] = [Code::DomainNotVerified.as_str(), Code::InvalidFromAddress.as_str()];
 
 /// Sealpost's refusals that only the app's code or the deployment can cause.
-const SET_UP_CODES: [FieldCode; 9] = [
+const SET_UP_CODES: [FieldCode; 10] = [
     FieldCode::FamilyUnknown,
     FieldCode::FamilyNotAllowed,
     FieldCode::SenderNotAllowed,
@@ -37,13 +37,24 @@ const SET_UP_CODES: [FieldCode; 9] = [
     FieldCode::ContentUnexpected,
     FieldCode::DataRequired,
     FieldCode::DataUnexpected,
+    FieldCode::FieldUnknown,
     FieldCode::KeyNotDeclared,
 ];
 
-/// The codes of Sealpost's own refusals that count as failures. Those about an address never do.
-pub fn refusal_codes() -> Vec<&'static str> {
-    let counts = |code: &&FieldCode| SET_UP_CODES.contains(code) || may_need_deployment(**code, "");
-    FieldCode::ALL.iter().filter(counts).map(|code| code.as_str()).collect()
+/// The fields that hold what a visitor has typed as an address.
+const ADDRESS_FIELDS: [&str; 5] = ["to", "cc", "bcc", "replyTo", "reply_to"];
+
+/// Whether Sealpost's own refusal of a mail counts as a failure. One about an address never does. `field` is the wrong
+/// one, such as `key.order`, and is empty if the mail was only refused together with another.
+pub fn is_refusal_a_failure(code: &str, field: &str) -> bool {
+    is_fault_of_set_up(code, field)
+        || FieldCode::of(code).is_some_and(|code| may_need_deployment(code, field))
+        || !(field.is_empty() || field.split('.').any(|name| ADDRESS_FIELDS.contains(&name)))
+}
+
+fn is_fault_of_set_up(code: &str, field: &str) -> bool {
+    SET_UP_CODES.iter().any(|known| *known == code)
+        || (FieldCode::Required == code && may_need_deployment(FieldCode::Required, field))
 }
 
 string_enum! {
@@ -81,6 +92,8 @@ pub struct Failure {
     pub fate: Fate,
     /// The code of its error or its pause.
     pub reason: String,
+    /// The wrong field of a refused request; otherwise empty.
+    pub field: String,
     /// Since when it has not got through (Unix ms).
     pub since: i64,
     /// When it last failed (Unix ms).
@@ -139,7 +152,7 @@ impl Failure {
         let reason = self.reason.as_str();
         match (self.fate, Code::of(reason)) {
             // A single one may be a developer's trial.
-            (Fate::Refused, _) if SET_UP_CODES.iter().any(|code| *code == reason) => {
+            (Fate::Refused, _) if is_fault_of_set_up(reason, &self.field) => {
                 if self.times > 1 {
                     STALL_WEIGHT
                 } else {

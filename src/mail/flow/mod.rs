@@ -7,7 +7,7 @@ mod failure;
 #[cfg(test)]
 mod tests;
 
-pub use failure::{Failure, Fate, SENDER_CODES, refusal_codes};
+pub use failure::{Failure, Fate, SENDER_CODES, is_refusal_a_failure};
 
 use failure::{ERROR_WEIGHT, STALL_WEIGHT};
 
@@ -202,6 +202,27 @@ pub fn judge(stalls: &mut Vec<Stall>, evidence: &Evidence, is_deployed: &dyn Fn(
             }
         }
     }
+}
+
+/// Returns the stalls that begin if a health check fails now. A mail that an outage's error has ended, as `unknown`, is
+/// not retried, so in a quiet app only a check can show that the errors go on.
+pub fn unconfirmed_outages(stalls: &[Stall], evidence: &Evidence, now: i64) -> Vec<Stall> {
+    let mut failures = evidence.failures.clone();
+    failures.retain(|mail| mail.fate == Fate::Ended && is_outage(&mail.reason));
+    for mail in &mut failures {
+        mail.failed_at = now;
+    }
+    let has_stalled = |subject: &Subject| stalls.iter().any(|stall| stall.is_open() && stall.subject == *subject);
+    let providers = evidence
+        .acceptances
+        .iter()
+        .filter(|last| last.subject.is_provider() && !has_stalled(&last.subject));
+    providers
+        .filter_map(|last| {
+            let own = failures.iter().filter(|mail| mail.subjects().contains(&last.subject));
+            find_stall(last, own.collect(), stalls, &failures, now)
+        })
+        .collect()
 }
 
 /// Returns the stall that the `failures` of one subject amount to.

@@ -12,6 +12,7 @@ fn failure(family: &str, person: i64, fate: Fate, reason: &str, at: i64) -> Fail
         recipient_hash: person.to_string(),
         fate,
         reason: reason.to_owned(),
+        field: String::new(),
         since: at,
         failed_at: at,
         times: 1,
@@ -162,5 +163,40 @@ fn refusals_that_return_after_an_accepted_mail_outlast_the_next() {
         let now = at + STALL_MS;
         assert_eq!(judged(&mut stalls, &failures, &[], now).len(), 1);
         assert_eq!(judged(&mut stalls, &failures, &[("account", now)], now).len(), left);
+    }
+}
+
+#[test]
+fn a_refusal_is_a_failure_unless_an_address_or_another_mail_is_wrong() {
+    for (code, field, is_failure) in [
+        ("family_unknown", "", true),
+        ("template_data_incomplete", "data.to", true),
+        ("required", "content.subject", true),
+        ("required", "to", false),
+        ("required", "", false),
+        ("too_long", "content.replyTo", false),
+        ("too_long", "cc.*.name", false),
+    ] {
+        assert_eq!(is_refusal_a_failure(code, field), is_failure, "{code} {field}");
+    }
+}
+
+#[test]
+fn a_lone_error_asks_for_a_check_unless_it_is_recent_or_a_mail_was_accepted_since() {
+    for (reason, accepted_at, now, outages) in [
+        ("timed_out", 1, 2 + STALL_MS, 1),
+        ("timed_out", 1, 1 + STALL_MS, 0),
+        ("timed_out", 3, 2 + STALL_MS, 0),
+        ("refused_by_server", 1, 2 + STALL_MS, 0),
+    ] {
+        let evidence = Evidence {
+            failures: vec![failure("receipt", 0, Fate::Ended, reason, 2)],
+            acceptances: vec![Acceptance {
+                subject: Subject::of("provider:ses"),
+                accepted_at: Some(accepted_at),
+                unread_until: 0,
+            }],
+        };
+        assert_eq!(unconfirmed_outages(&[], &evidence, now).len(), outages);
     }
 }

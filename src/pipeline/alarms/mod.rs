@@ -209,6 +209,8 @@ mod tests {
             paused_families: None,
             reason: None,
             outbox_id: None,
+            family: None,
+            paused_scopes: None,
         });
         let parts = alarms.map(|alarm| (texts::heading(&alarm), alarm.code.text().to_owned()));
         let message = message("e".repeat(100), &parts);

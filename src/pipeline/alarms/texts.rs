@@ -1,15 +1,16 @@
 //! Words an alarm and its end for the person on call.
 //!
 //! No text can contain an @-mention: it consists of our own sentences and links, numbers, and the names of families,
-//! apps and the environment (letters, digits, `_` and `-`).
+//! apps and the environment (letters, digits, `_` and `-`), and the domain of a configured sender.
 
 use crate::config::Config;
 use crate::db::monitoring::alarms::ActiveAlarm;
 use crate::db::monitoring::ended_alarms::EndedAlarm;
 use crate::mail::alarm::{Alarm, mail_page};
 use crate::mail::codes::Cause;
-use crate::mail::codes::provider::ends_by_itself;
+use crate::mail::codes::provider::{ProviderCode, ends_by_itself};
 use crate::mail::flow::Ending;
+use crate::mail::message::address;
 use crate::mail::numbers::{counted, duration, exact_duration, grouped};
 use crate::mail::providers::PAUSE_PREFIX;
 use crate::mail::rates::PAUSED_FOR_RATE;
@@ -18,6 +19,8 @@ use crate::provider::{self, lowest_tolerance};
 
 /// A count this high may have met its bound.
 const MANY_MAILS: i64 = 500;
+/// More paused families than these are only counted.
+const NAMED_FAMILIES_MAX: usize = 8;
 
 /// An alarm's description and advice, with its commands in backticks.
 fn advice(alarm: &ActiveAlarm, config: &Config) -> String {
@@ -69,14 +72,17 @@ pub(super) fn posted_text(alarm: &ActiveAlarm, config: &Config) -> String {
     if let Some(fallback) = config.providers.fallback {
         providers.extend(["; fallback: ", fallback]);
     }
-    let mut lines = vec![
-        format!(
-            "{}. Since {}; provider: {providers}.",
-            code.title_and_page().0,
-            moment(alarm.began_at)
+    let (title, since) = (code.title_and_page().0, moment(alarm.began_at));
+    let first_line = match code {
+        // No provider has seen these mails.
+        Alarm::RequestsRefused => format!("{title}. Since {since}."),
+        Alarm::SendingPaused => format!(
+            "{title} for {}. Since {since}; provider: {providers}.",
+            paused_mail(alarm)
         ),
-        advice(alarm, config),
-    ];
+        _ => format!("{title}. Since {since}; provider: {providers}."),
+    };
+    let mut lines = vec![first_line, advice(alarm, config)];
     if let Some((reason, scope)) = alarm
         .reason
         .as_deref()
@@ -90,6 +96,9 @@ pub(super) fn posted_text(alarm: &ActiveAlarm, config: &Config) -> String {
                 .and_then(provider::named)
                 .and_then(|provider| provider.remedy(reason))
         };
+        if ProviderCode::DomainNotVerified == reason || ProviderCode::SendingNotReady == reason {
+            lines.extend(refused_sender(alarm, config));
+        }
         lines.extend(cure.map(str::to_owned));
         lines.push(format!("Waiting mails expire at their deadlines. Lift the pause in the dashboard, or run `sealpost lift-pause \"{scope}\"`"));
     }
@@ -111,6 +120,28 @@ pub(super) fn posted_text(alarm: &ActiveAlarm, config: &Config) -> String {
         &lines.join("\n"),
         config.deploy_target.as_ref().or(by_url.as_ref()).map(String::as_str),
     )
+}
+
+/// Such as `the family invoice`.
+fn paused_mail(alarm: &ActiveAlarm) -> String {
+    let scopes = Vec::from_iter(alarm.paused_scopes.as_deref().unwrap_or("*").split(','));
+    match scopes[..] {
+        _ if scopes.contains(&"*") => "all mail".to_owned(),
+        [family] => format!("the family {family}"),
+        _ if scopes.len() > NAMED_FAMILIES_MAX => format!("{} families", scopes.len()),
+        _ => format!("the families {}", scopes.join(", ")),
+    }
+}
+
+/// Says which of the configured senders has caused a pause.
+fn refused_sender(alarm: &ActiveAlarm, config: &Config) -> Option<String> {
+    let family = config.policy.family(alarm.family.as_deref()?)?;
+    let (sender, setting) = match family.from {
+        Some(from) => (from, format!("the from of {} in families.toml", family.name)),
+        None => (config.sender.from.as_str(), "MAIL_FROM".to_owned()),
+    };
+    let email = address::parse(sender).ok()?.email;
+    Some(format!("The sender is {setting}, at {}.", email.rsplit_once('@')?.1))
 }
 
 /// Makes each command in backticks reach the deployment that these flags name.

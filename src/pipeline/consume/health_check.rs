@@ -94,21 +94,12 @@ impl<W: World> Run<'_, W> {
         world.ok_or_warn(LogCode::DatabaseFailed, is_reserved)?.then_some(())?;
 
         let mut finding = Finding::Nothing;
-        for pass in 1..=passes {
+        check_while(world, config, pause, passes, &mut |signal| {
             self.subrequests.take(REQUEST_COST);
-            let signal = check_once(world, config, config.providers.of_pause(pause)).await;
-            finding = judge(
-                signal.unwrap_or(Signal::NoEvidence),
-                passes == PASSES,
-                pause,
-                &config.providers,
-                now,
-            );
-            if pass == passes || matches!(finding, Finding::Renews(_) | Finding::Nothing) {
-                break;
-            }
-            world.clock().sleep(CHECK_INTERVAL).await;
-        }
+            finding = judge(signal, passes == PASSES, pause, &config.providers, now);
+            !matches!(finding, Finding::Renews(_) | Finding::Nothing)
+        })
+        .await;
 
         // `probed` gives up the reservation, unless the pause is renewed or ended.
         let mut changes = PauseChanges {
@@ -137,24 +128,25 @@ pub(in crate::pipeline) async fn check_provider(
     config: &Config,
     subrequests: &mut Subrequests,
     pause: &Pause,
+    has_stalled: bool,
 ) -> Option<Checked> {
     let (token, now) = (claim_token(world.random()), world.now());
     subrequests.take(HEALTH_CHECK_COST);
     let is_reserved = start(world.database(), pause, &token, now, now.plus(HARMLESS_TEST_TIME)).await;
     world.ok_or_warn(LogCode::DatabaseFailed, is_reserved)?.then_some(())?;
     let mut checked = None;
-    for pass in 1..=PASSES {
-        checked = match check_once(world, config, config.providers.of_pause(pause)).await {
-            Some(Signal::Accepted | Signal::MailRefused | Signal::Unexplained(_)) => Some(Checked::Passed),
-            Some(Signal::Fails(plan)) if is_outage(plan.reason) => Some(Checked::Outage),
-            Some(Signal::Fails(_)) => Some(Checked::AccountRefused),
+    // Without a stall, one success is enough to leave it at that.
+    let passes = if has_stalled { PASSES } else { 1 };
+    check_while(world, config, pause, passes, &mut |signal| {
+        checked = match signal {
+            Signal::Accepted | Signal::MailRefused | Signal::Unexplained(_) => Some(Checked::Passed),
+            Signal::Fails(plan) if is_outage(plan.reason) => Some(Checked::Outage),
+            Signal::Fails(_) => Some(Checked::AccountRefused),
             _ => None,
         };
-        if pass == PASSES || !matches!(checked, Some(Checked::Passed)) {
-            break;
-        }
-        world.clock().sleep(CHECK_INTERVAL).await;
-    }
+        matches!(checked, Some(Checked::Passed))
+    })
+    .await;
     let changes = PauseChanges {
         probed: vec![pause.scope.clone()],
         ..PauseChanges::default()
@@ -162,6 +154,23 @@ pub(in crate::pipeline) async fn check_provider(
     let released = finish(world.database(), &token, world.now(), &changes, None).await;
     world.ok_or_warn(LogCode::DatabaseFailed, released);
     checked
+}
+
+/// Checks the provider of this pause up to `passes` times, for as long as each result `has_passed`.
+async fn check_while(
+    world: &impl World,
+    config: &Config,
+    pause: &Pause,
+    passes: u32,
+    has_passed: &mut dyn FnMut(Signal) -> bool,
+) {
+    for pass in 1..=passes {
+        let signal = check_once(world, config, config.providers.of_pause(pause)).await;
+        if !has_passed(signal.unwrap_or(Signal::NoEvidence)) || pass == passes {
+            break;
+        }
+        world.clock().sleep(CHECK_INTERVAL).await;
+    }
 }
 
 /// Makes one call. Returns `None` if that is impossible, as with an unknown provider or an invalid sender address.

@@ -26,6 +26,7 @@ pub(super) async fn update(
     let judged = flow.judge(world.database(), config, now).await;
     let Judgement {
         mut stalls,
+        mut unconfirmed,
         failures,
         pauses,
     } = world.ok_or_warn(LogCode::DatabaseFailed, judged)?;
@@ -36,16 +37,22 @@ pub(super) async fn update(
             .any(|stored| stored.is_open() && stored.subject == stall.subject)
     };
     if stalls.iter().filter(|stall| stall.is_open()).all(is_stored) {
-        for stall in &mut stalls {
+        for stall in stalls.iter_mut().chain(&mut unconfirmed) {
+            let has_stalled = is_stored(stall);
             if let Some(pause) = stall.pause_to_check(&failures, &pauses, now.get())
                 && subrequests.has(HEALTH_CHECK_COST + REQUEST_COST + ALARMS_COST)
-                && let Some(checked) = check_provider(world, config, subrequests, pause).await
+                && let Some(checked) = check_provider(world, config, subrequests, pause, has_stalled).await
             {
                 stall.note_check(checked, now.get());
             }
         }
     }
     stalls.retain(|stall| !flow.stalls.contains(stall));
+    stalls.extend(
+        unconfirmed
+            .into_iter()
+            .filter(|stall| stall.is_seen_by_checks == Some(true)),
+    );
     if stalls.is_empty() {
         return None;
     }

@@ -151,10 +151,10 @@ impl Provider for Cloudflare {
     fn remedy(&self, code: &str) -> Option<&'static str> {
         Some(match code {
             "domain_not_verified" => {
-                "Onboard the domain of MAIL_FROM in the Cloudflare dashboard, under Email Service, Email Sending. If the binding EMAIL has allowed_sender_addresses, add MAIL_FROM there. Then lift the pause."
+                "Onboard the domain of the sender (the family's from, or else MAIL_FROM) in the Cloudflare dashboard, under Email Service, Email Sending. If the binding EMAIL has allowed_sender_addresses, add the sender there. Then lift the pause."
             }
             "sending_not_ready" => {
-                "Cloudflare is still onboarding the domain of MAIL_FROM, which takes some minutes. Sending goes on by itself afterwards. If it lasts, check the domain's DNS records in the Cloudflare dashboard, under Email Service."
+                "Cloudflare is still onboarding the sender's domain, which takes some minutes. Sending goes on by itself afterwards. If it lasts, check the domain's DNS records in the Cloudflare dashboard, under Email Service."
             }
             "testing_recipient" => {
                 "Cloudflare sends only to verified destination addresses until the domain of MAIL_FROM is onboarded (dashboard: Email Service, Email Sending), and always on the Workers Free plan. Onboard the domain on a paid plan, or verify the recipients; check also destination_address and allowed_destination_addresses of the binding EMAIL. Then lift the pause, or try the mails now. Cancel those that shall not go out."

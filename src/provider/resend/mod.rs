@@ -150,7 +150,9 @@ impl Provider for Resend {
             "restricted_api_key" => {
                 "Set RESEND_API_KEY to a key that may send, and then lift the pause. A key for one domain may send only while that domain is verified."
             }
-            "domain_not_verified" => "Verify the domain of MAIL_FROM at Resend, and then lift the pause.",
+            "domain_not_verified" => {
+                "Verify the domain of the sender (the family's from, or else MAIL_FROM) at Resend, and then lift the pause."
+            }
             "testing_recipient" => {
                 "Resend's testing sender reaches only the account's own address. Verify a domain at Resend and use it in MAIL_FROM. Then lift the pause, or try the mails now."
             }

@@ -112,7 +112,7 @@ impl Provider for Ses {
                 "Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY to a key whose policy allows ses:SendEmail and ses:SendRawEmail for the sender and the configuration set. Then lift the pause."
             }
             "domain_not_verified" => {
-                "Verify the domain of MAIL_FROM at SES, in the region SES_REGION, and let the key's policy allow ses:SendEmail and ses:SendRawEmail for it. Then lift the pause."
+                "Verify the domain of the sender (the family's from, or else MAIL_FROM) at SES, in the region SES_REGION, and let the key's policy allow ses:SendEmail and ses:SendRawEmail for it. Then lift the pause."
             }
             "testing_recipient" => {
                 "The account is in the sandbox of SES in this region, and may write only to verified addresses, or its IAM policy does not allow their identity or the sender's domain. Request production access, verify the recipients, or allow identity/*. Then lift the pause, or try the mails now."

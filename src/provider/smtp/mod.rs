@@ -87,7 +87,7 @@ impl Provider for Smtp {
                 "The mail server needs a publicly trusted certificate for the host in SMTP_URL. Port 465 usually takes smtps://, and port 587 smtp:// with STARTTLS. Fix that, and then lift the pause."
             }
             "domain_not_verified" => {
-                "Let the user in SMTP_URL send as MAIL_FROM at the mail server, or change MAIL_FROM. Then lift the pause."
+                "Let the user in SMTP_URL send as the sender (the family's from, or else MAIL_FROM) at the mail server, or change the sender. Then lift the pause."
             }
             "testing_recipient" => {
                 "The mail server does not relay to these recipients. Give SMTP_URL a user for whom it does. Then lift the pause, or try the mails now."

@@ -6,17 +6,18 @@ WITH paused AS (
   SELECT
     iif(scope LIKE 'provider:%', 'provider_down', 'sending_paused') AS code,
     -- {rate_reasons} lists the reasons of pauses for too many bounces or complaints.
-    reason, created_at, outbox_id, scope, reason IN {rate_reasons} AS is_for_reputation
+    reason, created_at, outbox_id, scope, reason IN {rate_reasons} AS is_for_reputation,
+    -- A full pause that needs a person comes first, then a partial one, then one that ends by itself.
+    iif({is_partial_pause}, 1, 2 * (reason IN (SELECT value FROM json_each(:transient_reasons)))) AS place
   FROM pauses
   -- `strikes` is 0 once an operator has lifted the pause.
   WHERE set_by = 'system' AND strikes > 0
 ),
 causes AS (
-  -- The pauses and the stalls. The first of an alarm's causes stands for all.
-  -- They are few, so `+code` keeps SQLite from building an index on them.
-  SELECT code, scope, outbox_id, 0 AS mails, is_for_reputation, created_at FROM paused
+  -- The pauses and the stalls. They are few, so `+code` keeps SQLite from building an index on them.
+  SELECT code, scope, reason, outbox_id, 0 AS mails, is_for_reputation, place, created_at FROM paused
   UNION ALL
-  SELECT code, family, outbox_id, mails, 0, since FROM outbox_stalls WHERE ended_at IS NULL
+  SELECT code, family, NULL, outbox_id, mails, 0, 0, found_at FROM outbox_stalls WHERE ended_at IS NULL
 )
 SELECT
   -- `figure` is the measured value, such as a count or a delay. `told_at` is when the alarm was last reported.
@@ -34,16 +35,11 @@ SELECT
     )
     ELSE apps
   END AS apps,
-  (
-    -- For an alarm about pauses: the reason of the oldest pause that is not about bounces or complaints.
-    SELECT reason
-    FROM paused
-    WHERE paused.code = alarms.code AND NOT is_for_reputation
-    ORDER BY created_at
-    LIMIT 1
-  ) AS reason,
-  (SELECT outbox_id FROM causes WHERE +code = alarms.code ORDER BY is_for_reputation, created_at LIMIT 1) AS outbox_id,
-  (SELECT scope FROM causes WHERE +code = alarms.code ORDER BY is_for_reputation, created_at LIMIT 1) AS scope,
+  (SELECT iif(is_for_reputation, NULL, reason) {main_cause}) AS reason,
+  (SELECT outbox_id {main_cause}) AS outbox_id,
+  (SELECT scope {main_cause}) AS scope,
+  (SELECT family FROM outbox WHERE id = (SELECT outbox_id {main_cause})) AS family,
+  (SELECT group_concat(scope) FROM paused WHERE paused.code = alarms.code) AS paused_scopes,
   iif(
     -- Only a post needs the number of held mails.
     code = 'sending_paused' AND unheard > 0 AND :is_for_a_post,

@@ -1,6 +1,6 @@
 -- Lists the mails that did not go out, with the members of `Failure`.
 SELECT
-  o.id AS outbox_id, '' AS app, o.family, '' AS provider, o.recipient_hash, o.fate, 1 AS times,
+  o.id AS outbox_id, '' AS app, o.family, '' AS provider, o.recipient_hash, o.fate, 1 AS times, '' AS field,
   CASE
     WHEN o.status = 'expired' THEN coalesce(a.error, '')
     WHEN o.cause = 'refused_by_server' AND {fault} = 'address' THEN 'recipient_refused'
@@ -29,7 +29,7 @@ LEFT JOIN attempts a ON a.id = (
 )
 UNION ALL
 SELECT
-  NULL, app, family, '', recipient_hash, 'refused', mail.count, code,
+  NULL, app, family, '', recipient_hash, 'refused', mail.count, field, code,
   -- Of one person's repeated refusals, only the last has its time. The total's first may be of another family.
   iif(mail.count > iif(json_array_length(total.places) = 1, 1, 9), total.first_at, mail.last_at),
   mail.last_at, NULL, NULL

@@ -57,7 +57,7 @@ SELECT
     code = 'requests_refused',
     (
       SELECT max(figure, coalesce(sum(count), 0)) FROM outbox_refused_mails r
-      WHERE last_at >= began_at AND (r.family, r.code) IN (SELECT key, value FROM json_each(families))
+      WHERE last_at >= began_at AND is_failure AND (r.family, r.code) IN (SELECT key, value FROM json_each(families))
     ),
     coalesce(failed, 0)
   ),

@@ -17,6 +17,14 @@
 -- - `unheard` says whether the report must still be posted to the operators' webhook: 0 is no, 1 is yes because the
 --   post failed, and 2 is yes because it has not been tried.
 WITH stalls AS MATERIALIZED (SELECT * FROM outbox_stalls WHERE ended_at IS NULL),
+further_causes AS (
+  SELECT code, scope, found_at FROM stalls
+  UNION ALL
+  SELECT 'sending_paused', scope, created_at
+  FROM pauses
+  WHERE set_by = 'system' AND strikes > 0 AND scope NOT LIKE 'provider:%' AND NOT {is_partial_pause}
+    AND reason NOT IN (SELECT value FROM json_each(:transient_reasons))
+),
 measured (code, figure) AS MATERIALIZED (
   -- Each check gives a row such as ('dead_letters', 3). The checks come in groups, because a Durable Object allows only
   -- five terms in a compound SELECT.
@@ -91,11 +99,12 @@ SET
         excluded.told_at IS NULL AND since > :late_since AS is_still_silent,
         -- Delays, and the mails behind a stall, grow by themselves, so their doubling does not count.
         told_at > :day_ago
-        -- A further stall is news too: a provider's at once, and others at most once an hour.
+        -- A further stall, or a further pause that needs a person, is news too: at once if it is of a provider or of
+        -- all mail, and otherwise at most once an hour.
         AND NOT EXISTS (
-          SELECT 1 FROM outbox_stalls s
-          WHERE s.code = excluded.code AND ended_at IS NULL AND s.since > told_at
-            AND (scope LIKE 'provider:%' OR told_at <= :now - 3600000)
+          SELECT 1 FROM further_causes c
+          WHERE +c.code = excluded.code AND found_at > told_at
+            AND (scope = '*' OR scope LIKE 'provider:%' OR told_at <= :now - 3600000)
         )
         AND (
           excluded.figure < 2 * told_figure
