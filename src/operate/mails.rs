@@ -17,7 +17,12 @@ pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Paged<Ma
     } = context;
     let page = Page::of(request)?;
     let which = match request.parameter("which").as_deref() {
-        None if request.parameter("fault").is_some() => MailList::Unreached,
+        None if ["fault", "bounceType"]
+            .iter()
+            .any(|name| request.parameter(name).is_some()) =>
+        {
+            MailList::Unreached
+        }
         None | Some("waiting") => MailList::Waiting,
         Some("sent") => MailList::Sent,
         Some("unreached") => MailList::Unreached,

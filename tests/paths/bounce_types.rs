@@ -82,6 +82,7 @@ async fn each_providers_stored_bounce_shows_a_full_mailbox() {
     world.clock.advance(100 * DAY);
     world.tick().await;
     assert_eq!(types_found(&world).await, "permanent");
+    assert_eq!(list_items(&world, "/v1/mails?bounceType=permanent").await.len(), 1);
     for query in [
         "bounceType=soft",
         "which=sent&fault=address",
