@@ -73,14 +73,16 @@ pub(super) fn posted_text(alarm: &ActiveAlarm, config: &Config) -> String {
         providers.extend(["; fallback: ", fallback]);
     }
     let (title, since) = (code.title_and_page().0, moment(alarm.began_at));
-    let first_line = match code {
+    let first_line = if code == Alarm::RequestsRefused {
         // No provider has seen these mails.
-        Alarm::RequestsRefused => format!("{title}. Since {since}."),
-        Alarm::SendingPaused => format!(
+        format!("{title}. Since {since}.")
+    } else if code == Alarm::SendingPaused {
+        format!(
             "{title} for {}. Since {since}; provider: {providers}.",
             paused_mail(alarm)
-        ),
-        _ => format!("{title}. Since {since}; provider: {providers}."),
+        )
+    } else {
+        format!("{title}. Since {since}; provider: {providers}.")
     };
     let mut lines = vec![first_line, advice(alarm, config)];
     if let Some((reason, scope)) = alarm
