@@ -133,6 +133,7 @@ const STEPS = [
   ['undelivered --hours 168', 0, /\w/],
   ['reconciliation', 0, /\w/],
   ['differences 2020-01-01', 3, /\(no_such_day\)/],
+  ['mails --fault set_up --json', 0, /"items"/],
   ['dismiss provider_fails --yes', 3, /\(nothing_to_dismiss\)/],
   ['accept-missing 2020-01-01 --note test --yes', 3, /\(nothing_missing\)/],
   ['audit --first newest --limit 5', 0, /pause_lifted/],
