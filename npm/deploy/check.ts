@@ -238,7 +238,7 @@ async function submitMail(
   const intents = [{ family, idempotencyKey: `check-${randomUUID()}`, to, content, delay: THROUGH_QUEUE_DELAY_MS }];
   const { status, body, error } = await requestWithTokens<{
     intents: { id: string }[];
-    errors: { path: string; detail: string }[];
+    errors: { code: string; path: string; detail: string }[];
   }>(`${url}/v1/intents`, appTokens, {
     intents,
   });
@@ -256,7 +256,12 @@ async function submitMail(
   const fields = (body.errors ?? [])
     .map(({ path, detail }) => `\n  ${path.replace('/intents/0/', '')}: ${detail}`)
     .join('');
-  throw new StageFailure('recorded', `The Worker did not take the mail (${body.code}). ${body.detail ?? ''}${fields}`);
+  const isForbidden = body.errors?.some(({ code }) => code === 'family_not_allowed');
+  const hint = isForbidden ? `\nThis token may not send ${family}. Choose one of its families with --family.` : '';
+  throw new StageFailure(
+    'recorded',
+    `The Worker did not take the mail (${body.code}). ${body.detail ?? ''}${fields}${hint}`,
+  );
 }
 
 function tokenRefused(environment: Environment, url: string, kind: TokenKind): string {

@@ -97,6 +97,7 @@ const BROKEN = [
   [troubled('alarms_unheard'), /\nalarms +reach nobody: ALARM_URL does not accept/],
   [{ health: { project: { families: {}, templates: {} } } }, /\nwarning .*not those of this folder/],
   [{ intents: { http: 422, code: 'family_unknown' } }, /stopped at "recorded".*did not take/],
+  [{ intents: { http: 422, code: 'invalid', errors: [{ code: 'family_not_allowed', path: '' }] } }, /with --family/],
   [{ intents: { http: 503, code: 'database_ambiguous' } }, /stopped at "recorded".*did not confirm/],
   [{ mail: { http: 503 } }, /\nrecorded .*\n.*stopped at "worker".*cannot be read/],
   [unsent('suppressed', 'recipient_limit', 0), /stopped at "queued". The mail is suppressed/],
