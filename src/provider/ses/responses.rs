@@ -50,6 +50,9 @@ pub(super) fn classify(response: &CallResult) -> ProviderResponse {
             }
         }
         (_, "AccountSuspendedException" | "SendingPausedException") => misconfigured(Code::AccountSuspended),
+        (_, "MessageRejected") if message.contains("sending paused") || message.contains("sending suspended") => {
+            misconfigured(Code::AccountSuspended)
+        }
         (_, "MailFromDomainNotVerifiedException") => misconfigured(Code::DomainNotVerified),
         // `TestingRecipient` means that the account may mail only certain recipients, as in the SES sandbox. The caller
         // changes the code if the error names the sender instead.

@@ -48,6 +48,12 @@ fn errors_are_classified_by_name_and_message() {
             .remove(0)
     };
     for (status, name, message, code) in [
+        (
+            400,
+            "MessageRejected",
+            "Sending paused for this account.",
+            Code::AccountSuspended,
+        ),
         (400, "SendingPausedException", "", Code::AccountSuspended),
         (400, "MailFromDomainNotVerifiedException", "", Code::DomainNotVerified),
         (

@@ -44,8 +44,7 @@ const LOGIN_INVALID: u16 = 535;
 /// The enhanced status code with which Gmail reports its daily limit.
 const GMAIL_DAILY_LIMIT: &str = "5.4.5";
 
-const SENDER_KEYWORDS: &str =
-    "sender address|sender identity|sender verif|sendasdenied|send as this|sending domain|sender domain|from address";
+const SENDER_KEYWORDS: &str = "sender address|sender identity|sender verif|sendasdenied|send as this|sending domain|sender domain|from address|disallowed as ";
 
 /// Classifies the refusal that ended the dialogue at `step`. The first case that applies decides:
 ///

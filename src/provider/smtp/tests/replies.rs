@@ -77,6 +77,7 @@ fn replies_are_classified_by_step_code_and_text() {
         (END, "554 5.2.0 Exception:SubmissionQuotaExceededException", "Throttled Day"),
         (END, "554 Access denied: User is not authorized to perform", "Misconfigured Unauthorized"),
         (END, "554 Message rejected: Sending paused for this account.", "Misconfigured AccountSuspended"),
+        (END, "553 Relaying disallowed as billing@example.com", "Misconfigured DomainNotVerified"),
         (END, "550 From header sender domain not verified", "Misconfigured DomainNotVerified"),
         (END, "554 Email address is not verified. The following identities failed the check", "Misconfigured TestingRecipient"),
         (END, "452 4.3.1 no room", "Unexplained ServiceUnavailable"),
