@@ -101,7 +101,7 @@ fn advice(alarm: Alarm) -> &'static str {
             "The provider gives errors or no response. Look at its status page. The alarm ends when a mail or a health check succeeds."
         }
         "mails_failing" => {
-            "It has refused several people's mails in a row, of one family or of all. Each mail's page has its response. Fix the content or the account, and then send the failed mails again."
+            "It has refused the latest mails, of one family or of all. Each mail's page has its response. Fix the content or the account, and then send the failed mails again."
         }
         "sending_paused" => "The mails wait. Fix the reason of the pause, and then lift it.",
         "provider_down" => {

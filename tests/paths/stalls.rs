@@ -6,11 +6,10 @@ use sealpost_testkit::{
 use serde_json::{Value as Json, json};
 
 use crate::browser::Browser;
-use crate::smtp::{SETTINGS, script_acceptance};
+use crate::smtp::{SETTINGS, SMTP_PROVIDER, SMTP_URL, script_acceptance};
 
 const SPAM: (&str, u16, &str) = ("End", 554, "5.7.1 Message rejected as spam");
 const NO_DOMAIN: (&str, u16, &str) = ("Recipient", 450, "4.1.2 Recipient address rejected: Domain not found");
-const FULL: (&str, u16, &str) = ("Recipient", 552, "5.2.2 Mailbox full");
 const FLOWS: [&str; 0] = [];
 
 fn script(world: &TestWorld, (step, code, text): (&str, u16, &str)) {
@@ -103,10 +102,13 @@ async fn a_stall_takes_more_people_where_their_addresses_may_be_to_blame() {
 }
 
 #[tokio::test]
-async fn three_full_mailboxes_in_a_row_wake_nobody() {
+async fn five_full_mailboxes_in_a_row_wake_nobody() {
     let world = TestWorld::with(config_with(SETTINGS)).await;
-    for number in 0..3 {
-        let (step, code, text) = FULL;
+    let texts = ["5.2.2 Mailbox full"; 3]
+        .into_iter()
+        .chain(["Mail quota exceeded", "Exceeded storage allocation"]);
+    for (number, text) in texts.enumerate() {
+        let (step, code) = ("Recipient", 552);
         let reply = json!({ "code": code, "text": text });
         let refused = json!([[format!("p{number}@example.com"), reply]]);
         world.mailer.script_response(
@@ -114,10 +116,16 @@ async fn three_full_mailboxes_in_a_row_wake_nobody() {
             &json!({ "id": "m", "step": step, "reply": reply, "refused": refused }),
         );
         attempt(&world, notice(number, number)).await;
+        world.clock.advance(2 * MINUTE);
+        // The last two wordings do not say whose quota it is, so their mails wait, and the overview shows that.
+        let codes = if number < 3 {
+            judgement(&world).await
+        } else {
+            reported(&world).await
+        };
+        assert_eq!(codes, FLOWS);
     }
-    world.clock.advance(2 * MINUTE);
     assert_eq!(world.count_in_state("failed").await, 3);
-    assert_eq!(judgement(&world).await, FLOWS);
 }
 
 #[tokio::test]
@@ -310,4 +318,53 @@ async fn a_stall_stands_for_the_late_mails_and_the_pauses_of_its_own_provider_on
             codes
         );
     }
+}
+
+#[tokio::test]
+async fn retries_of_mails_that_others_have_overtaken_are_no_new_failures() {
+    const VAGUE: (&str, u16, &str) = ("End", 550, "Rejected");
+    let world = TestWorld::with(config_with(SETTINGS)).await;
+    let mut ids = Vec::new();
+    for number in 0..3 {
+        script(&world, VAGUE);
+        ids.push(attempt(&world, notice(number, number)).await);
+        script_acceptance(&world);
+        attempt(&world, notice(10 + number, 10)).await;
+    }
+    world.clock.advance(MINUTE);
+    for id in &ids {
+        script(&world, VAGUE);
+        world.deliver_ids(&[id]).await;
+        assert_eq!(world.attempts(id).await.len(), 2);
+    }
+    world.clock.advance(2 * MINUTE);
+    assert_eq!(reported(&world).await, FLOWS);
+}
+
+#[tokio::test]
+async fn with_a_fallback_a_familys_refused_sender_holds_up_no_other_family() {
+    let mut world = TestWorld::with(config_with(&[SMTP_PROVIDER, SMTP_URL, ("FALLBACK_PROVIDER", "resend")])).await;
+    world.config.policy =
+        policy_with(|family| family.from = (family.name == "notice").then_some("a@billing.example.net"));
+    script(
+        &world,
+        ("Sender", 553, "5.7.1 Sender address rejected: not owned by user"),
+    );
+    let id = attempt(&world, notice(0, 0)).await;
+    world.mailer.fault_once("unverified_domain");
+    world.clock.advance(2 * SECOND);
+    world.deliver_ids(&[&id]).await;
+    assert_eq!(world.attempts(&id).await.len(), 2);
+
+    script_acceptance(&world);
+    let other = attempt(&world, report_intent("r", Json::Null)).await;
+    assert_eq!(world.status(&other).await, "sent");
+    world.clock.advance(2 * MINUTE);
+    assert_eq!(reported(&world).await, ["sender_refused"]);
+
+    script_acceptance(&world);
+    world.deliver_ids(&[&id]).await;
+    assert_eq!(world.status(&id).await, "sent");
+    world.clock.advance(MINUTE);
+    assert_eq!(reported(&world).await, FLOWS);
 }

@@ -233,6 +233,10 @@ async fn refused_requests_count_by_their_field_and_once_for_all_their_recipients
         (json!({ "idempotencyKey": null, "key": { "former": "1" } }), Some(2)),
         (json!({ "idempotencyKey": null, "key": {} }), Some(2)),
         (json!({ "family": "missing", "bcc": ["archive@example.com"] }), Some(2)),
+        (
+            json!({ "content": { "from": "Acme <undefined>", "subject": "Hi", "text": "Hi" } }),
+            Some(2),
+        ),
         (json!({ "content": { "text": "No subject" } }), Some(6)),
         (json!({ "cc": ["typo@example"] }), None),
         (json!({ "family": "missing", "content": check }), None),
@@ -304,4 +308,22 @@ async fn each_further_pause_is_posted_with_its_own_cure() {
         assert_eq!(reported_after(&world, MINUTE).await, ["sending_paused"]);
         assert_says(&the_post(&world), &parts);
     }
+}
+
+#[tokio::test]
+async fn a_sandbox_is_one_trouble_from_the_first_mail_on() {
+    let world = quiet_world().await;
+    world.mailer.fault_always("testing_address");
+    for name in ["ada", "bo", "cy", "di"] {
+        send_notice(&world, name).await;
+        assert_eq!(
+            operator_get(&world, "/health").await.body["troubles"][0],
+            "mails_failing"
+        );
+    }
+    assert_says(&the_post(&world), &["Verify a domain at Resend"]);
+    world.mailer.clear_faults();
+    send_notice(&world, "ed").await;
+    assert_eq!(reported_after(&world, 5 * MINUTE).await, FLOWS);
+    assert_eq!(the_end(&world)["expired"], 4);
 }

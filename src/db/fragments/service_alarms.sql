@@ -54,7 +54,7 @@ WHERE set_by = 'system'
       )
     -- :late_since is ten minutes ago. A pause that needs a person counts at once, and until something refutes it.
     WHEN reason NOT IN (SELECT value FROM json_each(:transient_reasons))
-      THEN (until > :late_since OR {is_pause_unrefuted}) AND NOT {is_pause_of_reported_outage}
+      THEN (until > :late_since OR {is_pause_unrefuted}) AND NOT {is_pause_of_reported_stall}
     -- An outage is reported as a stall. Another transient fault counts after ten minutes, if it is no stall.
     ELSE reason NOT IN (SELECT value FROM json_each(:outage_reasons))
       AND until > :late_since AND created_at <= :late_since

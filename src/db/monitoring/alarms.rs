@@ -54,7 +54,7 @@ pub struct ActiveAlarm {
     pub is_new: bool,
     /// The state of the post to `ALARM_URL`.
     pub post_state: PostState,
-    /// For `sending_paused` and `provider_down`: the reason code of that pause, unless it is about bounces or complaints.
+    /// The reason code of that pause or stall, unless it is about bounces or complaints.
     pub reason: Option<String>,
     /// The mail for which the provider gave the response that caused the pause or the stall.
     pub outbox_id: Option<String>,

@@ -15,7 +15,7 @@ codes! {
         ProviderFails = "provider_fails";
         /// Mail has stalled, because the provider refuses it. `sealpost mails --which unreached` lists the mails, and each one's page has the response. Fix its cause, and [send failed mails again](support.md#can-you-send-it-again).
         MailsFailing = "mails_failing";
-        /// The provider refuses a sender that mails name in `from`, while other mail may flow. A mail's page shows it. Verify it at the provider, or change it in the app, and retry the failed mails.
+        /// The provider refuses a sender that mails name in `from`, while other mail may flow. A mail's page shows it. Verify it at the provider, and retry the failed mails. A retry keeps the sender, so if you change that in the app instead, the app has to send them anew.
         SenderRefused = "sender_refused";
         /// An app's requests do not fit the deployed families or its `PRODUCER_RULES`, and are [refused](monitoring.md#refused-requests). Deploy what is missing or fix the app, and have it repeat the requests with the same keys; an outbox in D1 does that by itself.
         RequestsRefused = "requests_refused";

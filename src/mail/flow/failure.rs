@@ -1,6 +1,6 @@
 //! Weighs a mail that did not go out. The more likely its recipient or a visitor is to blame, the less it weighs.
 
-use super::Subject;
+use super::{STALL_MS, Subject};
 use crate::mail::alarm::Alarm;
 use crate::mail::codes::provider::{ProviderCode as Code, is_outage};
 use crate::mail::codes::{Cause, FieldCode};
@@ -54,6 +54,7 @@ pub fn is_refusal_a_failure(code: &str, field: &str) -> bool {
 
 fn is_fault_of_set_up(code: &str, field: &str) -> bool {
     SET_UP_CODES.iter().any(|known| *known == code)
+        || matches!(field.trim_start_matches("content."), "from" | "from.email")
         || (FieldCode::Required == code && may_need_deployment(FieldCode::Required, field))
 }
 
@@ -115,6 +116,14 @@ impl Failure {
             .iter()
             .any(|code| *code == self.reason.as_str());
         self.fate == Fate::Refused && self.weight() > ADDRESS_WEIGHT && !is_of_family
+    }
+
+    /// Whether its recipient cannot be to blame, as long as its provider accepts nothing: it has met an outage's errors
+    /// again and again, or the account is in a sandbox.
+    pub(super) fn is_fault_of_provider(&self) -> bool {
+        let has_lasted = self.failed_at.saturating_sub(self.since) >= STALL_MS;
+        (self.weight() >= ERROR_WEIGHT && is_outage(&self.reason) && has_lasted)
+            || Code::TestingRecipient == self.reason.as_str()
     }
 
     /// The subjects that it is evidence about.

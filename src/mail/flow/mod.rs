@@ -256,9 +256,12 @@ fn find_stall(
         .accepted_at
         .unwrap_or_else(|| open_since.fold(last.unread_until, i64::min));
     let ended_at = related().filter_map(|stall| stall.ended_at).max().unwrap_or_default();
-    // Refusals that return after an accepted mail has ended their stall are of that kind too.
-    let is_known_as_partial =
-        related().any(|stall| stall.ending == Some(Ending::Mail) || (stall.is_open() && stall.proven_after.is_some()));
+    // Refusals that return soon after an accepted mail has ended their stall are of that kind too.
+    let lately = Some(now.saturating_sub(PARTIAL_HOURS * HOUR_MS));
+    let is_known_as_partial = related().any(|stall| {
+        (stall.ending == Some(Ending::Mail) && stall.ended_at > lately)
+            || (stall.is_open() && stall.proven_after.is_some())
+    });
     let proven_after = partial_until(&failures, ended_at, last.accepted_at, is_known_as_partial);
     let worked_at = if proven_after.is_some() {
         ended_at
@@ -276,14 +279,8 @@ fn find_stall(
         .filter(|mail| !mail.waits())
         .map(|mail| mail.times)
         .sum();
-    // No address causes an outage's errors again and again while its provider accepts nothing.
-    let keeps_failing = |mail: &&Failure| {
-        mail.weight() >= ERROR_WEIGHT
-            && is_outage(&mail.reason)
-            && mail.failed_at.saturating_sub(mail.since) >= STALL_MS
-    };
-    let is_enough =
-        weight_of_people(&failures) >= STALL_WEIGHT || (subject.is_provider() && failures.iter().any(keeps_failing));
+    let is_enough = weight_of_people(&failures) >= STALL_WEIGHT
+        || (subject.is_provider() && failures.iter().any(|mail| mail.is_fault_of_provider()));
     if !is_enough || (now.saturating_sub(since) < STALL_MS && lost < FLOOD_MAILS) {
         return None;
     }

@@ -50,6 +50,7 @@ fn judged(stalls: &mut Vec<Stall>, failures: &[Failure], accepted: &[(&str, i64)
 fn each_kind_of_failure_takes_its_number_of_people_however_far_apart() {
     for (fate, reason, people, code) in [
         (Fate::HeldWithAll, "timed_out", 1, Alarm::ProviderFails),
+        (Fate::Ended, "testing_recipient", 1, Alarm::MailsFailing),
         (Fate::Ended, "timed_out", 2, Alarm::ProviderFails),
         (Fate::Ended, "refused_by_server", 3, Alarm::MailsFailing),
         (Fate::Waits, "deferred_by_server", 6, Alarm::MailsFailing),
@@ -156,9 +157,9 @@ fn one_mail_that_keeps_meeting_errors_is_an_outage_unless_others_pass() {
 }
 
 #[test]
-fn refusals_that_return_after_an_accepted_mail_outlast_the_next() {
+fn refusals_that_return_within_a_day_of_an_accepted_mail_outlast_the_next() {
     let mut stalls = Vec::new();
-    for (at, left) in [(HOUR_MS, 0), (2 * HOUR_MS, 1)] {
+    for (at, left) in [(HOUR_MS, 0), (26 * HOUR_MS, 0), (27 * HOUR_MS, 1)] {
         let failures = [1, 2].map(|n| failure("account", n, Fate::Refused, "attachments_unexpected", at));
         let now = at + STALL_MS;
         assert_eq!(judged(&mut stalls, &failures, &[], now).len(), 1);

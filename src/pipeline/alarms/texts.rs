@@ -31,7 +31,11 @@ fn advice(alarm: &ActiveAlarm, config: &Config) -> String {
         .paused_families
         .as_ref()
         .map(|families| format!(" Paused by pause_on_bounces: {families}. {PAUSED_FOR_RATE}"));
-    let reason = alarm.reason.as_ref().map(|reason| format!(" The reason is {reason}."));
+    let reason = alarm
+        .reason
+        .as_ref()
+        .filter(|_| !alarm.code.is_for_a_stall())
+        .map(|reason| format!(" The reason is {reason}."));
     let apps = if alarm.code != Alarm::SendingPaused {
         alarm.apps.as_ref().map(|apps| format!(" This concerns: {apps}."))
     } else if alarm.reason.as_deref() == Some(Cause::ProviderDayQuota.as_str()) {
@@ -85,7 +89,12 @@ pub(super) fn posted_text(alarm: &ActiveAlarm, config: &Config) -> String {
         format!("{title}. Since {since}; provider: {providers}.")
     };
     let mut lines = vec![first_line, advice(alarm, config)];
-    if let Some((reason, scope)) = alarm
+    let remedy = provider
+        .and_then(provider::named)
+        .and_then(|provider| provider.remedy(alarm.reason.as_deref()?));
+    if code.is_for_a_stall() {
+        lines.extend(remedy.filter(|_| code == Alarm::MailsFailing).map(str::to_owned));
+    } else if let Some((reason, scope)) = alarm
         .reason
         .as_deref()
         .zip(scope)
@@ -94,9 +103,7 @@ pub(super) fn posted_text(alarm: &ActiveAlarm, config: &Config) -> String {
         let cure = if Cause::ProviderMonthQuota == reason {
             Some("The month's quota is used up until the provider renews it. Raise it, or change PROVIDER.")
         } else {
-            provider
-                .and_then(provider::named)
-                .and_then(|provider| provider.remedy(reason))
+            remedy
         };
         if ProviderCode::DomainNotVerified == reason || ProviderCode::SendingNotReady == reason {
             lines.extend(refused_sender(alarm, config));
@@ -107,12 +114,17 @@ pub(super) fn posted_text(alarm: &ActiveAlarm, config: &Config) -> String {
     if matches!(code, Alarm::SenderRefused | Alarm::MailsFailing) {
         let from = Millis::new(alarm.began_at);
         lines.push(format!(
-            "To see the failed mails: `sealpost retry-dead --scope failed --ended-from {from} --dry-run`. Without --dry-run that sends them, so first make sure that the app has not sent them anew."
+            "To count the failed mails: `sealpost retry-dead --scope failed --ended-from {from} --dry-run`. Without --dry-run that sends them, so first make sure that the app has not sent them anew."
         ));
     }
     if code.is_for_a_stall() {
+        let delay = if code == Alarm::RequestsRefused {
+            ", which takes a day if only some of a family's mails were refused"
+        } else {
+            ""
+        };
         lines.push(format!(
-            "You get a post when it is over. To end the alarm yourself, use the dashboard or `sealpost dismiss {}`",
+            "You get a post when it is over{delay}. To end the alarm yourself, use the dashboard or `sealpost dismiss {}`",
             code.as_str()
         ));
     }

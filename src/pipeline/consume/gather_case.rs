@@ -65,7 +65,7 @@ pub(super) fn gather_case(
 }
 
 /// Compares the sender of the request that was `sent` with the configured ones. If the provider refuses a sender as
-/// unverified, this shows whether that affects all mail (`Usual`), or only mail with an outdated or custom sender.
+/// unverified, this shows whether that affects all mail (`Usual`), one family's, or only some mails.
 fn classify_sender(claimed: &ClaimedMail, provider: &dyn Provider, sent: &[MailSummary], config: &Config) -> Sender {
     // The part of a sender that this provider verifies: the whole address, or only its domain.
     let identity = |mailbox: &str| {
@@ -77,12 +77,15 @@ fn classify_sender(claimed: &ClaimedMail, provider: &dyn Provider, sent: &[MailS
             domain
         })
     };
-    let is_configured = |sender| {
-        let is_same = |configured| identity(sender) == identity(configured);
-        is_same(config.sender.from.as_str()) || claimed.family.and_then(|family| family.from).is_some_and(is_same)
+    let are_among = |configured: &[&str]| {
+        let mut senders = sent.iter().filter_map(|mail| mail.from.as_deref());
+        senders.all(|sender| configured.iter().any(|known| identity(sender) == identity(known)))
     };
-    if sent.iter().filter_map(|mail| mail.from.as_deref()).all(is_configured) {
+    let usual = config.sender.from.as_str();
+    if are_among(&[usual]) {
         Sender::Usual
+    } else if are_among(&[usual, claimed.family.and_then(|family| family.from).unwrap_or(usual)]) {
+        Sender::OfFamily
     } else if !claimed.own_sender {
         // The app named no sender, so this one came from settings that have changed since.
         Sender::Former

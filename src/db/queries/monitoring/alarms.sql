@@ -17,7 +17,7 @@ causes AS (
   -- The pauses and the stalls. They are few, so `+code` keeps SQLite from building an index on them.
   SELECT code, scope, reason, outbox_id, 0 AS mails, is_for_reputation, place, created_at FROM paused
   UNION ALL
-  SELECT code, family, NULL, outbox_id, mails, 0, 0, found_at FROM outbox_stalls WHERE ended_at IS NULL
+  SELECT code, family, reason, outbox_id, mails, 0, 0, found_at FROM outbox_stalls WHERE ended_at IS NULL
 )
 SELECT
   -- `figure` is the measured value, such as a count or a delay. `told_at` is when the alarm was last reported.

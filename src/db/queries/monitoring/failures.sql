@@ -2,14 +2,21 @@
 SELECT
   o.id AS outbox_id, '' AS app, o.family, '' AS provider, o.recipient_hash, o.fate, 1 AS times, '' AS field,
   CASE
+    WHEN a.error = 'refusal_unexplained' AND o.pause_reason IS NULL
+      AND (SELECT {says_mailbox_full} FROM (SELECT a.reply AS said)) THEN 'recipient_refused'
     WHEN o.status = 'expired' THEN coalesce(a.error, '')
     WHEN o.cause = 'refused_by_server' AND {fault} = 'address' THEN 'recipient_refused'
     -- Both of its providers are paused. If that is for an outage, it is not its family's fault.
     WHEN o.cause = 'provider_down' AND o.last_error IN (SELECT value FROM json_each(:transient_reasons)) THEN o.cause
     ELSE coalesce(o.pause_reason, o.last_error, o.cause)
   END AS reason,
-  -- A mail in doubt counts from its first call, and one that was not refused for good from when it was due or held.
-  coalesce(o.window_anchor_at, iif(o.status = 'failed', a.closed_at, NULL), o.due_at) AS since,
+  CASE
+    WHEN o.status = 'failed' THEN coalesce(a.closed_at, o.due_at)
+    WHEN o.window_anchor_at IS NULL THEN o.due_at
+    WHEN o.doubts > 0 THEN o.window_anchor_at
+    -- A retry may move that time, but does not make the mail's failure a new one.
+    ELSE coalesce((SELECT min(opened_at) FROM attempts WHERE outbox_id = o.id), o.due_at)
+  END AS since,
   coalesce(a.closed_at, 0) AS failed_at,
   iif(
     a.outcome = 'refused' AND a.error IN (SELECT value FROM json_each(:sender_codes)) AND o.pause_reason IS NULL,

@@ -56,8 +56,11 @@ SELECT
       SELECT
         reason,
         CASE
-          WHEN scope LIKE 'provider:%' THEN iif(code = 'provider_fails', 'all mail', NULL)
-          ELSE iif(family = '', 'an invalid family name', family)
+          WHEN scope NOT LIKE 'provider:%' THEN iif(family = '', 'an invalid family name', family)
+          WHEN code <> 'provider_fails' THEN NULL
+          WHEN EXISTS (SELECT 1 FROM json_each(:providers) WHERE value <> scope)
+            THEN replace(scope, 'provider:', 'all mail through ')
+          ELSE 'all mail'
         END
           || iif(app = '', '', ' from the app ' || app) || ' (' || reason || ')' AS named
       FROM stalls

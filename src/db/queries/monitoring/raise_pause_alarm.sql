@@ -9,7 +9,7 @@ FROM (
   FROM pauses
   -- `strikes` is 0 once an operator has lifted the pause.
   WHERE set_by = 'system' AND strikes > 0 AND until > :now AND scope NOT LIKE 'provider:%'
-    AND NOT {is_pause_of_reported_outage}
+    AND NOT {is_pause_of_reported_stall}
 )
 WHERE paused > 0
 ON CONFLICT (code) DO NOTHING

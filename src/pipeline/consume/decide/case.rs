@@ -87,9 +87,11 @@ pub(crate) enum Role {
 /// The sender of the request.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Sender {
-    /// The family's sender or `MAIL_FROM`, or an address that the provider treats as the same.
+    /// `MAIL_FROM`, or an address that the provider treats as the same.
     #[default]
     Usual,
+    /// Its family's own sender.
+    OfFamily,
     /// A sender that the mail specifies, at a provider that verifies each address. A refusal may still concern the
     /// whole account.
     CustomAddress,

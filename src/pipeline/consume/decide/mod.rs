@@ -176,7 +176,7 @@ fn after_response(response: &ProviderResponse, case: &Case, timing: &Timing) -> 
             let signal = Signal::Unexplained(unexplained_refusal(code, case, timing));
             (after_temporary_refusal(code, blame, case, timing), signal)
         }
-        ProviderResponse::Misconfigured { code } if code == Code::DomainNotVerified && case.sender != Sender::Usual => {
+        ProviderResponse::Misconfigured { code } if code == Code::DomainNotVerified && !pauses_for_sender(case) => {
             after_unverified_sender(code, case, timing)
         }
         ProviderResponse::Misconfigured { code } => {
@@ -206,7 +206,13 @@ fn after_response(response: &ProviderResponse, case: &Case, timing: &Timing) -> 
     }
 }
 
-/// Decides after the refusal of a sender other than the configured one. That one may still work, so nothing is paused.
+/// Whether the refusal of this sender begins a pause. With a fallback, a pause is of the whole provider, which one
+/// family's sender must not stop.
+fn pauses_for_sender(case: &Case) -> bool {
+    case.sender == Sender::Usual || (case.sender == Sender::OfFamily && !case.role.has_fallback())
+}
+
+/// Decides after the refusal of a sender other than `MAIL_FROM`. That one may still work, so nothing is paused.
 fn after_unverified_sender(code: Code, case: &Case, timing: &Timing) -> (Decision, Signal) {
     if case.sender == Sender::Former && !case.history.is_in_doubt {
         // The configured sender has changed since the request was stored, so render the mail with the new one.
