@@ -4,6 +4,7 @@
 //! operators can do. The others, such as `init` and `deploy`, come from `tools.rs`.
 
 use clap::builder::PossibleValuesParser;
+use clap::parser::ValueSource;
 use clap::{Arg, ArgAction, ArgGroup, ArgMatches, Command, value_parser};
 use jiff::Timestamp;
 use serde_json::{Map, Value};
@@ -163,6 +164,10 @@ pub(super) fn arguments(
     let now = Timestamp::from_millisecond(now.get())?;
     let mut arguments = Map::new();
     for argument in operation.arguments {
+        // Which list is meant may follow from the other arguments, so that default is left to the Worker.
+        if argument.name == "which" && matches.value_source(argument.name) == Some(ValueSource::DefaultValue) {
+            continue;
+        }
         let value = match argument.kind {
             ArgumentType::Text | ArgumentType::Word(_) => {
                 matches.get_one::<String>(argument.name).cloned().map(Value::from)

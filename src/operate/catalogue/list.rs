@@ -56,8 +56,8 @@ operations! {
     shows(Viewer, "mails", "/v1/mails", mails::respond => Mails(Paged<mails::Mail>),
         "Lists waiting mails, those due first; sent mails; or mails that were refused, bounced, suppressed or too late.",
         [
-            optional("which", Word(&["waiting", "sent", "unreached"]),
-                "Not sent yet (the default); accepted by the provider; or failed for at least one recipient (the default with a fault or a bounce type)"),
+            choice("which", &["waiting", "sent", "unreached"],
+                "Not sent yet; accepted by the provider; or failed for at least one recipient, which a fault or a bounce type implies"),
             optional("cause", Text, "Only mails that wait for this cause"),
             optional("fault", Word(mails::FAULTS), "Only unreached mails whose cure lies there"),
             BOUNCE_TYPE,
