@@ -188,7 +188,7 @@ impl Alarm {
                 "These mails expired within the last day, after a failed attempt. Each mail's page has the provider's response."
             }
             Self::MailsFailing => {
-                "The provider has refused these mails, and accepted none like them since. Run `sealpost mails --which unreached`; each mail's page has the response. Fix the content or the account, and then send the failed mails again."
+                "The provider has refused these mails, and accepted none like them since. Run `sealpost causes` for those that wait, and `sealpost mails --which unreached` for the others; each mail's page has the response. Fix the content or the account, and then send the failed mails again."
             }
             Self::SenderRefused => {
                 "The provider does not allow the sender (from) of these mails; a mail's page shows it. Verify that domain or address at the provider, or have the app use a verified one. Once it is verified, waiting mails go on by themselves, and failed ones can be retried."

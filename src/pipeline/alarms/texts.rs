@@ -93,7 +93,9 @@ pub(super) fn posted_text(alarm: &ActiveAlarm, config: &Config) -> String {
         .and_then(provider::named)
         .and_then(|provider| provider.remedy(alarm.reason.as_deref()?));
     if code.is_for_a_stall() {
-        lines.extend(remedy.filter(|_| code == Alarm::MailsFailing).map(str::to_owned));
+        // With a fallback, the refusal may be that provider's.
+        let applies = code == Alarm::MailsFailing && config.providers.fallback.is_none();
+        lines.extend(remedy.filter(|_| applies).map(str::to_owned));
     } else if let Some((reason, scope)) = alarm
         .reason
         .as_deref()

@@ -44,8 +44,7 @@ pub fn all() -> Vec<Day> {
     let blip_at = at(CODE_MINUTES[1]);
     let blip =
         |provider| quiet(provider, "20s", 3).fault(Fault::Outage(blip_at..blip_at + 20 * SECOND_MS, Status(503)));
-    let unverified =
-        invoices("unverified-subdomain", Mistake::UnverifiedSender).each(2 * MINUTE_MS, Code, at(0)..at(150));
+    let unverified = |name| invoices(name, Mistake::UnverifiedSender).each(2 * MINUTE_MS, Code, at(0)..at(150));
     let mut days = Vec::from(Provider::ALL.map(|provider| outage(provider, "8h", Status(503))));
     days.extend([Resend, Smtp, Cloudflare].map(|provider| outage(provider, "8h-silent", Silence)));
     days.extend([Resend, Ses, Smtp].map(|provider| outage(provider, "8h-checks-pass", MailsOnly)));
@@ -58,9 +57,10 @@ pub fn all() -> Vec<Day> {
         typos(Smtp),
         blip(Resend),
         blip(Ses),
-        unverified.clone(),
+        unverified("unverified-subdomain"),
+        unverified("unverified-subdomain-fallback").fallback(Smtp),
         // Here the invoices share their family with the codes.
-        unverified.through_emails(),
+        unverified("unverified-subdomain").through_emails(),
         invoices("missing-family", Mistake::MissingFamily),
     ]);
     days

@@ -145,6 +145,7 @@ fn check_and_describe((decision, signal): (Decision, Signal)) -> String {
             },
             plan,
         ),
+        Signal::FamilyFails(plan) => format_plan("FamilyFails", plan),
         Signal::Fails(plan) => format_plan("Fails", plan),
         Signal::StillFails(plan) => format_plan("StillFails", plan),
         Signal::SlowDown(plan) => format_plan("SlowDown", plan),
