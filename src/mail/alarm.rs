@@ -191,7 +191,7 @@ impl Alarm {
                 "The provider has refused these mails, and accepted none like them since. Run `sealpost causes` for those that wait, and `sealpost mails --which unreached` for the others; each mail's page has the response. Fix the content or the account, and then send the failed mails again."
             }
             Self::SenderRefused => {
-                "The provider does not allow the sender (from) of these mails; a mail's page shows it. Verify that domain or address at the provider, or have the app use a verified one. Once it is verified, waiting mails go on by themselves, and failed ones can be retried."
+                "The provider does not allow the sender (from) of these mails; a mail's page shows it. Verify that domain or address at the provider, or have the app use a verified one. Once it is verified, waiting mails go on with their next retry or after `sealpost try-now`, and failed ones can be retried."
             }
             Self::RequestsRefused => {
                 "Sealpost refuses these mails, so they are neither recorded nor sent. If the family is missing or outdated, correct it in families.toml and run `sealpost deploy`. If it or the sender is not allowed, change PRODUCER_RULES. Otherwise fix the app; `sealpost causes` names the field. Then have the app repeat the requests with the same keys; an outbox in D1 does that by itself."

@@ -346,37 +346,25 @@ async fn with_a_fallback_a_familys_refused_sender_holds_up_no_other_family() {
     let mut world = TestWorld::with(config_with(&[SMTP_PROVIDER, SMTP_URL, ("FALLBACK_PROVIDER", "resend")])).await;
     world.config.policy =
         policy_with(|family| family.from = (family.name == "notice").then_some("a@billing.example.net"));
-    let refuse = || {
-        script(
-            &world,
-            ("Sender", 553, "5.7.1 Sender address rejected: not owned by user"),
-        )
-    };
-    refuse();
+    script(
+        &world,
+        ("Sender", 553, "5.7.1 Sender address rejected: not owned by user"),
+    );
     let id = attempt(&world, notice(0, 0)).await;
     world.mailer.fault_once("unverified_domain");
     world.clock.advance(2 * SECOND);
     world.deliver_ids(&[&id]).await;
-    assert!(list_items(&world, "/v1/pauses").await.is_empty());
-    refuse();
-    world.clock.advance(30 * SECOND);
-    world.deliver_ids(&[&id]).await;
-    assert_eq!(reported(&world).await, ["sending_paused"]);
+    assert_eq!(world.attempts(&id).await.len(), 2);
 
-    let held = attempt(&world, notice(1, 1)).await;
     script_acceptance(&world);
     let other = attempt(&world, report_intent("r", Json::Null)).await;
     assert_eq!(world.status(&other).await, "sent");
-    assert_eq!(
-        [world.attempts(&id).await.len(), world.attempts(&held).await.len()],
-        [3, 0]
-    );
-
-    // It is the fallback's turn, which now accepts the sender.
     world.clock.advance(2 * MINUTE);
-    world.deliver_ids(&[&id]).await;
+    assert_eq!(reported(&world).await, ["sender_refused"]);
+
     script_acceptance(&world);
-    world.run_with_redelivery_for(2 * MINUTE, MINUTE).await;
-    assert_eq!(world.count_in_state("sent").await, 3);
+    world.deliver_ids(&[&id]).await;
+    assert_eq!(world.status(&id).await, "sent");
+    world.clock.advance(MINUTE);
     assert_eq!(reported(&world).await, FLOWS);
 }

@@ -142,7 +142,7 @@ pub(in crate::pipeline) async fn check_provider(
             Signal::Accepted | Signal::MailRefused | Signal::Unexplained(_) => Some(Checked::Passed),
             Signal::Fails(plan) if is_outage(plan.reason) => Some(Checked::Outage),
             Signal::Fails(_) => Some(Checked::AccountRefused),
-            Signal::NoEvidence | Signal::FamilyFails(_) | Signal::StillFails(_) | Signal::SlowDown(_) => None,
+            Signal::NoEvidence | Signal::StillFails(_) | Signal::SlowDown(_) => None,
         };
         matches!(checked, Some(Checked::Passed))
     })

@@ -53,8 +53,6 @@ pub(super) enum Signal {
     Unexplained(UnexplainedRefusal),
     /// A failure of the provider or account, which starts a pause.
     Fails(PausePlan),
-    /// No provider takes the mails of this family, which alone is paused.
-    FamilyFails(PausePlan),
     /// An error that starts no pause, but renews an existing one if the call was its probe.
     StillFails(PausePlan),
     /// A short rate limit. Like `StillFails`, and this claim also stops calling the provider for the plan's
@@ -219,7 +217,6 @@ impl<'a> Breaker<'a> {
             Signal::Accepted => self.observe_acceptance(mail, provider),
             Signal::Unexplained(refusal) => self.observe_unexplained(refusal, mail, provider, now),
             Signal::Fails(plan) => self.observe_failure(plan, mail, provider, now),
-            Signal::FamilyFails(plan) => self.pause_scopes(vec![mail.family.clone()], plan, mail, now),
             Signal::StillFails(plan) => self.renew_probed_pauses(plan, mail, provider, now),
             Signal::SlowDown(plan) => {
                 let until = now.plus(plan.initial_length);
@@ -349,13 +346,10 @@ impl<'a> Breaker<'a> {
         }
     }
 
-    /// Pauses the scopes that the failure affects.
+    /// Pauses the scopes that the failure affects. Responses arrive in any order, so among pauses of the same scopes
+    /// the strictest wins.
     fn start_pause(&mut self, plan: PausePlan, mail: &Mail, provider: &str, now: Millis) {
-        self.pause_scopes(self.scopes_to_pause(plan.reason, mail, provider), plan, mail, now);
-    }
-
-    /// Responses arrive in any order, so among pauses of the same scopes the strictest wins.
-    fn pause_scopes(&mut self, scopes: Vec<String>, plan: PausePlan, mail: &Mail, now: Millis) {
+        let scopes = self.scopes_to_pause(plan.reason, mail, provider);
         let mail_probes_at = plan.mail_probes_after.map(|time| now.plus(time).get());
         let new = plan.pause(scopes, mail, mail_probes_at);
         // Drop the weaker pauses, and add the new one unless a remaining pause covers all its scopes.

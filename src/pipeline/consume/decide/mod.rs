@@ -206,13 +206,13 @@ fn after_response(response: &ProviderResponse, case: &Case, timing: &Timing) -> 
     }
 }
 
-/// Whether the first refusal of this sender begins a pause. With a fallback, that would be of the whole provider, which
-/// one family's sender must not stop.
+/// Whether the refusal of this sender begins a pause. With a fallback, a pause is of the whole provider, which one
+/// family's sender must not stop.
 fn pauses_for_sender(case: &Case) -> bool {
     case.sender == Sender::Usual || (case.sender == Sender::OfFamily && !case.role.has_fallback())
 }
 
-/// Decides after the refusal of a sender other than `MAIL_FROM`. That one may still work, so no provider is paused.
+/// Decides after the refusal of a sender other than `MAIL_FROM`. That one may still work, so nothing is paused.
 fn after_unverified_sender(code: Code, case: &Case, timing: &Timing) -> (Decision, Signal) {
     if case.sender == Sender::Former && !case.history.is_in_doubt {
         // The configured sender has changed since the request was stored, so render the mail with the new one.
@@ -225,14 +225,11 @@ fn after_unverified_sender(code: Code, case: &Case, timing: &Timing) -> (Decisio
         // The app chose a sender in an unverified domain, and no other provider can send the mail.
         (after_permanent_refusal(code, case), Signal::MailRefused)
     } else {
-        // An operator can still verify the sender. If the mail is back because the fallback could not take it, its
-        // family is paused, so that not each of its mails keeps trying.
-        let signal = if case.sender == Sender::OfFamily && case.role == Role::Primary && case.was_refused {
-            Signal::FamilyFails(PausePlan::of_account(code.as_str(), timing.pause, PAUSE_MAX, timing))
-        } else {
-            Signal::NoEvidence
-        };
-        (after_temporary_refusal(code, Blame::Unproven, case, timing), signal)
+        // An operator can still verify the sender.
+        (
+            after_temporary_refusal(code, Blame::Unproven, case, timing),
+            Signal::NoEvidence,
+        )
     }
 }
 

@@ -8,7 +8,7 @@ use core::time::Duration;
 
 use super::{
     Case, Cause, Code, Decision, DiscardReason, Next, OUTAGE_WAIT_MAX, Outcome, PAUSE_MAX, Recipients, Refusal, Role,
-    SHORT_WAIT, Status, Timing,
+    SHORT_WAIT, Sender, Status, Timing,
 };
 
 /// Who is at fault for a temporary refusal.
@@ -84,6 +84,9 @@ pub(super) fn after_temporary_refusal(code: Code, blame: Blame, case: &Case, tim
     } else if code.is_account_fault() && !case.role.has_fallback() {
         // A configuration error gets a long wait, unless a second provider may become available much sooner.
         history.backoff(timing.pause, history.uncounted_attempts).min(PAUSE_MAX)
+    } else if code.is_account_fault() && case.sender == Sender::OfFamily && !case.may_fall_back && !history.is_urgent {
+        // No provider is left, and no pause spares the family's other mails the same attempts, so these become rare.
+        history.backoff(timing.pause, history.uncounted_attempts)
     } else {
         history
             .backoff(timing.backoff_base, history.uncounted_attempts)

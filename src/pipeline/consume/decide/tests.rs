@@ -52,6 +52,7 @@ fn decide_in(words: &str, response: &ProviderResponse) -> (Decision, Signal) {
             // The mail specifies its own sender address, or one in another domain, or the configured one has changed.
             "custom_address" => case.sender = Sender::CustomAddress,
             "custom_domain" => case.sender = Sender::CustomDomain,
+            "family_sender" => case.sender = Sender::OfFamily,
             "former_sender" => case.sender = Sender::Former,
             // The mail has several `to` recipients, or some in `cc` or `bcc`.
             "several" => case.recipients = Recipients::Several,
@@ -145,7 +146,6 @@ fn check_and_describe((decision, signal): (Decision, Signal)) -> String {
             },
             plan,
         ),
-        Signal::FamilyFails(plan) => format_plan("FamilyFails", plan),
         Signal::Fails(plan) => format_plan("Fails", plan),
         Signal::StillFails(plan) => format_plan("StillFails", plan),
         Signal::SlowDown(plan) => format_plan("SlowDown", plan),
@@ -262,6 +262,10 @@ fn each_response_has_one_decision() {
              "refused: Waits(1s) domain_not_verified discard=Outdated refusal=ForNow; NoEvidence"),
             ("custom_domain primary",
              "refused: Waits(5s) domain_not_verified discard=Outdated refusal=ForNow; NoEvidence"),
+            ("family_sender primary other_free",
+             "refused: Waits(1s) domain_not_verified discard=Outdated refusal=ForNow; NoEvidence"),
+            ("family_sender fallback",
+             "refused: Waits(30s) domain_not_verified discard=Outdated refusal=ForNow; NoEvidence"),
             ("custom_address last_attempt",
              "refused: Waits(30s) domain_not_verified discard=Outdated refusal=ForNow; NoEvidence"),
             ("custom_address primary other_free",
