@@ -265,6 +265,8 @@ fn each_response_has_one_decision() {
             ("family_sender primary other_free",
              "refused: Waits(1s) domain_not_verified discard=Outdated refusal=ForNow; NoEvidence"),
             ("family_sender fallback",
+             "refused: Waits(5s) domain_not_verified discard=Outdated refusal=ForNow; NoEvidence"),
+            ("family_sender fallback refused_before",
              "refused: Waits(30s) domain_not_verified discard=Outdated refusal=ForNow; NoEvidence"),
             ("custom_address last_attempt",
              "refused: Waits(30s) domain_not_verified discard=Outdated refusal=ForNow; NoEvidence"),
