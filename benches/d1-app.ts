@@ -13,10 +13,10 @@ import { type D1, watchedD1 } from '../tests/e2e/shop/watched-d1.ts';
 export type Way = 'none' | 'outbox' | 'send';
 
 /** What a request calls after it has stored a row. */
-export type Call = 'handOver' | 'sweep';
+export type Call = 'sweep(row)' | 'sweep()';
 
 export type Task =
-  | { kind: 'migrate' | 'sweep' }
+  | { kind: 'migrate' | 'sweep()' }
   | { kind: 'order'; way: Way; mail: object | undefined; call?: Call }
   | { kind: 'store'; mails: object[] };
 
@@ -86,7 +86,7 @@ async function perform(task: Task, env: Env): Promise<Report> {
     case 'store':
       await db.batch(task.mails.map((mail) => outbox.statement(mail as Intent)));
       break;
-    case 'sweep':
+    case 'sweep()':
       record(await outbox.sweep());
       break;
     case 'order': {
@@ -97,7 +97,7 @@ async function perform(task: Task, env: Env): Promise<Report> {
       report.responseTrips = report.trips.length;
       report.responseMs = Date.now() - began;
       // A real app responds here, and leaves this to `waitUntil`.
-      if (task.way === 'outbox') record(await (task.call === 'sweep' ? outbox.sweep() : outbox.handOver(receipts)));
+      if (task.way === 'outbox') record(await (task.call === 'sweep()' ? outbox.sweep() : outbox.sweep(receipts)));
     }
   }
   return report;

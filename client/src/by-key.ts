@@ -27,12 +27,39 @@ export interface KeyCanceled {
   status: KeyStatus;
 }
 
-/** For a mail that was stored in an outbox, call these on that outbox. */
 export interface ByKey {
-  /** The state of the mail with this family, key and revision. */
-  statusByKey(mail: MailKey, options?: Options): Promise<KeyState>;
-  /** Cancels the mail with this family, key and revision. If it throws, as with `being_sent`, call it again later. */
-  cancelByKey(mail: MailKey, options?: Options): Promise<KeyCanceled>;
+  status(mail: MailKey, options?: Options): Promise<KeyState>;
+  cancel(mail: MailKey, options?: Options): Promise<KeyCanceled>;
+}
+
+/** The outbox in which a mail was stored, or else a client. */
+export type KeySource = { sweep(): unknown } | { send(mail: never): unknown };
+
+/** It is a registered symbol, because the test client may have its own copy of this module. */
+const BY_KEY = Symbol.for('sealpost.byKey');
+
+/** The state of the mail with this family, key and revision. For a mail from an outbox, pass that outbox. */
+export async function statusByKey(source: KeySource, mail: MailKey, options?: Options): Promise<KeyState> {
+  return callsOf(source).status(mail, options);
+}
+
+/**
+ * Cancels the mail with this family, key and revision. For a mail from an outbox, pass that outbox. If it throws, as
+ * with `being_sent`, call it again later.
+ */
+export async function cancelByKey(source: KeySource, mail: MailKey, options?: Options): Promise<KeyCanceled> {
+  return callsOf(source).cancel(mail, options);
+}
+
+/** To be spread into a client or an outbox. Apps implement those types for their tests, so they gain no member. */
+export function asKeySource(calls: ByKey): object {
+  return { [BY_KEY]: calls };
+}
+
+function callsOf(source: KeySource): ByKey {
+  const calls: ByKey | undefined = Object(source)[BY_KEY];
+  if (calls) return calls;
+  throw new TypeError('Sealpost: pass the result of createClient, createOutbox or createTestClient before the key.');
 }
 
 /** A whole mail serves as its key too. */
@@ -41,7 +68,7 @@ export function keyJson({ family, key, idempotencyKey, revision }: MailKey): str
 }
 
 export function byKey({ post }: Connection): ByKey {
-  async function statusByKey(mail: MailKey, options?: Options): Promise<KeyState> {
+  async function stateOf(mail: MailKey, options?: Options): Promise<KeyState> {
     const { intents } = await post<{ intents: Standing[] }>(
       '/v1/keys/status',
       { list: 'intents' },
@@ -52,16 +79,16 @@ export function byKey({ post }: Connection): ByKey {
     return { id, status: status ?? 'not_recorded', cause, delivery };
   }
 
-  async function cancelByKey(mail: MailKey, options?: Options): Promise<KeyCanceled> {
-    const { id, status } = await statusByKey(mail, options);
+  async function cancel(mail: MailKey, options?: Options): Promise<KeyCanceled> {
+    const { id, status } = await stateOf(mail, options);
     if (id === null) return { id, canceled: false, status };
     try {
       return await post<Canceled>(`/v1/intents/${id}/cancel`, { value: 'canceled' }, '{}', options);
     } catch (error) {
       if (!(error instanceof SealpostError && error.code === 'too_late')) throw error;
-      return { id, canceled: false, status: (await statusByKey(mail, options)).status };
+      return { id, canceled: false, status: (await stateOf(mail, options)).status };
     }
   }
 
-  return { statusByKey, cancelByKey };
+  return { status: stateOf, cancel };
 }

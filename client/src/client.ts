@@ -1,6 +1,6 @@
 import type { Application, Canceled, Decided, Forecast, FormReceipt, Invitation, Invited, Page, Receipt, Replayed, Resubscribed, Standing, Story } from './answers.js';
-import { type ByKey, byKey } from './by-key.js';
-import { connect, type Connection, ONE_RECEIPT, type Settings } from './connection.js';
+import { asKeySource, byKey } from './by-key.js';
+import { connect, ONE_RECEIPT, type Settings } from './connection.js';
 import { feed, type Feed } from './events.js';
 import type { Holds, Limits, Options } from './exchange.js';
 import { fieldsOf, type ApplicationForm, type DecisionOrder, type DemoRequestForm, type Fields, type InvitationOrder, type PledgeForm, type RenewalNotice } from './forms.js';
@@ -25,22 +25,16 @@ export interface Part {
   limit?: number;
 }
 
-/** Apps implement this type for their tests, so it gains no member. A real client is a `Client & ByKey`. */
-export type Client = ReturnType<typeof callsOver>;
+export type Client = ReturnType<typeof createClient>;
 
 /**
  * Every call may be given again: it repeats itself where that helps, and throws a `SealpostError` where nothing did. Each takes
  * `Options` as its last argument.
  */
-export function createClient(settings: Settings, world?: World): Client & ByKey;
-// No call gets here. `ReturnType` and the mocks of test runners read the last signature.
-export function createClient(settings: Settings, world?: World): Client;
-export function createClient(settings: Settings, world: World = platform): Client & ByKey {
+export function createClient(settings: Settings, world: World = platform) {
   const connection = connect(settings, world, 'createClient');
-  return { ...callsOver(connection, world), ...byKey(connection) };
-}
+  const { ask, post } = connection;
 
-function callsOver({ ask, post }: Connection, world: World) {
   async function order<Answer>(path: string, holds: Holds, body: unknown, options?: Options): Promise<Answer> {
     return post(path, holds, toJson(body), options);
   }
@@ -55,6 +49,8 @@ function callsOver({ ask, post }: Connection, world: World) {
   const status = (ids: string[], options?: Options) => standings(ids, (some) => ask('/v1/intents', { list: 'intents' }, { ids: some.join(',') }, options));
 
   return {
+    ...asKeySource(byKey(connection)),
+
     /** Sends one mail, once for its key. `outcome` says whether it is on its way, waits, or will not go out. */
     async send(mail: Intent, options?: Options): Promise<SendResult> {
       const { intents } = await post<{ intents: [Receipt] }>('/v1/intents', ONE_RECEIPT, `{"intents":[${toJson(mail)}]}`, options);

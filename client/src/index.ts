@@ -1,4 +1,5 @@
-export type { ByKey, KeyCanceled, KeyState, KeyStatus } from './by-key.js';
+export { cancelByKey, statusByKey } from './by-key.js';
+export type { KeyCanceled, KeySource, KeyState, KeyStatus } from './by-key.js';
 export type { Bytes } from './bytes.js';
 export { createClient } from './client.js';
 export type { Client, Part } from './client.js';

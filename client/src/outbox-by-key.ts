@@ -28,17 +28,17 @@ export function outboxByKey(table: OutboxTable, post: Post, sealpost: ByKey): By
   }
 
   return {
-    async statusByKey(mail, options) {
+    async status(mail, options) {
       let status: 'absent' | 'refused' | 'in_outbox' = 'absent';
       for await (const rows of rowsOf(mail)) {
         status = rows.some(({ refusedBy }) => refusedBy === null) ? 'in_outbox' : 'refused';
         if (status === 'in_outbox') break;
       }
-      const state = await ifRecorded(sealpost.statusByKey(mail, options), status !== 'absent');
+      const state = await ifRecorded(sealpost.status(mail, options), status !== 'absent');
       return state ?? { id: null, status, cause: null, delivery: null };
     },
 
-    async cancelByKey(mail, options) {
+    async cancel(mail, options) {
       let hasRow = false;
       for await (const rows of rowsOf(mail)) {
         hasRow = true;
@@ -46,7 +46,7 @@ export function outboxByKey(table: OutboxTable, post: Post, sealpost: ByKey): By
         await post(canceled, options);
         await table.delete(rows);
       }
-      const result = await ifRecorded(sealpost.cancelByKey(mail, options), hasRow);
+      const result = await ifRecorded(sealpost.cancel(mail, options), hasRow);
       return result ?? { id: null, canceled: hasRow, status: hasRow ? 'canceled' : 'absent' };
     },
   };

@@ -1,6 +1,6 @@
 // An outbox in the app's own database: a mail is a row in the app's transaction, and is handed over to Sealpost after
 // the commit.
-import { type ByKey, byKey } from './by-key.js';
+import { asKeySource, byKey } from './by-key.js';
 import { connect, type Settings } from './connection.js';
 import { SealpostError } from './error.js';
 import type { Intent, OutboxMail } from './intent.js';
@@ -41,12 +41,12 @@ export type SqlOutboxSettings = Settings &
   ({ postgres: RunSql; sqlite?: never } | { sqlite: RunSql; postgres?: never });
 
 /** `Own` is what names a request's own row. */
-export interface SqlOutbox<Own = OutboxRow> extends ByKey {
+export interface SqlOutbox<Own = OutboxRow> {
   /**
    * Hands a request's own rows over to Sealpost, and a few that other requests have left behind. Call it after the
-   * commit; in a Worker, pass it to `waitUntil`. Like `sweep`, it never rejects.
+   * commit; in a Worker, pass it to `waitUntil`. It never rejects.
    */
-  handOver(rows: Own | readonly Own[]): Promise<SweepResult>;
+  sweep(rows: Own | readonly Own[]): Promise<SweepResult>;
   /**
    * Hands all committed rows over to Sealpost. Call it from a scheduled job. It never rejects: it logs a failure, and
    * leaves the rows for the next sweep.
@@ -64,8 +64,8 @@ export interface D1Outbox<Statement = OutboxStatement> extends SqlOutbox<OutboxR
   statement(mail: OutboxMail): Statement;
 }
 
-/** A part of `D1Outbox`. Apps implement it for their tests, so it gains no member. */
-export interface Outbox<Statement = OutboxStatement> extends Pick<SqlOutbox, 'sweep' | 'refused'> {
+/** A `D1Outbox` whose mails have keys. An app's own implementation may rely on that. */
+export interface Outbox<Statement = OutboxStatement> extends D1Outbox<Statement> {
   statement(mail: Intent): Statement;
 }
 
@@ -95,20 +95,15 @@ function withKey(mail: OutboxMail): object {
 }
 
 /** Makes no request and no query, so it can be called for each of the app's requests. */
+export function createOutbox(settings: SqlOutboxSettings, world?: World): SqlOutbox;
 export function createOutbox<Statement extends OutboxStatement>(
   settings: OutboxSettings<Statement>,
   world?: World,
 ): D1Outbox<Statement>;
-export function createOutbox(settings: SqlOutboxSettings, world?: World): SqlOutbox;
-// No call gets here. `ReturnType` and the mocks of test runners read the last signature.
-export function createOutbox<Statement extends OutboxStatement>(
-  settings: OutboxSettings<Statement>,
-  world?: World,
-): Outbox<Statement>;
 export function createOutbox(
   settings: Partial<OutboxSettings> & { postgres?: RunSql; sqlite?: RunSql },
   world: World = platform,
-): SqlOutbox | Outbox {
+): SqlOutbox | D1Outbox {
   const { db, postgres, sqlite } = settings;
   if (typeof postgres === 'function') return outboxIn(postgresEngine(postgres), settings, world);
   if (typeof sqlite === 'function') return outboxIn(sqliteEngine(sqlite), settings, world);
@@ -146,15 +141,23 @@ function outboxIn(engine: Engine, settings: Settings, world: World): SqlOutbox<o
   }
 
   return {
-    ...outboxByKey(table, post, byKey(connection)),
-    handOver(own) {
-      const rows = [own].flat().map((row) => ({ id: insertedIds.get(row) ?? (row as OutboxRow)?.id }));
-      // A statement that the app has written itself does not tell its row.
-      return run((sweep) => (rows.every(({ id }) => typeof id === 'string') ? sweep.own(rows) : sweep.all()));
+    ...asKeySource(outboxByKey(table, post, byKey(connection))),
+    sweep(own?: unknown) {
+      const rows = ownRows(own);
+      return run((sweep) => (rows.length > 0 ? sweep.own(rows) : sweep.all()));
     },
-    sweep: () => run((sweep) => sweep.all()),
     refused: ({ limit = REFUSED_ROWS_DEFAULT } = {}) => table.refused(limit),
   };
+}
+
+/**
+ * Finds none unless each item names a row. A statement that the app has written itself does not, and neither does what
+ * `sweep` gets as a callback, as in `.then(outbox.sweep)`.
+ */
+function ownRows(own: unknown): { id: string }[] {
+  const items: Partial<OutboxRow>[] = [own].flat().map(Object);
+  const ids = items.map((item) => insertedIds.get(item) ?? (typeof item.intent === 'string' ? item.id : undefined));
+  return ids.every((id) => typeof id === 'string') ? ids.map((id) => ({ id })) : [];
 }
 
 function adviceForSweep(error: unknown): string {

@@ -2,7 +2,6 @@
 // the mails that went out, advances the clock, and simulates provider events such as bounces.
 import { createHmac, randomUUID } from 'node:crypto';
 import {
-  type ByKey,
   type Client,
   createClient,
   type EventDetails,
@@ -55,7 +54,7 @@ export interface TestMail {
 /** The events that a provider can report about a mail that it has accepted. */
 export type ReportType = Exclude<Extract<EventType, `email.${string}`>, 'email.sent'>;
 
-export interface TestClient extends Client, ByKey {
+export interface TestClient extends Client {
   /** The mails that have gone out, oldest first. A mail that is due is here as soon as `send` returns. */
   readonly mails: readonly TestMail[];
   /** For `verifyEvent`. */

@@ -62,22 +62,31 @@ export function testSweepRules({ settings, run, insert, timeOf }) {
   const keepYoung = () => run(`UPDATE sealpost_outbox SET committed_at = ${timeOf(Date.now() + 3_600_000)}`);
 
   test('requests at once each hand over their own rows, and none that was not committed', async () => {
-    const { sealpost, world, handOver } = setUp();
+    const { sealpost, world, sweep } = setUp();
     world.jump = () => {};
     const rows = await store(range(0, 141).map((key) => ({ key })));
     await keepYoung();
-    await Promise.all([...rows.slice(0, 20), rows.slice(20, 140), [], client.outboxRow({ key: 999 })].map(handOver));
+    await Promise.all([...rows.slice(0, 20), rows.slice(20, 140), client.outboxRow({ key: 999 })].map(sweep));
     assert.deepEqual(
       [sealpost.requests.flat().sort((one, other) => one - other), await keysLeft()],
       [range(0, 140), [140]],
     );
   });
 
+  test('a sweep takes all rows if its argument names none, as when it is a callback', async () => {
+    const { sweep } = setUp();
+    for (const result of [[], null, 7, { id: 'an order' }, [{ success: true }]]) {
+      await store([{ key: 1 }]);
+      await keepYoung();
+      assert.deepEqual(await Promise.resolve(result).then(sweep), { handedOver: 1, refused: 0 });
+    }
+  });
+
   test('a request then takes ten rows that were left behind, and ten that a deployment may have cured', async () => {
-    const { sealpost, handOver } = setUp();
+    const { sealpost, sweep } = setUp();
     await backlog(12);
     await backlog(11, 'a');
-    assert.deepEqual(await handOver(await store([{ key: 99 }])), { handedOver: 21, refused: 0 });
+    assert.deepEqual(await sweep(await store([{ key: 99 }])), { handedOver: 21, refused: 0 });
     assert.deepEqual(
       [sealpost.requests, await keysLeft()],
       [
@@ -88,18 +97,18 @@ export function testSweepRules({ settings, run, insert, timeOf }) {
   });
 
   test("a request's row follows the older ones of its key, however many of those are refused", async () => {
-    const { sealpost, sweep, handOver } = setUp({
+    const { sealpost, sweep } = setUp({
       verdict: (key) => (key === 7 ? { refusal: REFUSAL, dependsOnSettings: true } : undefined),
     });
     await store(range(0, 30).map(() => ({ key: 7 })));
     await sweep();
     sealpost.requests = [];
-    assert.deepEqual(await handOver(await store([{ key: '7' }])), { handedOver: 1, refused: 0 });
+    assert.deepEqual(await sweep(await store([{ key: '7' }])), { handedOver: 1, refused: 0 });
     assert.deepEqual(sealpost.requests, [Array(10).fill(7), ['7']]);
   });
 
   test('a row is found by the key that Sealpost would see, and by no other', async () => {
-    const { statusByKey, cancelByKey } = setUp();
+    const outbox = setUp();
     const mail = { family: 'reminder', key: { shop: ' Cafe\u0301', order: 7 } };
     const others = [{ family: 'receipt' }, { revision: 1 }, { key: { ...mail.key, order: '7' } }].map((other) => ({
       ...mail,
@@ -107,8 +116,8 @@ export function testSweepRules({ settings, run, insert, timeOf }) {
     }));
     await store([mail, ...others, mail]);
     const key = { family: 'reminder', key: { order: 7n, shop: 'Caf\u00e9' }, revision: 0 };
-    assert.equal((await cancelByKey(key)).canceled, true);
-    const states = await Promise.all([mail, ...others].map((each) => statusByKey(each)));
+    assert.equal((await client.cancelByKey(outbox, key)).canceled, true);
+    const states = await Promise.all([mail, ...others].map((each) => client.statusByKey(outbox, each)));
     assert.deepEqual(
       states.map(({ status }) => status),
       ['absent', 'in_outbox', 'in_outbox', 'in_outbox'],

@@ -38,7 +38,7 @@ export class TestShop extends Shop {
     await Promise.all(tasks);
   }
   async orderAndCrash(id, mail) {
-    this.outbox.handOver = () => this.crash();
+    this.outbox.sweep = () => this.crash();
     await this.order(id, mail);
   }
   async crashInAlarm() {
@@ -56,7 +56,7 @@ export class TestShop extends Shop {
     try {
       this.ctx.storage.transactionSync(() => {
         this.ctx.storage.sql.exec('${INSERT}', row.id, row.intent);
-        sweeps = [this.outbox.handOver(row), this.outbox.sweep()];
+        sweeps = [this.outbox.sweep(row), this.outbox.sweep()];
         throw new Error('rolled back');
       });
     } catch {}
@@ -126,7 +126,7 @@ for (const [place, url] of Object.entries({ 'a file': `file:${join(app, 'shop.db
     const row = outboxRow(notice('uncommitted'));
     const transaction = await db.transaction('write');
     await transaction.execute({ sql: INSERT, args: [row.id, row.intent] });
-    await Promise.all([shop.outbox.handOver(row), shop.outbox.sweep()]);
+    await Promise.all([shop.outbox.sweep(row), shop.outbox.sweep()]);
     await transaction.rollback();
     await assertOrders(shop);
   });
@@ -140,7 +140,7 @@ test('a shared connection sends only committed mail, and lists a refused row', a
   const row = outboxRow(notice('uncommitted'));
   db.exec('BEGIN');
   db.prepare(INSERT).run(row.id, row.intent);
-  for (const { error } of [await shop.outbox.handOver(row), await shop.outbox.sweep()])
+  for (const { error } of [await shop.outbox.sweep(row), await shop.outbox.sweep()])
     assert.match(error.message, /transaction is open/);
   db.exec('ROLLBACK');
   await assertOrders(shop);

@@ -22,7 +22,7 @@ const inPackage = (...names) => join(folder, 'node_modules', 'sealpost', ...name
 const load = (name) => import(pathToFileURL(createRequire(join(folder, 'package.json')).resolve(name)));
 const [
   { createTestClient, testBinding },
-  { SealpostError, createClient, verifyEvent, createOutbox, outboxRow, OUTBOX_SCHEMA },
+  { SealpostError, createClient, verifyEvent, createOutbox, outboxRow, statusByKey, cancelByKey, OUTBOX_SCHEMA },
 ] = await Promise.all(['sealpost/testing', 'sealpost'].map(load));
 
 /** A project as `init` writes it, with these folders of the package copied over it. */
@@ -421,13 +421,17 @@ suite("the code of docs/d1.md and docs/outbox.md, with the test client, Drizzle 
     await outbox.sweep();
     await store('in_outbox');
     for (const id of ['pending', 'refused', 'in_outbox', 'sent', 'absent']) {
-      const result = await runBlock('cancelByKey', { outbox, booking: { id } }, '[status, canceled]');
+      const result = await runBlock(
+        'cancelByKey',
+        { statusByKey, cancelByKey, outbox, booking: { id } },
+        '[status, canceled]',
+      );
       assert.deepEqual(result, [id, !['sent', 'absent'].includes(id)]);
     }
     const undeployed = notice('a', { family: 'undeployed' });
-    await assert.rejects(outbox.cancelByKey(undeployed), /family_unknown/);
+    await assert.rejects(cancelByKey(outbox, undeployed), /family_unknown/);
     await outbox.statement(undeployed).run();
-    assert.deepEqual(await outbox.cancelByKey(undeployed), { id: null, canceled: true, status: 'canceled' });
+    assert.deepEqual(await cancelByKey(outbox, undeployed), { id: null, canceled: true, status: 'canceled' });
 
     await store('absent');
     assert.deepEqual([await outbox.sweep(), await outbox.refused()], [{ handedOver: 1, refused: 0 }, []]);
@@ -440,22 +444,22 @@ suite("the code of docs/d1.md and docs/outbox.md, with the test client, Drizzle 
     await outbox.statement(mail).run();
     let result;
     const fetch = async (...request) => {
-      result = await outbox.cancelByKey(mail);
+      result = await cancelByKey(outbox, mail);
       return sealpost.binding.fetch(...request);
     };
     assert.deepEqual(await createOutbox({ db: d1.db, fetcher: { fetch } }).sweep(), { handedOver: 0, refused: 0 });
     assert.deepEqual(
-      [result.canceled, (await outbox.statusByKey(mail)).status, sealpost.mails],
+      [result.canceled, (await statusByKey(outbox, mail)).status, sealpost.mails],
       [true, 'canceled', []],
     );
   });
 
   test('the client cancels a mail from send by its key', async () => {
     const key = { family: 'notice', idempotencyKey: 'later' };
-    assert.deepEqual(await sealpost.cancelByKey(key), { id: null, canceled: false, status: 'not_recorded' });
+    assert.deepEqual(await cancelByKey(sealpost, key), { id: null, canceled: false, status: 'not_recorded' });
     const { id } = await sealpost.send(notice('later', { delay: HOUR_MS }));
     for (const _ of ['first', 'repeated'])
-      assert.deepEqual(await sealpost.cancelByKey(key), { id, canceled: true, status: 'canceled' });
+      assert.deepEqual(await cancelByKey(sealpost, key), { id, canceled: true, status: 'canceled' });
     await sealpost.advance(HOUR_MS);
     assert.deepEqual(sealpost.mails, []);
   });

@@ -26,6 +26,6 @@ export async function storeOrder(order: Order): Promise<Order> {
     return earlier;
   } finally {
     // The visitor does not wait for this. If it fails, the scheduled handler in workers/app.ts catches up.
-    waitUntil(outbox.handOver(receipt));
+    waitUntil(outbox.sweep(receipt));
   }
 }

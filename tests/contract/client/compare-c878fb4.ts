@@ -11,3 +11,7 @@ import type { Used } from './compare.js';
 // `Used<T>` rewrites a type so that added fields and string values are compatible, and removed ones are not.
 declare const today: Used<typeof Today & typeof TodaysInbox & typeof TodaysPlugin>;
 export const released: Used<typeof Released & typeof ReleasedInbox & typeof ReleasedPlugin> = today;
+
+// The other direction: an app's own client with the released members lacks none of today's.
+declare const member: keyof Today.TestClient;
+export const known: keyof Released.TestClient = member;

@@ -1,6 +1,6 @@
 // What the compiler must take and must refuse; it is never run. A line below `@ts-expect-error` that has no error is one.
 import { createClient as libsql } from '@libsql/client';
-import { createClient, createOutbox, outboxRow, outboxStatements, type Attachment, type ByKey, type Client, type Intent, type Outbox } from 'sealpost-client';
+import { cancelByKey, createClient, createOutbox, outboxRow, outboxStatements, statusByKey, type Attachment, type Intent, type Outbox, type OutboxDatabase } from 'sealpost-client';
 
 const to = 'ada@example.com';
 const content = { subject: 'Hello', text: 'Good news.' };
@@ -68,16 +68,18 @@ export async function sendOne(): Promise<boolean> {
 /** Only a row may lack its key. */
 export async function byKey(): Promise<void> {
   const outbox = createOutbox({ url: 'https://mail.example.com', postgres: async () => ({ rows: [] }) });
-  await outbox.handOver([outboxRow({ family: 'invitation', to, data }), ...right.map(outboxRow)]);
-  await outbox.cancelByKey({ family: 'invitation', key: { invitationId: 'inv-1' }, revision: 1 });
-  await Promise.all(right.map((mail) => createClient({}).statusByKey(mail)));
+  await outbox.sweep([outboxRow({ family: 'invitation', to, data }), ...right.map(outboxRow)]);
+  await cancelByKey(outbox, { family: 'invitation', key: { invitationId: 'inv-1' }, revision: 1 });
+  await Promise.all(right.map((mail) => statusByKey(createClient({}), mail)));
   // @ts-expect-error: another family's key
-  await outbox.cancelByKey({ family: 'invitation', key: { reference: 7 } });
+  await cancelByKey(outbox, { family: 'invitation', key: { reference: 7 } });
   // @ts-expect-error: a retry would be a second mail
   await createClient({}).send({ family: 'notice', to, content });
 }
 
-/** An app's own stand-ins need none of the later members. */
-export function standIns(client: Omit<Client, keyof ByKey>, outbox: Pick<Outbox, 'statement' | 'sweep' | 'refused'>) {
-  return [client satisfies Client & ReturnType<typeof createClient>, outbox satisfies Outbox & ReturnType<typeof createOutbox>];
+/** An app's own stand-in with the members of 0.8.0 also fits where its type is inferred. */
+export async function standIn(db: OutboxDatabase, outbox = createOutbox({ db })): Promise<void> {
+  const own = { statement: (mail: Intent) => outbox.statement(mail), sweep: () => outbox.sweep(), refused: async () => [] };
+  const recording: Outbox = { ...own, statement: (mail) => own.statement(mail) };
+  await Promise.all([standIn(db, own), standIn(db, recording)]).then(outbox.sweep);
 }

@@ -71,7 +71,7 @@ export function shopOn<Bindings, Receipt>(open: (env: Bindings, fetcher: Fetcher
         (error: Error) => (/check constraint/i.test(error.message) ? 'failed' : error.message),
       );
       // Also after a rollback, when it must send nothing.
-      const sweep = order.call === 'handOver' ? store.outbox.handOver(receipt) : store.outbox.sweep();
+      const sweep = order.call === 'sweep(row)' ? store.outbox.sweep(receipt) : store.outbox.sweep();
       context.waitUntil(sweep.finally(store.close));
       return Response.json({ outcome, overlapped: overlapped.splice(0) });
     },
