@@ -281,6 +281,27 @@ async fn a_complaint_that_arrives_late_overrides_an_earlier_lift_or_temporary_su
 }
 
 #[tokio::test]
+async fn a_lift_that_reaches_the_database_late_leaves_a_later_complaint_in_force() {
+    // The complaint is dated before the lift, after it, or by a clock that is ahead.
+    for dated in [MINUTE, 3 * MINUTE, HOUR] {
+        let (world, _, message_id) = world_with_sent_mail().await;
+        post_provider_event(&world, "evt_1", &message_id, "email.bounced", json!({})).await;
+        world.clock.advance(dated);
+        let complaint = event(&world, &message_id, "email.complained", &json!({}));
+        world.clock.set_back(dated);
+        world.clock.advance(3 * MINUTE);
+        post_event(&world, "evt_2", &complaint).await;
+        // The lift's Worker has read its clock before the complaint arrived.
+        world.clock.set_back(MINUTE);
+        let late = lift_suppression(&world, "n0@example.com").await;
+        assert_eq!((late.status, &late.body["code"]), (409, &json!("suppression_changed")));
+        world.clock.advance(MINUTE);
+        assert_eq!(send_another(&world, "after the late lift").await, "suppressed");
+        assert_eq!(lift_suppression(&world, "n0@example.com").await.status, 200);
+    }
+}
+
+#[tokio::test]
 async fn an_unmatched_complaint_is_kept_beyond_the_retention_until_its_mail_is_identified() {
     let world = TestWorld::new().await;
     let id = unknown_mail(&world).await;

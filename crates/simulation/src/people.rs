@@ -126,7 +126,8 @@ async fn lift_suppression(sim: &Rc<Sim>) {
     if let Some(row) = row.or_else(|| random_row(sim)) {
         let operation = json!({ "recipientHash": row.recipient_hash, "note": "somebody called" });
         let path = "/v1/suppressions/lift".to_owned();
-        post_operation(sim, "operator: lifts", path, &operation, &[404]).await;
+        // 409 means that a bounce or a complaint has overtaken the request.
+        post_operation(sim, "operator: lifts", path, &operation, &[404, 409]).await;
     }
 }
 

@@ -307,7 +307,7 @@ fn entry_of(key: SuppressionKey<'_>) -> Statement {
 pub enum Lifted {
     /// It is lifted, by this operation or by an earlier one that meant the same suppression.
     Done(Entry),
-    /// The stored suppression has another `created_at` than the request, and was not lifted.
+    /// The stored suppression has another `created_at` than the request, or a later event, and was not lifted.
     Changed,
     /// None is in force.
     NotThere,
@@ -346,6 +346,7 @@ pub async fn lift(
     Ok(match (stored_entry, created_at) {
         (Some(entry), Some(at)) if entry.created_at != at.get() => Lifted::Changed,
         (Some(entry), Some(_)) if entry.lifted_at.is_some() => Lifted::Done(entry),
+        (Some(entry), _) if entry.in_force(by.now) => Lifted::Changed,
         _ => Lifted::NotThere,
     })
 }

@@ -198,7 +198,7 @@ pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Suppressio
         Lifted::Done(entry) => Ok(describe_suppression(&entry, now)),
         Lifted::Changed => Err(Failure::refused(
             RefusalCode::SuppressionChanged,
-            "The suppression does not match createdAt. Nothing was lifted; look it up and decide anew.",
+            "The suppression does not match createdAt, or a bounce or complaint has arrived meanwhile. Nothing was lifted; look it up and decide anew.",
         )),
         Lifted::NotThere => Err(Failure::refused(
             RefusalCode::NoSuchSuppression,
