@@ -388,6 +388,19 @@ async fn a_mail_that_the_fallback_cannot_send_waits_for_its_own_provider() {
 }
 
 #[tokio::test]
+async fn the_post_promises_no_fallback_that_is_paused_too() {
+    let world = world_with_fallback(&[("ALARM_URL", "https://pager.example/hook")]).await;
+    start_outage(&world, "resend", "invalid_key");
+    start_outage(&world, "cloudflare", "daily_quota");
+    send_urgent(&world, "a").await;
+    world.run_without_ticks(40 * SECOND).await;
+    world.tick().await;
+    let post = world.logs.posted_alarms.take().remove(0).body;
+    assert!(post.contains("are both paused, so their mails wait"), "{post}");
+    assert!(!post.contains("cloudflare; fallback: cloudflare"), "{post}");
+}
+
+#[tokio::test]
 async fn where_both_are_down_mails_wait_for_the_first_that_works() {
     let world = world_with_fallback(&[]).await;
     start_outage(&world, "resend", "daily_quota");

@@ -71,7 +71,7 @@ troubles! {
     ProviderFails = "provider_fails" {
         title: "The provider fails",
         health: Health::Fails, post: Post::AtOnce, unit: Unit::Count("mail"),
-        advice: "The provider gives only errors or no response. Look at its status page, and consider a FALLBACK_PROVIDER if it lasts. Waiting mails go out by themselves when it recovers, unless they expire.",
+        advice: "The provider gives only errors or no response. Look at its status page. If it lasts and you have no FALLBACK_PROVIDER, consider one. Waiting mails go out by themselves when it recovers, unless they expire.",
         page: WAITING, effect: Effect::Delays, may_dismiss: true, groups: &["failing", "paused"],
     }
     /// Fix the reason for the [pause](runbook.md#pauses), and lift it. It counts at once for a used-up quota, a mistake in the set-up, [several refusals in a row](internals/sending.md#a-partial-pause) or a [pause on bounces](bulk-mail.md#a-pause-on-bounces), and after ten minutes for a temporary fault that is no stall.
@@ -85,7 +85,7 @@ troubles! {
     NoProviderLeft = "sending_paused" {
         title: "Sending is paused: no provider is left",
         health: Health::Fails, post: Post::Never, unit: Unit::None,
-        advice: "A provider and its fallback are both paused. Fix the reason of either pause, and lift it.",
+        advice: "A provider and its fallback are both paused, so their mails wait. Fix the reason of either pause, and lift it.",
         page: "pauses",
     }
     /// An operator has paused all mail, or has restored a backup. [Lift the pause](runbook.md#pauses) when its reason is over.
@@ -174,14 +174,14 @@ troubles! {
     RowsRefused = "requests_refused" {
         title: "Rows of an app's outbox were refused for good",
         health: Health::FailsForADay, post: Post::AtOnce, unit: Unit::Count("mail"),
-        advice: "These mails do not go out by themselves, and the app has seen no error. They stay in its table sealpost_outbox, each with the reason. Fix the app, and then correct or delete the rows: see Refused rows in docs/outbox.md. If this alarm stays after that, dismiss it.",
+        advice: "These mails do not go out by themselves, and the app has seen no error. They stay in its table sealpost_outbox, each with the reason; several rows for one address may be counted as one here. Fix the app, and then correct or delete the rows: see Refused rows in docs/outbox.md. If this alarm stays after that, dismiss it.",
         may_dismiss: true,
     }
     /// The rows go out by themselves once you deploy a family, template or rule that accepts them. If their data is wrong instead, [correct them](outbox.md#refused-rows).
     RowsAwaitDeployment = "requests_refused" {
         title: "Rows of an app's outbox do not fit this deployment",
         health: Health::FailsForADay, post: Post::AtOnce, unit: Unit::Count("mail"),
-        advice: "These mails wait in the app's table sealpost_outbox, and the app has seen no error. If the family, its template or PRODUCER_RULES is outdated, correct that and run `sealpost deploy`; they then go out by themselves. If the app's data is wrong, they stay until you correct the rows: see Refused rows in docs/outbox.md.",
+        advice: "These mails wait in the app's table sealpost_outbox, and the app has seen no error. Several rows for one address may be counted as one here. If the family, its template or PRODUCER_RULES is outdated, correct that and run `sealpost deploy`; they then go out by themselves. If the app's data is wrong, they stay until you correct the rows: see Refused rows in docs/outbox.md.",
         may_dismiss: true,
     }
     /// An [alarm](monitoring.md#alarms) could not be posted to `ALARM_URL`. Check that address, and run `sealpost alarms` to see what you missed.

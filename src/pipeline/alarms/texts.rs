@@ -69,8 +69,7 @@ fn advice(main: &Finding, findings: &[&Finding], config: &Config) -> String {
     }
     let is_of_fallback = |pause: &&Finding| pause.scope.strip_prefix(PAUSE_PREFIX) == config.providers.fallback;
     if main.trouble == Trouble::ProviderDown && findings.len() > 1 && findings.iter().any(is_of_fallback) {
-        "A provider and its fallback are both paused, so their mails wait. Fix the reason of either."
-            .clone_into(&mut text);
+        Trouble::NoProviderLeft.entry().advice.clone_into(&mut text);
         text += &naming("This concerns", &causes_of(&findings));
     }
     if !is_bounce_or_complaint_reason(&main.reason) {
@@ -123,7 +122,7 @@ pub(super) fn posted_text(main: &Finding, findings: &[&Finding], config: &Config
     } else {
         provider.to_owned()
     };
-    if let Some(fallback) = config.providers.fallback {
+    if let Some(fallback) = config.providers.fallback.filter(|fallback| *fallback != providers) {
         providers.extend(["; fallback: ", fallback]);
     }
     let began_at = findings.iter().map(|finding| finding.since).fold(main.since, i64::min);
