@@ -21,22 +21,27 @@ export const OUTBOX_SCHEMA_POSTGRES: readonly [table: string, index: string, sec
 const FAULTS: Record<string, string> = {
   transaction:
     'Sealpost: the outbox got a connection with an open transaction, whose mails may still be rolled back. Use it after the commit, and give it the pool.',
+  undeletable:
+    "Sealpost: row-level security hides sealpost_outbox from this role's DELETE, so no row is handed over. Connect as the table's owner, or add the policy in Sealpost's docs/postgres.md.",
   hidden:
     "Sealpost: no policy opens all of sealpost_outbox to this role, and a row that row-level security hides is never sent. Connect as the table's owner, or add the policy in Sealpost's docs/postgres.md.",
   exposed:
     "Sealpost: a role of your database's public API can reach sealpost_outbox, so strangers may read codes and send mail. Run `ALTER TABLE sealpost_outbox ENABLE ROW LEVEL SECURITY`, and let each of its policies name only your app's role after TO.",
 };
 
-/** The policies that open all rows of the table `t` to a role. The grantee 0 is PUBLIC. */
-const openPolicies = (role: string): string => `SELECT polcmd FROM pg_policy, unnest(polroles) grantee
-  WHERE polrelid = t.oid AND polpermissive AND pg_get_expr(coalesce(polqual, polwithcheck), polrelid) = 'true'
-    AND (grantee = 0 OR pg_has_role(${role}, grantee, 'USAGE'))`;
+/** The policies of the table `t` for a role. The grantee 0 is PUBLIC. */
+const policies = (role: string): string => `SELECT polcmd FROM pg_policy, unnest(polroles) grantee
+  WHERE polrelid = t.oid AND polpermissive AND (grantee = 0 OR pg_has_role(${role}, grantee, 'USAGE'))`;
+/** Those that open all rows. */
+const openPolicies = (role: string): string =>
+  `${policies(role)} AND pg_get_expr(coalesce(polqual, polwithcheck), polrelid) = 'true'`;
 
 // It runs in the same statement as each read, because a pool may give the next one another connection. The named roles
 // are Supabase's and Neon's. A sweep reads (r), updates (w) and deletes (d). Hyperdrive does not cache a query that
 // calls `now()`.
 const CHECKS = `SELECT now() AS uncached, CASE
   WHEN pg_current_xact_id_if_assigned() IS NOT NULL THEN 'transaction'
+  WHEN row_security_active(t.oid) AND NOT EXISTS (${policies('current_user')} AND polcmd IN ('*', 'd')) THEN 'undeletable'
   WHEN row_security_active(t.oid) AND (
     SELECT count(DISTINCT command) < 3 FROM (${openPolicies('current_user')}) policies, unnest('{r,w,d}'::text[]) command
     WHERE polcmd::text IN ('*', command)
@@ -61,7 +66,8 @@ export function postgresEngine(run: RunSql): Engine {
       const checked = `SELECT fault, found.* FROM (${CHECKS} LIMIT 1) checks LEFT JOIN (${sql}) found ON true`;
       const rows = await engine.write(checked, values);
       const fault = rows[0]?.fault;
-      if (fault === 'transaction') throw new Error(FAULTS.transaction);
+      // A row that stays after its hand-over would be sent again once Sealpost has deleted its mail.
+      if (fault === 'transaction' || fault === 'undeletable') throw new Error(FAULTS[fault]);
       engine.warning = fault ? new Error(FAULTS[String(fault)]) : undefined;
       engine.mayHideRows = fault === 'hidden';
       return rows.filter(({ id }) => typeof id === 'string');

@@ -1,5 +1,7 @@
 // An outbox in the app's own database: a mail is a row in the app's transaction, and is handed over to Sealpost after
 // the commit.
+//
+// Mocks, `Parameters` and `ReturnType` read a function's last signature, so that one stays as 0.8.0 has released it.
 import { asKeySource, byKey } from './by-key.js';
 import { connect, type Settings } from './connection.js';
 import { SealpostError } from './error.js';
@@ -62,17 +64,21 @@ export interface D1Outbox<Statement = OutboxStatement> extends SqlOutbox<OutboxR
    * may still refuse it. It throws like `outboxRow`.
    */
   statement(mail: OutboxMail): Statement;
+  statement(mail: Intent): Statement;
 }
 
-/** A `D1Outbox` whose mails have keys. An app's own implementation may rely on that. */
-export interface Outbox<Statement = OutboxStatement> extends D1Outbox<Statement> {
+/** A `D1Outbox` whose mails have keys, and which sweeps all rows. An app's own implementation may rely on that. */
+export interface Outbox<Statement = OutboxStatement> extends Pick<SqlOutbox, 'refused'> {
   statement(mail: Intent): Statement;
+  sweep(): Promise<SweepResult>;
 }
 
 /**
  * The row of a mail, which the app inserts in its transaction. Without a key, each row is a mail of its own. It throws a
  * `TypeError` for a value outside `data` that JSON would change, and a `RangeError` for a mail that is too large.
  */
+export function outboxRow(mail: OutboxMail): OutboxRow;
+export function outboxRow(mail: Intent): OutboxRow;
 export function outboxRow(mail: OutboxMail): OutboxRow {
   const keyed = withKey(mail);
   const intent = toJson(keyed);
@@ -95,11 +101,15 @@ function withKey(mail: OutboxMail): object {
 }
 
 /** Makes no request and no query, so it can be called for each of the app's requests. */
-export function createOutbox(settings: SqlOutboxSettings, world?: World): SqlOutbox;
 export function createOutbox<Statement extends OutboxStatement>(
   settings: OutboxSettings<Statement>,
   world?: World,
 ): D1Outbox<Statement>;
+export function createOutbox(settings: SqlOutboxSettings, world?: World): SqlOutbox;
+export function createOutbox<Statement extends OutboxStatement>(
+  settings: OutboxSettings<Statement>,
+  world?: World,
+): Outbox<Statement>;
 export function createOutbox(
   settings: Partial<OutboxSettings> & { postgres?: RunSql; sqlite?: RunSql },
   world: World = platform,
@@ -156,7 +166,7 @@ function outboxIn(engine: Engine, settings: Settings, world: World): SqlOutbox<o
  */
 function ownRows(own: unknown): { id: string }[] {
   const items: Partial<OutboxRow>[] = [own].flat().map(Object);
-  const ids = items.map((item) => insertedIds.get(item) ?? (typeof item.intent === 'string' ? item.id : undefined));
+  const ids = items.map((item) => insertedIds.get(item) ?? (item.intent?.[0] === '{' ? item.id : undefined));
   return ids.every((id) => typeof id === 'string') ? ids.map((id) => ({ id })) : [];
 }
 

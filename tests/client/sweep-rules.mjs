@@ -75,7 +75,7 @@ export function testSweepRules({ settings, run, insert, timeOf }) {
 
   test('a sweep takes all rows if its argument names none, as when it is a callback', async () => {
     const { sweep } = setUp();
-    for (const result of [[], null, 7, { id: 'an order' }, [{ success: true }]]) {
+    for (const result of [[], null, 7, { id: 'an order', intent: 'CAPTURE' }, [{ success: true }]]) {
       await store([{ key: 1 }]);
       await keepYoung();
       assert.deepEqual(await Promise.resolve(result).then(sweep), { handedOver: 1, refused: 0 });

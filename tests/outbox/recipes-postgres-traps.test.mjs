@@ -95,7 +95,6 @@ suite('the traps of Postgres', () => {
   });
 
   for (const [policy, expected] of [
-    ['FOR SELECT TO shop USING (true)', /row-level security hides/],
     ["TO shop USING (id = 'tenant')", /row-level security hides/],
     ['USING (true)', /strangers may read codes/],
   ]) {
@@ -105,6 +104,14 @@ suite('the traps of Postgres', () => {
       assert.match((await outbox.sweep()).error.message, expected);
     });
   }
+
+  test('a role that can delete no row hands none over', async () => {
+    const row = await insert(notice('kept'));
+    await db.query('CREATE POLICY own ON sealpost_outbox FOR SELECT TO shop USING (true)');
+    await db.query('GRANT ALL ON sealpost_outbox TO shop; SET ROLE shop');
+    assert.match((await outbox.sweep(row)).error.message, /no row is handed over/);
+    assert.deepEqual(subjects(sealpost), []);
+  });
 
   test('policies that may hide rows hold no mail back, but no key is called absent', async () => {
     await db.query(

@@ -83,3 +83,11 @@ export async function standIn(db: OutboxDatabase, outbox = createOutbox({ db }))
   const recording: Outbox = { ...own, statement: (mail) => own.statement(mail) };
   await Promise.all([standIn(db, own), standIn(db, recording)]).then(outbox.sweep);
 }
+
+/** What mocks derive from the outbox's functions is as in 0.8.0. */
+export function derived(db: OutboxDatabase): Intent[] {
+  const outbox = createOutbox({ db } as never);
+  const seen: Parameters<typeof outboxRow | typeof outbox.statement>[0][] = [];
+  const spy: ReturnType<typeof createOutbox> = { ...outbox, statement: (mail) => outbox.statement(seen[0] = mail), sweep: (...none) => outbox.sweep(...none) };
+  return seen.filter(spy.statement);
+}
