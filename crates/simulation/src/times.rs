@@ -195,6 +195,11 @@ impl Fact {
     }
 }
 
+/// Whether the fact's mail may be on its way when quiet hours begin. Those of `NIGHT_FAMILY` wait for a tick instead.
+pub fn races_quiet_hours(fact: &Fact) -> bool {
+    fact.family == SHORT_FAMILY.name && fact.last_moment.is_some()
+}
+
 /// Gives `SHORT_FAMILY` its quiet hours, and leaves other families unchanged.
 pub fn set_quiet_hours(family: &mut Family) {
     if family.name == SHORT_FAMILY.name {

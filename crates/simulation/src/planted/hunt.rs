@@ -14,6 +14,7 @@ use crate::oracle::Violation;
 use crate::run;
 use crate::runner::parallel_map;
 use crate::store::Store;
+use crate::times::races_quiet_hours;
 use crate::urgent::Urgency;
 
 /// The result of the search for one bug, printed as one line.
@@ -75,6 +76,7 @@ fn has_feature(bug: &Planted, seed: u64) -> bool {
         Some("bystander") => plan.bystander.is_some(),
         Some("cloudflare") => plan.profile.provider() == "cloudflare" && plan.full_messages.is_on,
         Some("limits") => !plan.successive_limits.is_empty(),
+        Some("quiet hours") => plan.facts.iter().any(races_quiet_hours),
         Some("urgent") => plan.urgency != Urgency::None && plan.bystander.is_none(),
         _ => true,
     }

@@ -15,7 +15,7 @@ pub const ALL: [&Planted; 3] = [&HOURS_UNCHECKED_BEFORE_THE_CALL, &HOURS_IN_UTC,
 
 /// The last check of quiet hours, between recording the attempt and calling the provider, always sees noon.
 static HOURS_UNCHECKED_BEFORE_THE_CALL: Planted = Planted {
-    name: "quiet hours are not looked at before the call",
+    name: "quiet hours: they are not looked at before the call",
     breaks: Invariant::OnlyPermittedCalls,
     zones: |sim, who, at, offset| {
         if !sim.oracle.has_open_attempt(who) {
