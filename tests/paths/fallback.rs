@@ -388,6 +388,45 @@ async fn a_mail_that_the_fallback_cannot_send_waits_for_its_own_provider() {
 }
 
 #[tokio::test]
+async fn a_mail_that_the_fallback_does_not_take_is_reported_and_leaves_once_its_sender_is_verified() {
+    for (fault, alarm, status) in [
+        ("refuse", "rows_late", "retry"),
+        ("unverified_domain", "sender_refused", "sent"),
+    ] {
+        let world = world_with_fallback(&[]).await;
+        start_outage(&world, "resend", "invalid_key");
+        start_outage(&world, "cloudflare", fault);
+        let mut mail = ordinary_mail("a");
+        mail["from"] = json!("shop@other.example");
+        let id = world.record_one(mail).await;
+        world.run_with_redelivery_for(12 * MINUTE, MINUTE).await;
+        for _ in 0..20 {
+            let alarms = listed_field(&world, "/v1/alarms", "alarm").await;
+            assert_eq!(alarms, ["provider_down", alarm]);
+            world.run_with_redelivery_for(MINUTE, MINUTE).await;
+        }
+        world.mailer.outages.borrow_mut().remove("cloudflare");
+        world.run_with_redelivery_for(60 * MINUTE, 5 * MINUTE).await;
+        assert_eq!(status_and_provider(&world, &id).await.0, status);
+    }
+}
+
+#[tokio::test]
+async fn a_mail_fails_if_neither_provider_has_verified_its_own_sender() {
+    let world = world_with_fallback(&[]).await;
+    start_outage(&world, "resend", "invalid_key");
+    start_outage(&world, "cloudflare", "unverified_domain");
+    let mut mail = ordinary_mail("a");
+    mail["from"] = json!("shop@other.example");
+    let id = world.record_one(mail).await;
+    world.run_with_redelivery_for(3 * MINUTE, MINUTE).await;
+    start_outage(&world, "resend", "unverified_domain");
+    world.lift_pause("provider%3Aresend").await;
+    world.run_with_redelivery_for(20 * MINUTE, MINUTE).await;
+    assert_eq!(world.state(&id).await, state("failed", "domain_not_verified"));
+}
+
+#[tokio::test]
 async fn the_post_promises_no_fallback_that_is_paused_too() {
     let world = world_with_fallback(&[("ALARM_URL", "https://pager.example/hook")]).await;
     start_outage(&world, "resend", "invalid_key");

@@ -214,6 +214,8 @@ fn pauses_for_sender(case: &Case) -> bool {
 
 /// Decides after the refusal of a sender other than `MAIL_FROM`. That one may still work, so nothing is paused.
 fn after_unverified_sender(code: Code, case: &Case, timing: &Timing) -> (Decision, Signal) {
+    // The mail's own provider has not refused it, and may be down for longer than it takes to verify the sender here.
+    let stands_in = case.role == Role::Fallback && case.other_provider_in.is_some();
     if case.sender == Sender::Former && !case.history.is_in_doubt {
         // The configured sender has changed since the request was stored, so render the mail with the new one.
         let cause = Cause::SenderChanged.as_str();
@@ -221,7 +223,7 @@ fn after_unverified_sender(code: Code, case: &Case, timing: &Timing) -> (Decisio
             Decision::with_new_request(DiscardReason::Outdated, Outcome::NotSent, cause),
             Signal::NoEvidence,
         )
-    } else if case.sender == Sender::CustomDomain && !case.may_fall_back {
+    } else if case.sender == Sender::CustomDomain && !case.may_fall_back && !stands_in {
         // The app chose a sender in an unverified domain, and no other provider can send the mail.
         (after_permanent_refusal(code, case), Signal::MailRefused)
     } else {

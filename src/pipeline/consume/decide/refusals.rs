@@ -80,13 +80,14 @@ pub(super) fn after_temporary_refusal(code: Code, blame: Blame, case: &Case, tim
     let counts_against_mail = blame == Blame::Mail && !code.is_account_fault() && case.role != Role::Fallback;
     // A first refusal by the fallback may only follow a short rate limit of the primary provider.
     let has_tried_all = !case.may_fall_back && case.was_refused;
+    let has_own_sender = matches!(case.sender, Sender::OfFamily | Sender::CustomDomain);
     // The usual wait doubles with each earlier attempt of the same sort, counted or uncounted.
     let usual_wait = if counts_against_mail {
         history.backoff(timing.backoff_base, history.attempt_count)
     } else if code.is_account_fault() && !case.role.has_fallback() {
         // A configuration error gets a long wait, unless a second provider may become available much sooner.
         history.backoff(timing.pause, history.uncounted_attempts).min(PAUSE_MAX)
-    } else if code.is_account_fault() && case.sender == Sender::OfFamily && has_tried_all && !history.is_urgent {
+    } else if code.is_account_fault() && has_own_sender && has_tried_all && !history.is_urgent {
         // No provider is left, and no pause spares the family's other mails the same attempts, so these become rare.
         history.backoff(timing.pause, history.uncounted_attempts)
     } else {
