@@ -388,42 +388,55 @@ async fn a_mail_that_the_fallback_cannot_send_waits_for_its_own_provider() {
 }
 
 #[tokio::test]
-async fn a_mail_that_the_fallback_does_not_take_is_reported_and_leaves_once_its_sender_is_verified() {
-    for (fault, alarm, status) in [
-        ("refuse", "rows_late", "retry"),
-        ("unverified_domain", "sender_refused", "sent"),
+async fn a_mail_that_the_fallback_does_not_take_is_reported_unless_its_address_is_the_cause() {
+    let header = json!({ "headers": { "Disposition": "b" } });
+    let sender = json!({ "from": "shop@other.example" });
+    // A 503 leaves the mail in doubt once it has tested Resend.
+    for (outage, refusal, fields, is_bulk, alarms) in [
+        ("invalid_key", "refuse", &header, false, 2),
+        ("invalid_key", "refuse", &json!({}), false, 1),
+        ("invalid_key", "unverified_domain", &sender, true, 2),
+        ("service_unavailable", "unverified_domain", &sender, false, 2),
     ] {
-        let world = world_with_fallback(&[]).await;
-        start_outage(&world, "resend", "invalid_key");
-        start_outage(&world, "cloudflare", fault);
+        let mut world = world_with_fallback(&[]).await;
+        world.config.policy = policy_with(|family| family.bulk = is_bulk);
+        start_outage(&world, "resend", outage);
+        world.record_one(ordinary_mail("begins the pause")).await;
+        world.run_with_redelivery_for(3 * MINUTE, MINUTE).await;
+        start_outage(&world, "cloudflare", refusal);
         let mut mail = ordinary_mail("a");
-        mail["from"] = json!("shop@other.example");
-        let id = world.record_one(mail).await;
-        world.run_with_redelivery_for(12 * MINUTE, MINUTE).await;
-        for _ in 0..20 {
-            let alarms = listed_field(&world, "/v1/alarms", "alarm").await;
-            assert_eq!(alarms, ["provider_down", alarm]);
+        mail.as_object_mut()
+            .unwrap()
+            .extend(fields.as_object().unwrap().clone());
+        world.record_one(mail).await;
+        world.run_with_redelivery_for(13 * MINUTE, MINUTE).await;
+        for minute in 0..15 {
+            let standing = listed_field(&world, "/v1/alarms", "alarm").await;
+            assert_eq!(standing.len(), alarms, "{outage} {fields} {minute}: {standing:?}");
             world.run_with_redelivery_for(MINUTE, MINUTE).await;
         }
-        world.mailer.outages.borrow_mut().remove("cloudflare");
-        world.run_with_redelivery_for(60 * MINUTE, 5 * MINUTE).await;
-        assert_eq!(status_and_provider(&world, &id).await.0, status);
     }
 }
 
 #[tokio::test]
-async fn a_mail_fails_if_neither_provider_has_verified_its_own_sender() {
-    let world = world_with_fallback(&[]).await;
-    start_outage(&world, "resend", "invalid_key");
-    start_outage(&world, "cloudflare", "unverified_domain");
-    let mut mail = ordinary_mail("a");
-    mail["from"] = json!("shop@other.example");
-    let id = world.record_one(mail).await;
-    world.run_with_redelivery_for(3 * MINUTE, MINUTE).await;
-    start_outage(&world, "resend", "unverified_domain");
-    world.lift_pause("provider%3Aresend").await;
-    world.run_with_redelivery_for(20 * MINUTE, MINUTE).await;
-    assert_eq!(world.state(&id).await, state("failed", "domain_not_verified"));
+async fn a_mail_with_its_own_sender_leaves_once_the_fallback_verifies_that_and_fails_if_both_refuse_it() {
+    for (is_verified, expected) in [(true, "sent"), (false, "failed")] {
+        let world = world_with_fallback(&[]).await;
+        start_outage(&world, "resend", "invalid_key");
+        start_outage(&world, "cloudflare", "unverified_domain");
+        let mut mail = ordinary_mail("a");
+        mail["from"] = json!("shop@other.example");
+        let id = world.record_one(mail).await;
+        world.run_with_redelivery_for(3 * MINUTE, MINUTE).await;
+        if is_verified {
+            world.mailer.outages.borrow_mut().remove("cloudflare");
+        } else {
+            start_outage(&world, "resend", "unverified_domain");
+            world.lift_pause("provider%3Aresend").await;
+        }
+        world.run_with_redelivery_for(20 * MINUTE, MINUTE).await;
+        assert_eq!(status_and_provider(&world, &id).await.0, expected);
+    }
 }
 
 #[tokio::test]

@@ -11,19 +11,7 @@ iif(
       OR o.last_error IS 'unclear_delivery'
       OR (SELECT {says_mailbox_full} FROM (SELECT coalesce({last_reply}, '') AS said))
     )
-    -- The refusal of a recipient is stored behind their address, and that of the content begins with its code.
-    WHEN o.cause = 'refused_by_server' THEN {last_reply} GLOB '5[0-9][0-9] *'
-    -- Providers also use their general codes for an address that they do not take. Only their words tell.
-    WHEN o.cause IN ('validation_error', 'invalid_parameter', 'bad_request', 'unprocessable', 'request_refused') THEN (
-      SELECT
-        1 IN (said LIKE '%`from`%', said LIKE '%sender%', said LIKE '%reply%to%', said LIKE '%cc`%')
-        OR 1 NOT IN (
-          said LIKE '%`to`%', said LIKE '%recipient%', said LIKE '%address%', said LIKE '%domain%', said LIKE '%@%',
-          said LIKE '%invalid email%'
-        )
-      FROM (SELECT {last_reply} AS said)
-    )
-    ELSE o.cause NOT IN ('recipient_unknown', 'suppressed_by_provider')
+    ELSE (SELECT {is_refusal_of_set_up} FROM (SELECT o.cause AS code, {last_reply} AS said))
   END,
   'set_up', 'address'
 )
