@@ -391,12 +391,24 @@ async fn a_mail_that_the_fallback_cannot_send_waits_for_its_own_provider() {
 async fn a_mail_that_the_fallback_does_not_take_is_reported_unless_its_address_is_the_cause() {
     let header = json!({ "headers": { "Disposition": "b" } });
     let sender = json!({ "from": "shop@other.example" });
-    // A 503 leaves the mail in doubt once it has tested Resend.
-    for (outage, refusal, fields, is_bulk, alarms) in [
-        ("invalid_key", "refuse", &header, false, 2),
-        ("invalid_key", "refuse", &json!({}), false, 1),
-        ("invalid_key", "unverified_domain", &sender, true, 2),
-        ("service_unavailable", "unverified_domain", &sender, false, 2),
+    let not_carried = json!({ "replyTo": ["a@example.com", "b@example.com"] });
+    let late = Some("rows_late");
+    // A 503 leaves the mail in doubt once it has tested Resend. Only a mail can test an unverified domain.
+    for (outage, refusal, fields, is_bulk, alarm) in [
+        ("invalid_key", "refuse", &header, false, late),
+        ("invalid_key", "refuse", &json!({}), false, None),
+        ("invalid_key", "refuse", &json!({}), true, None),
+        (
+            "invalid_key",
+            "unverified_domain",
+            &sender,
+            true,
+            Some("sender_refused"),
+        ),
+        ("service_unavailable", "unverified_domain", &sender, false, late),
+        ("unverified_domain", "refuse", &header, false, late),
+        ("unverified_domain", "refuse", &header, true, late),
+        ("unverified_domain", "refuse", &not_carried, true, late),
     ] {
         let mut world = world_with_fallback(&[]).await;
         world.config.policy = policy_with(|family| family.bulk = is_bulk);
@@ -410,11 +422,47 @@ async fn a_mail_that_the_fallback_does_not_take_is_reported_unless_its_address_i
             .extend(fields.as_object().unwrap().clone());
         world.record_one(mail).await;
         world.run_with_redelivery_for(13 * MINUTE, MINUTE).await;
-        for minute in 0..15 {
-            let standing = listed_field(&world, "/v1/alarms", "alarm").await;
-            assert_eq!(standing.len(), alarms, "{outage} {fields} {minute}: {standing:?}");
+        let expected = Vec::from_iter(["provider_down"].into_iter().chain(alarm));
+        for minute in 0..30 {
+            let mut standing = listed_field(&world, "/v1/alarms", "alarm").await;
+            standing.sort_by_key(ToString::to_string);
+            assert_eq!(standing, expected, "{minute} {outage} {is_bulk} {fields}");
             world.run_with_redelivery_for(MINUTE, MINUTE).await;
         }
+    }
+}
+
+#[tokio::test]
+async fn the_fallback_s_unclear_refusal_is_excused_only_if_it_names_the_address_and_other_mail_passes() {
+    for (message, sends_another, is_late) in [
+        ("This account cannot reach the recipient", true, false),
+        ("This account cannot reach the recipient", false, true),
+        ("This account cannot do that", true, true),
+    ] {
+        let world = world_with_fallback(&[]).await;
+        start_outage(&world, "resend", "daily_quota");
+        world.record_one(ordinary_mail("begins the pause")).await;
+        world.run_with_redelivery_for(MINUTE, MINUTE).await;
+        world.record_one(ordinary_mail("a")).await;
+        for minute in 0..13 {
+            start_outage(&world, "cloudflare", "refuse");
+            for _ in 0..3 {
+                let refusal = json!({ "code": "E_VALIDATION_ERROR", "message": message });
+                world.mailer.script_response(400, &refusal);
+            }
+            world.run_with_redelivery_for(MINUTE, MINUTE).await;
+            world.mailer.outages.borrow_mut().remove("cloudflare");
+            world.mailer.responses.take();
+            if sends_another && minute == 2 {
+                send_urgent(&world, "b").await;
+            }
+        }
+        let standing = listed_field(&world, "/v1/alarms", "alarm").await;
+        assert_eq!(
+            standing.contains(&json!("rows_late")),
+            is_late,
+            "{message} {sends_another}"
+        );
     }
 }
 

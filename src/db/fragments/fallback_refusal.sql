@@ -1,12 +1,25 @@
 -- Expression: while a provider is paused, the error with which the other one has last refused the mail `o`, or NULL.
 -- It is empty if the address is the cause. `last_error` cannot tell, since each test of the pause replaces it.
 (
-  SELECT iif(error = 'domain_not_verified' OR {is_refusal_of_set_up}, error, '')
+  SELECT CASE error
+    WHEN 'deferred_by_server' THEN ''
+    WHEN 'fallback_refused' THEN iif({is_refusal_of_set_up}, error, '')
+    -- As in is_address_trouble.sql, other mail must have been accepted meanwhile.
+    WHEN 'refusal_unexplained' THEN iif(
+      NOT {is_refusal_of_set_up}
+        AND EXISTS (SELECT 1 FROM outbox INDEXED BY outbox_sent WHERE status = 'sent' AND settled_at > o.created_at),
+      '', error
+    )
+    ELSE error
+  END
   FROM (
-    -- A refusal by the fallback does not keep its own code, so it is judged as under the general one.
-    SELECT error, iif(provider = 'smtp', 'refused_by_server', 'request_refused') AS code, reply AS said
+    -- `fallback_refused` is stored in place of the provider's code, so the refusal is judged as under the general one.
+    SELECT
+      error, reply AS said,
+      iif(provider = 'smtp' AND error = 'fallback_refused', 'refused_by_server', 'request_refused') AS code
     FROM attempts
-    WHERE outbox_id = o.id AND error IN ('fallback_refused', 'domain_not_verified')
+    WHERE outbox_id = o.id
+      AND error IN ('fallback_refused', 'domain_not_verified', 'refusal_unexplained', 'deferred_by_server')
       AND (SELECT min(scope <> 'provider:' || attempts.provider) FROM pauses WHERE scope GLOB 'provider:*')
     ORDER BY opened_at DESC
     LIMIT 1

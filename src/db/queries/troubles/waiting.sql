@@ -9,15 +9,7 @@ FROM (
     -- Those that have just become late may have a new cause.
     SELECT * FROM ({overdue_mails} ORDER BY owed_since DESC LIMIT 50)
     UNION
-    -- A bulk mail that the fallback has refused has had its turn.
-    SELECT id, max(created_at, kept_until, coalesce(not_before, 0)) AS owed_since
-    FROM (
-      SELECT seq FROM outbox INDEXED BY outbox_waiting
-      WHERE status = 'retry' AND next_attempt_at IS NOT NULL AND cause IN ('provider_down', 'domain_not_verified')
-      LIMIT 50 * EXISTS (SELECT 1 FROM pauses WHERE scope GLOB 'provider:*')
-    )
-    CROSS JOIN outbox o USING (seq)
-    WHERE owed_since <= :due_by AND {fallback_refusal} <> ''
+    SELECT * FROM ({overdue_bulk_mails})
   )
   CROSS JOIN outbox o USING (id)
   UNION ALL
