@@ -119,6 +119,8 @@ fn random_row(sim: &Sim) -> Option<OutboxRow> {
 }
 
 async fn lift_suppression(sim: &Rc<Sim>) {
+    const LATEST_NEWS: &str = "SELECT coalesce(max(received_at), 0) FROM receipts
+        WHERE at IN (SELECT news_at FROM suppressions WHERE recipient_hash = ?1)";
     // Prefer a recipient who is suppressed, so that there is something to lift.
     let suppressed = sim.store.suppressed();
     let is_suppressed = |row: &&OutboxRow| suppressed.contains(&(row.recipient_hash.clone(), "*".to_owned()));
@@ -126,8 +128,14 @@ async fn lift_suppression(sim: &Rc<Sim>) {
     if let Some(row) = row.or_else(|| random_row(sim)) {
         let operation = json!({ "recipientHash": row.recipient_hash, "note": "somebody called" });
         let path = "/v1/suppressions/lift".to_owned();
-        // 409 means that a bounce or a complaint has overtaken the request.
-        post_operation(sim, "operator: lifts", path, &operation, &[404, 409]).await;
+        // The lift may be refused only if a bounce or a complaint of this recipient has overtaken it.
+        let news = || sim.store.one_number(LATEST_NEWS, &row.recipient_hash);
+        let (asked_at, news_before) = (sim.now(), news());
+        let response = post_operation(sim, "operator: lifts", path, &operation, &[404, 409]).await;
+        if response.is_some_and(|body| body["status"] == 409) && news() == news_before {
+            let what = format!("the lift of {asked_at} was refused, although no event has overtaken it");
+            sim.oracle.report_violation(Invariant::NothingLost, what);
+        }
     }
 }
 

@@ -10,7 +10,7 @@ use super::{BASE, Parts, Planted};
 use crate::invariant::Invariant;
 use crate::store::Rewrite;
 
-pub const ALL: [&Planted; 17] = [
+pub const ALL: [&Planted; 19] = [
     &MARKED_FIRST,
     &PROOF_SPARES_UNKNOWN,
     &PROOF_NEEDS_THE_CLAIM,
@@ -21,6 +21,8 @@ pub const ALL: [&Planted; 17] = [
     &COMPLAINTS_ONLY_SHOWN,
     &OTHER_ENVIRONMENT,
     &OLD_EVENT_UNDOES_LIFT,
+    &LATE_LIFT,
+    &LIFT_REFUSED,
     &SENT_AGAIN_AND_AGAIN,
     &UNSUBSCRIBE_IGNORES_CLAIM,
     &OF_ANOTHER_MAIL,
@@ -144,6 +146,22 @@ static OLD_EVENT_UNDOES_LIFT: Planted = Planted {
     name: "an old event undoes a lift",
     breaks: Invariant::SuppressionsRespected,
     sql: &[("excluded.news_at > coalesce(news_at, 0)", "true")],
+    ..BASE
+};
+
+const EVENT_OVERTOOK_LIFT: &str = "r.received_at > :now AND r.at = news_at";
+
+static LATE_LIFT: Planted = Planted {
+    name: "a late lift undoes a newer complaint",
+    breaks: Invariant::SuppressionsRespected,
+    sql: &[(EVENT_OVERTOOK_LIFT, "r.received_at > :now AND r.at < 0")],
+    ..BASE
+};
+
+static LIFT_REFUSED: Planted = Planted {
+    name: "an earlier event refuses a lift",
+    breaks: Invariant::NothingLost,
+    sql: &[(EVENT_OVERTOOK_LIFT, "r.received_at > 0 AND r.at = news_at")],
     ..BASE
 };
 
