@@ -16,7 +16,7 @@ export type Way = 'none' | 'outbox' | 'send';
 export type Call = 'sweep(row)' | 'sweep()';
 
 export type Task =
-  | { kind: 'migrate' | 'sweep()' }
+  | { kind: 'migrate' | 'sweep' }
   | { kind: 'order'; way: Way; mail: object | undefined; call?: Call }
   | { kind: 'store'; mails: object[] };
 
@@ -86,7 +86,7 @@ async function perform(task: Task, env: Env): Promise<Report> {
     case 'store':
       await db.batch(task.mails.map((mail) => outbox.statement(mail as Intent)));
       break;
-    case 'sweep()':
+    case 'sweep':
       record(await outbox.sweep());
       break;
     case 'order': {

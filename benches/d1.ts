@@ -106,7 +106,7 @@ async function rush(sealpost: Outbox, provider: Provider, call: Call): Promise<F
   let waiting = left;
   for (let sweeps = 0; waiting > 0; sweeps += 1) {
     if (sweeps === RECOVERY_SWEEPS_MAX) throw new Error(`${waiting} rows of the rush are still in the table`);
-    waiting -= (await attempt(sealpost, { kind: 'sweep()' })).handedOver;
+    waiting -= (await attempt(sealpost, { kind: 'sweep' })).handedOver;
   }
   await sealpost.untilIdle();
   await provider.untilAllAccepted();
@@ -137,7 +137,7 @@ async function backlog(sealpost: Outbox, provider: Provider): Promise<Figure[]> 
 
 async function idleSweeps(sealpost: Outbox, provider: Provider): Promise<Figure[]> {
   const idle = async (beside: string): Promise<Figure[]> => {
-    const { rowsRead, trips } = await ask(sealpost, { kind: 'sweep()' });
+    const { rowsRead, trips } = await ask(sealpost, { kind: 'sweep' });
     return [
       [`an idle sweep ${beside}, rows read`, rowsRead],
       [`an idle sweep ${beside}, calls to Sealpost`, trips.filter((trip) => trip === 'sealpost').length],
@@ -165,7 +165,7 @@ async function store(sealpost: Outbox, mails: object[]): Promise<void> {
 async function sweepUntil(sealpost: Outbox, outcome: 'handedOver' | 'refused', rows: number): Promise<Report[]> {
   const sweeps: Report[] = [];
   for (let left = rows; left > 0; ) {
-    const report = await ask(sealpost, { kind: 'sweep()' });
+    const report = await ask(sealpost, { kind: 'sweep' });
     if (report[outcome] === 0) throw new Error(`a sweep made no progress, with ${left} rows left`);
     left -= report[outcome];
     sweeps.push(report);
