@@ -6,15 +6,15 @@
 // 1. Post the key's rows as canceled. Deleting them would not be enough, since a sweep may have read them. A mail that
 //    was new is now canceled, and the next sweep marks its row as refused.
 // 2. Delete the rows, also refused ones. A mail that Sealpost had before still waits, and the app has had no response.
-// 3. Cancel the mail in Sealpost.
-import { type ByKey, keyJson } from './by-key.js';
+// 3. Cancel the mail in Sealpost. Only its response tells the app that the mail is canceled.
+import { type ByKey, type KeyState, keyJson } from './by-key.js';
 import { SealpostError } from './error.js';
 import type { MailKey } from './intent.js';
 import { haveSameKey, keyedOf, rangesOfKey } from './outbox-ids.js';
 import { type Post, SMALL_PAGE_ROWS } from './outbox-poster.js';
 import type { OutboxTable, PageRow } from './outbox-table.js';
 
-/** The errors for a family or key that Sealpost does not take, and under which it has therefore recorded nothing. */
+/** The errors for a family or key that Sealpost does not take, and under which it has recorded nothing. */
 const KEY_REFUSED = ['intents_invalid', 'not_allowed'];
 
 export function outboxByKey(table: OutboxTable, post: Post, sealpost: ByKey): ByKey {
@@ -39,24 +39,19 @@ export function outboxByKey(table: OutboxTable, post: Post, sealpost: ByKey): By
     },
 
     async cancel(mail, options) {
-      let hasRow = false;
       for await (const rows of rowsOf(mail)) {
-        hasRow = true;
         const canceled = rows.map((row) => ({ ...row, canceled: true as const }));
         await post(canceled, options);
         await table.delete(rows);
       }
-      const result = await ifRecorded(sealpost.cancel(mail, options), hasRow);
-      return result ?? { id: null, canceled: hasRow, status: hasRow ? 'canceled' : 'absent' };
+      const result = await sealpost.cancel(mail, options);
+      return result.id === null ? { ...result, status: 'absent' } : result;
     },
   };
 }
 
 /** Without a row, a refused key is the caller's mistake. With one, its family may merely await its deployment. */
-async function ifRecorded<Result extends { id: string | null }>(
-  call: Promise<Result>,
-  hasRow: boolean,
-): Promise<Result | undefined> {
+async function ifRecorded(call: Promise<KeyState>, hasRow: boolean): Promise<KeyState | undefined> {
   try {
     const result = await call;
     return result.id === null ? undefined : result;

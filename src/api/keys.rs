@@ -15,10 +15,16 @@ use crate::ports::World;
 pub(super) async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Result<Response, Failure> {
     request.require_json("Send the family and the key as application/json.")?;
     let body = request.require_body("Send only the family, the key and the revision.")?;
-    let key = parse_mail_key(body, &Families::of(world, config))?;
-    let found = match known(world.database(), &[lookup_row(config, &key)]).await?.first() {
-        Some(mail) => states(world.database(), &[&mail.id], config.isolated_caller().as_deref()).await?,
-        None => Vec::new(),
-    };
-    Ok(states_response(&found))
+    let (key, refusal) = parse_mail_key(body, &Families::of(world, config))?;
+    let mut found = Vec::new();
+    if config.caller.as_ref().is_none_or(|app| app.may_use(&key.family))
+        && let Some(mail) = known(world.database(), &[lookup_row(config, &key)]).await?.first()
+    {
+        found = states(world.database(), &[&mail.id], config.isolated_caller().as_deref()).await?;
+    }
+    // A mail can outlive its family, and a canceled row can come before it.
+    match refusal {
+        Some(problem) if found.is_empty() => Err(problem.into()),
+        _ => Ok(states_response(&found)),
+    }
 }

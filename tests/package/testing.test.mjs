@@ -431,7 +431,8 @@ suite("the code of docs/d1.md and docs/outbox.md, with the test client, Drizzle 
     const undeployed = notice('a', { family: 'undeployed' });
     await assert.rejects(cancelByKey(outbox, undeployed), /family_unknown/);
     await outbox.statement(undeployed).run();
-    assert.deepEqual(await cancelByKey(outbox, undeployed), { id: null, canceled: true, status: 'canceled' });
+    const first = await cancelByKey(outbox, undeployed);
+    assert.deepEqual([first.canceled, first.status, await cancelByKey(outbox, undeployed)], [true, 'canceled', first]);
 
     await store('absent');
     assert.deepEqual([await outbox.sweep(), await outbox.refused()], [{ handedOver: 1, refused: 0 }, []]);

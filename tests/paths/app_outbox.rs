@@ -6,8 +6,8 @@ use sealpost::ports::World as _;
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    APP, MINUTE, TestWorld, config_without_family, list_items, notice_to, notice_with_key, ok, policy_with,
-    report_intent, state,
+    APP, MINUTE, TestWorld, config_without_family, list_items, notice_to, notice_with_key, ok, operator_post,
+    policy_with, report_intent, state,
 };
 
 /// Hands over rows that were committed `age` ago. A JSON string stands for a row's raw text.
@@ -95,6 +95,38 @@ async fn a_canceled_row_is_not_sent_by_a_sweep_that_had_read_it() {
     }
     assert_eq!(world.statuses(&[wanted]).await, ["sent"]);
     assert_eq!(world.mailer.accepted_count(), 1);
+}
+
+async fn cancel_row(world: &TestWorld, intent: &Json) -> Json {
+    let row = json!({ "committedAt": world.now().get(), "intent": intent.to_string(), "canceled": true });
+    ok(world.post("/v1/outbox", APP, &json!({ "rows": [row] })).await)
+}
+
+#[tokio::test]
+async fn a_refused_row_that_was_canceled_stays_unsent_once_it_is_cured() {
+    let key = json!({ "family": "notice", "key": { "order": 7, "shop": "a" } });
+    let mut cured = key.clone();
+    cured["to"] = json!("ada@example.com");
+    cured["content"] = json!({ "subject": "Hello", "text": "Hello" });
+    // The family is not deployed, and the row may have another fault too.
+    for (field, value) in [("locale", "de"), ("novelty", "a"), ("to", "nobody")] {
+        let mut world = TestWorld::new().await;
+        world.config = config_without_family("notice", &world.config);
+        assert_eq!(world.post("/v1/keys/status", APP, &key).await.status, 422);
+        let mut row = cured.clone();
+        row[field] = json!(value);
+        let id = cancel_row(&world, &row).await["rows"][0]["id"].take();
+        let found = ok(world.post("/v1/keys/status", APP, &key).await)["intents"][0].take();
+        assert_eq!((&found["id"], &found["status"]), (&id, &json!("canceled")), "{field}");
+
+        world.config.policy = policy_with(|family| family.key_fields = &["shop", "order"]);
+        let swept = hand_over(&world, MINUTE, std::slice::from_ref(&cured)).await;
+        assert_eq!(verdicts(&swept), [("key_known_with_other_meaning", false)], "{field}");
+        let again = format!("/v1/intents/{}/send-again", id.as_str().unwrap());
+        assert_eq!(operator_post(&world, &again, &json!({})).await.status, 409);
+        world.run_without_redelivery_for(2 * MINUTE, MINUTE).await;
+        assert_eq!(world.mailer.call_count(), 0);
+    }
 }
 
 #[tokio::test]

@@ -3,7 +3,7 @@
 
 use serde_json::Value;
 
-use super::IntentRequest;
+use super::{IntentRequest, MailKeyRequest};
 use crate::mail::family;
 use crate::mail::message::attachment::Attachment;
 use crate::mail::message::content::MailContent;
@@ -83,12 +83,19 @@ pub(super) struct PermissiveSettings(FamilyShape);
 impl PermissiveSettings {
     /// Derives the family from the intent; `None` if the intent has no valid family name.
     pub(super) fn for_intent(intent: &IntentRequest<'_>, families: &dyn FamilyLookup) -> Option<Self> {
-        let name = intent.mail_key.family.get()?.as_str()?;
+        let mut settings = Self::for_key(&intent.mail_key, families)?;
+        settings.0.has_template = intent.data.get().is_some_and(Value::is_object);
+        Some(settings)
+    }
+
+    /// The same for a request that has only a mail's family, key and revision.
+    pub(super) fn for_key(mail_key: &MailKeyRequest<'_>, families: &dyn FamilyLookup) -> Option<Self> {
+        let name = mail_key.family.get()?.as_str()?;
         if !family::is_name(name) {
             return None;
         }
         // The family's key fields are taken to be the names in the request's `key` object.
-        let sent = intent.mail_key.identity.key.get().and_then(Value::as_object);
+        let sent = mail_key.identity.key.get().and_then(Value::as_object);
         let names = sent.into_iter().flat_map(|key| key.keys().cloned());
         let mut key_fields: Vec<String> = names.take(KEY_FIELDS_MAX).collect();
         // A key's hash depends on the order of its fields, so use the declared order if the family still exists.
@@ -98,7 +105,6 @@ impl PermissiveSettings {
         Some(Self(FamilyShape {
             name: name.to_owned(),
             key_fields,
-            has_template: intent.data.get().is_some_and(Value::is_object),
             attachments: true,
             ..FamilyShape::default()
         }))

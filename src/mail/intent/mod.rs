@@ -32,6 +32,7 @@ mod send;
 mod undeployed;
 
 pub(crate) use checks::Checks;
+use families::PermissiveSettings;
 pub use families::{FamilyLookup, FamilyShape};
 pub use replay::{
     BATCH_CHARS_MAX, BackfilledMail, REPLAY_INTENTS_MAX, ReplayMode, ReplayRequest, Replayed, parse_replay,
@@ -151,19 +152,29 @@ pub(crate) struct MailKey {
     pub(crate) revision: u32,
 }
 
-/// Parses a body that has only those fields of an intent.
-pub(crate) fn parse_mail_key(body: &[u8], families: &dyn FamilyLookup) -> Result<MailKey, Problem> {
+/// Parses a body that has only those fields of an intent. An error that depends on the current settings comes with the
+/// key, like [`Intent::refusal`].
+pub(crate) fn parse_mail_key(body: &[u8], families: &dyn FamilyLookup) -> Result<(MailKey, Option<Problem>), Problem> {
     let document = read_document(body, BODY_BYTES_MAX)?;
     let (root, mut problems) = (Member::<()>::root(&document), Problems::default());
-    let key = root.open(&mut problems, MailKeyRequest::take).and_then(|request| {
+    let request = root.open(&mut problems, MailKeyRequest::take);
+    let request = problems.into_value(request, RefusalCode::IntentsInvalid)?;
+    let check = |families: &dyn FamilyLookup| {
+        let mut problems = Problems::default();
         let (family, identity, revision) = request.check(families, &mut problems);
-        Some(MailKey {
-            family: family?.name.clone(),
-            identity: identity?,
+        let key = family.zip(identity).map(|(family, identity)| MailKey {
+            family: family.name.clone(),
+            identity,
             revision,
-        })
-    });
-    problems.into_value(key, RefusalCode::IntentsInvalid)
+        });
+        problems.into_value(key, RefusalCode::IntentsInvalid)
+    };
+    check(families).map(|key| (key, None)).or_else(|refusal| {
+        match PermissiveSettings::for_key(&request, families).and_then(|settings| check(&settings).ok()) {
+            Some(key) => Ok((key, Some(refusal))),
+            None => Err(refusal),
+        }
+    })
 }
 
 /// Marks the intents with attachments as refused if there is no file store and the request's files are too large for

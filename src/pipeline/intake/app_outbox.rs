@@ -9,7 +9,8 @@ use core::time::Duration;
 use serde_json::Value;
 use sha2::{Digest as _, Sha256};
 
-use super::rows::{REQUESTED_AT_MIN, mark_as_canceled};
+use super::canceled_rows::{keep_only_key, mark_as_canceled, placeholder};
+use super::rows::REQUESTED_AT_MIN;
 use super::{
     AcceptedIntent, Conflict, Families, IntakeError, KEY_CONFLICT, Recording, new_intents_without_store, record_rows,
     refusals,
@@ -56,9 +57,17 @@ impl Row {
         Ok((read_document(&text, BODY_BYTES_MAX)?, extractor.finish()))
     }
 
-    fn check(&self, families: &dyn FamilyLookup) -> Result<Intent, Problem> {
+    /// Returns the row's mail, and whether that is a [`placeholder`].
+    fn check(&self, families: &dyn FamilyLookup, config: &Config) -> Result<(Intent, bool), Problem> {
         let (document, uploads) = self.read()?;
-        Checks::new(families, &uploads).alone(&Member::root(&document))
+        let checked = Checks::new(families, &uploads).alone(&Member::root(&document));
+        if self.is_canceled
+            && !checked.as_ref().is_ok_and(|intent| intent.refusal.is_none())
+            && let Some(intent) = placeholder(&document, families, config)
+        {
+            return Ok((intent, true));
+        }
+        Ok((checked?, false))
     }
 }
 
@@ -84,11 +93,11 @@ pub(crate) async fn record(
     let families = Families::of(world, config).without_file_store();
     let (mut verdicts, mut intents, mut valid_rows) = (Vec::new(), Vec::new(), Vec::new());
     for row in rows {
-        match row.check(&families) {
-            Ok(intent) => {
+        match row.check(&families, config) {
+            Ok((intent, is_placeholder)) => {
                 verdicts.push(None);
                 intents.push(intent);
-                valid_rows.push(row);
+                valid_rows.push((row, is_placeholder));
             }
             // A later release may know the field.
             Err(problem) if problem.errors.iter().all(|error| error.code == FieldCode::FieldUnknown) => {
@@ -98,15 +107,18 @@ pub(crate) async fn record(
         }
     }
     let now = world.now();
-    let committed_at = Vec::from_iter(valid_rows.iter().map(|row| row.committed_at));
+    let committed_at = Vec::from_iter(valid_rows.iter().map(|(row, _)| row.committed_at));
     // The ids are drawn once, so that each row gets the same one if the Worker repeats the Durable Object's work.
     let mut new_rows = new_intents_without_store(world, config, &intents, &committed_at, now);
-    for (new, row) in new_rows.iter_mut().zip(valid_rows) {
+    for ((new, (row, is_placeholder)), intent) in new_rows.iter_mut().zip(valid_rows).zip(&intents) {
         new.committed_at = (REQUESTED_AT_MIN..now.minus(NOTED_WAIT_MIN))
             .contains(&row.committed_at)
             .then_some(row.committed_at.get());
         if row.is_canceled {
             mark_as_canceled(new);
+        }
+        if is_placeholder {
+            keep_only_key(new, intent, config);
         }
     }
     let by_settings = refusals(world, &intents, &new_rows).await?.into_iter();

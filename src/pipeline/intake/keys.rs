@@ -184,10 +184,15 @@ fn spaces_to_store_in(spaces: &KeySpaces) -> impl Iterator<Item = &str> {
 /// Returns every order of the key's fields if the family no longer declares these fields. Returns nothing if it still
 /// does, or if there are too many fields to try every order.
 fn possible_field_orders(identity: &Identity, family: Option<&Family>) -> Vec<Identity> {
-    if let Identity::Tuple(fields) = identity
-        && family.is_none_or(|family| fields.iter().map(|(name, _)| name).ne(family.key_fields))
-    {
+    if has_undeclared_fields(identity, family) {
         return identity.permutations();
     }
     Vec::new()
+}
+
+pub(super) fn has_undeclared_fields(identity: &Identity, family: Option<&Family>) -> bool {
+    let Identity::Tuple(fields) = identity else {
+        return false;
+    };
+    family.is_none_or(|family| fields.iter().map(|(name, _)| name).ne(family.key_fields))
 }

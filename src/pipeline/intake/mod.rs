@@ -16,6 +16,7 @@
 //! As a shortcut, a mail may be sent *inline*: right away, without waiting for the queue.
 
 pub(crate) mod app_outbox;
+mod canceled_rows;
 mod duplicates;
 mod families;
 mod keys;

@@ -303,13 +303,6 @@ pub(crate) fn lookup_row(config: &Config, key: &MailKey) -> NewIntent {
     }
 }
 
-/// Lets a new mail begin as canceled. It merges with no other, so its key is stored in any case.
-pub(super) fn mark_as_canceled(row: &mut NewIntent) {
-    (row.status, row.cause) = (Status::Canceled, Cause::CanceledByProducer.as_str());
-    (row.relay_at, row.publish_count, row.send_id) = (None, 0, None);
-    row.former.former_send_ids.clear();
-}
-
 /// Marks the rows as bulk mails, whatever their family. The relay then queues them gradually, so that current mails do
 /// not wait behind a backlog.
 pub(crate) fn mark_as_bulk(mut new: Vec<NewIntent>, now: Millis) -> Vec<NewIntent> {
