@@ -59,7 +59,7 @@ export function asKeySource(calls: ByKey): object {
 function callsOf(source: KeySource): ByKey {
   const calls: ByKey | undefined = Object(source)[BY_KEY];
   if (calls) return calls;
-  throw new TypeError('Sealpost: pass the result of createClient, createOutbox or createTestClient before the key.');
+  throw new TypeError('Sealpost: pass the client or the outbox, as Sealpost has returned it, before the key.');
 }
 
 /** A whole mail serves as its key too. */

@@ -3,7 +3,7 @@
 //
 // Mocks, `Parameters` and `ReturnType` read a function's last signature, so that one stays as 0.8.0 has released it.
 import { asKeySource, byKey } from './by-key.js';
-import { connect, type Settings } from './connection.js';
+import { type Connection, connect, type Settings } from './connection.js';
 import { SealpostError } from './error.js';
 import type { Intent, OutboxMail } from './intent.js';
 import { toJson } from './json.js';
@@ -73,13 +73,17 @@ export interface Outbox<Statement = OutboxStatement> extends Pick<SqlOutbox, 're
   sweep(): Promise<SweepResult>;
 }
 
+/** Unlike a function's type, a method's also takes a stand-in that accepts only an `Intent`. */
+interface RowMaker {
+  row(mail: OutboxMail): OutboxRow;
+  row(mail: Intent): OutboxRow;
+}
+
 /**
  * The row of a mail, which the app inserts in its transaction. Without a key, each row is a mail of its own. It throws a
  * `TypeError` for a value outside `data` that JSON would change, and a `RangeError` for a mail that is too large.
  */
-export function outboxRow(mail: OutboxMail): OutboxRow;
-export function outboxRow(mail: Intent): OutboxRow;
-export function outboxRow(mail: OutboxMail): OutboxRow {
+export const outboxRow: RowMaker['row'] = (mail: OutboxMail) => {
   const keyed = withKey(mail);
   const intent = toJson(keyed);
   const bytes = new TextEncoder().encode(intent).length;
@@ -89,7 +93,7 @@ export function outboxRow(mail: OutboxMail): OutboxRow {
     );
   }
   return { id: newRowId(keyed), intent };
-}
+};
 
 /**
  * A random key is stored with the mail, so every sweep posts the same one. A key that is `undefined` is left to be
@@ -100,26 +104,20 @@ function withKey(mail: OutboxMail): object {
   return needsKey ? { ...mail, idempotencyKey: crypto.randomUUID() } : mail;
 }
 
-/** Makes no request and no query, so it can be called for each of the app's requests. */
+/** The outbox in D1. It makes no request and no query, so it can be called for each of the app's requests. */
 export function createOutbox<Statement extends OutboxStatement>(
   settings: OutboxSettings<Statement>,
   world?: World,
 ): D1Outbox<Statement>;
-export function createOutbox(settings: SqlOutboxSettings, world?: World): SqlOutbox;
 export function createOutbox<Statement extends OutboxStatement>(
   settings: OutboxSettings<Statement>,
   world?: World,
 ): Outbox<Statement>;
-export function createOutbox(
-  settings: Partial<OutboxSettings> & { postgres?: RunSql; sqlite?: RunSql },
-  world: World = platform,
-): SqlOutbox | D1Outbox {
-  const { db, postgres, sqlite } = settings;
-  if (typeof postgres === 'function') return outboxIn(postgresEngine(postgres), settings, world);
-  if (typeof sqlite === 'function') return outboxIn(sqliteEngine(sqlite), settings, world);
+export function createOutbox(settings: OutboxSettings, world: World = platform): D1Outbox {
+  const { db } = settings;
   if (typeof db?.prepare !== 'function') {
     throw new TypeError(
-      "createOutbox needs the D1 binding itself as db, such as env.DB, and not an ORM's client. For another database, pass a function that runs SQL as postgres or sqlite: see Sealpost's docs/outbox.md.",
+      "createOutbox needs the D1 binding itself as db, such as env.DB, and not an ORM's client. For another database, use createSqlOutbox: see Sealpost's docs/outbox.md.",
     );
   }
   const bound = (sql: string, values: string[]): OutboxStatement => db.prepare(sql).bind(...values);
@@ -130,12 +128,23 @@ export function createOutbox(
     insertedIds.set(Object(insert), id);
     return insert;
   }
-  return { ...outboxIn(engine, settings, world), statement };
+  return { ...outboxIn(engine, connect(settings, world, 'createOutbox'), world), statement };
 }
 
-function outboxIn(engine: Engine, settings: Settings, world: World): SqlOutbox<object> {
+/** Like `createOutbox`, for Postgres or any SQLite. */
+export function createSqlOutbox(settings: SqlOutboxSettings, world: World = platform): SqlOutbox {
+  const run = settings.postgres ?? settings.sqlite;
+  if (typeof run !== 'function') {
+    throw new TypeError(
+      "createSqlOutbox needs a function that runs SQL, as postgres or sqlite: see Sealpost's docs/outbox.md.",
+    );
+  }
+  const engine = settings.postgres ? postgresEngine(run) : sqliteEngine(run);
+  return outboxIn(engine, connect(settings, world, 'createSqlOutbox'), world);
+}
+
+function outboxIn(engine: Engine, connection: Connection, world: World): SqlOutbox<object> {
   const table = new OutboxTable(engine);
-  const connection = connect(settings, world, 'createOutbox');
   const post: Post = (rows, options) => {
     const body = { rows: rows.map(({ committedAt, intent, canceled }) => ({ committedAt, intent, canceled })) };
     return connection.post('/v1/outbox', { list: 'rows', length: rows.length }, JSON.stringify(body), options);

@@ -8,6 +8,7 @@ export const REFUSAL = {
   code: 'intents_invalid',
   errors: [{ path: '/family', code: 'family_unknown', detail: 'Deploy.' }],
 };
+const createOutbox = (settings, world) => (settings.db ? client.createOutbox : client.createSqlOutbox)(settings, world);
 export const range = (from, to) => Array.from({ length: to - from }, (_, index) => from + index);
 
 /**
@@ -55,7 +56,7 @@ export function testSweepRules({ settings, run, insert, timeOf }) {
       return Response.json({ rows, settings: sealpost.settings });
     };
     const world = new HandWorld();
-    return { sealpost, world, ...client.createOutbox({ ...database, fetcher: { fetch } }, world) };
+    return { sealpost, world, ...createOutbox({ ...database, fetcher: { fetch } }, world) };
   }
 
   /** Keeps the rows from counting as left behind, however slow the test is. */
@@ -116,7 +117,8 @@ export function testSweepRules({ settings, run, insert, timeOf }) {
     }));
     await store([mail, ...others, mail]);
     const key = { family: 'reminder', key: { order: 7n, shop: 'Caf\u00e9' }, revision: 0 };
-    assert.equal((await client.cancelByKey(outbox, key)).canceled, true);
+    await client.cancelByKey(outbox, key);
+    assert.deepEqual(outbox.sealpost.requests, [[mail.key, mail.key]]);
     const states = await Promise.all([mail, ...others].map((each) => client.statusByKey(outbox, each)));
     assert.deepEqual(
       states.map(({ status }) => status),
@@ -145,7 +147,7 @@ export function testSweepRules({ settings, run, insert, timeOf }) {
         for (const { key, data } of mails) received.set(+key.order, [...(received.get(+key.order) ?? []), data]);
         return Response.json({ rows: mails.map(() => ({ id: 'ntc_1' })), settings: 'a' });
       };
-      const { sweep } = client.createOutbox({ ...settings, fetcher: { fetch } }, new HandWorld());
+      const { sweep } = createOutbox({ ...settings, fetcher: { fetch } }, new HandWorld());
       const orders = range(0, count).map(() => below(Math.ceil(count / 3)));
       const keyFor = (order) => (below(2) ? { shop: 'a', order } : { order: String(order), shop: 'a' });
       await store(orders.map((order, data) => ({ key: keyFor(order), data })));
@@ -218,7 +220,7 @@ export function testSweepRules({ settings, run, insert, timeOf }) {
         taken.push(...mails.map(({ key }) => key));
         return Response.json({ rows: mails.map(() => ({ id: 'ntc_1' })), settings: 'a' });
       };
-      const { sweep } = client.createOutbox({ ...settings, fetcher: { fetch } }, new HandWorld());
+      const { sweep } = createOutbox({ ...settings, fetcher: { fetch } }, new HandWorld());
       await backlog(300);
       await store(range(0, 12).map((key) => ({ family: 'code', key })));
       await backlog(79);
@@ -285,7 +287,7 @@ export function testSweepRules({ settings, run, insert, timeOf }) {
   test('an older Sealpost or a missing table is logged with its cure', async () => {
     const fetcher = { fetch: async () => Response.json({ code: 'no_such_door' }, { status: 404 }) };
     await backlog(1);
-    await client.createOutbox({ ...settings, fetcher }).sweep();
+    await createOutbox({ ...settings, fetcher }).sweep();
     await run('ALTER TABLE sealpost_outbox RENAME TO away');
     await setUp().sweep();
     await run('ALTER TABLE away RENAME TO sealpost_outbox');

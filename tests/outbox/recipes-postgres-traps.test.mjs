@@ -6,7 +6,7 @@ import postgres from 'postgres';
 import {
   blocksOf,
   cancelByKey,
-  createOutbox,
+  createSqlOutbox,
   newSealpost,
   notice,
   OUTBOX_SCHEMA_POSTGRES,
@@ -24,7 +24,7 @@ const WITH_NUL = { family: 'unheard', data: { note: 'a\0b' } };
 suite('the traps of Postgres', () => {
   let database, db, sealpost, outbox;
 
-  const outboxOn = (run) => createOutbox({ postgres: run, fetcher: sealpost.binding });
+  const outboxOn = (run) => createSqlOutbox({ postgres: run, fetcher: sealpost.binding });
   async function insert(mail) {
     const row = outboxRow(mail);
     await db.query('INSERT INTO sealpost_outbox (id, intent) VALUES ($1, $2)', [row.id, row.intent]);

@@ -1,6 +1,6 @@
 // What the compiler must take and must refuse; it is never run. A line below `@ts-expect-error` that has no error is one.
 import { createClient as libsql } from '@libsql/client';
-import { cancelByKey, createClient, createOutbox, outboxRow, outboxStatements, statusByKey, type Attachment, type Intent, type Outbox, type OutboxDatabase } from 'sealpost-client';
+import { cancelByKey, createClient, createOutbox, createSqlOutbox, outboxRow, outboxStatements, statusByKey, type Attachment, type Intent, type Outbox, type OutboxDatabase } from 'sealpost-client';
 
 const to = 'ada@example.com';
 const content = { subject: 'Hello', text: 'Good news.' };
@@ -67,7 +67,7 @@ export async function sendOne(): Promise<boolean> {
 
 /** Only a row may lack its key. */
 export async function byKey(): Promise<void> {
-  const outbox = createOutbox({ url: 'https://mail.example.com', postgres: async () => ({ rows: [] }) });
+  const outbox = createSqlOutbox({ url: 'https://mail.example.com', postgres: async () => ({ rows: [] }) });
   await outbox.sweep([outboxRow({ family: 'invitation', to, data }), ...right.map(outboxRow)]);
   await cancelByKey(outbox, { family: 'invitation', key: { invitationId: 'inv-1' }, revision: 1 });
   await Promise.all(right.map((mail) => statusByKey(createClient({}), mail)));
@@ -91,3 +91,7 @@ export function derived(db: OutboxDatabase): Intent[] {
   const spy: ReturnType<typeof createOutbox> = { ...outbox, statement: (mail) => outbox.statement(seen[0] = mail), sweep: (...none) => outbox.sweep(...none) };
   return seen.filter(spy.statement);
 }
+
+/** An app's own versions of the functions, with the parameters of 0.8.0. */
+export const wrapped: typeof createOutbox = (settings, world) => createOutbox({ ...settings, db: settings.db }, world);
+export const keyedRow: typeof outboxRow = (mail: Intent) => outboxRow(mail);

@@ -1,6 +1,6 @@
 // The shop with its orders in PostgreSQL. Each invocation has one connection, which a kill cuts.
 import postgres from 'postgres';
-import { createOutbox, type OutboxRow, outboxRow } from '../../../client/src/index.ts';
+import { createSqlOutbox, type OutboxRow, outboxRow } from '../../../client/src/index.ts';
 import { type Service, shopOn } from './worker.ts';
 
 interface Bindings {
@@ -14,7 +14,7 @@ export default shopOn<Bindings, OutboxRow>((env, fetcher, step) => {
   const run = (text: string, values: string[]) =>
     text.includes('DELETE') ? step('deletion', () => sql.unsafe(text, values)) : sql.unsafe(text, values);
   return {
-    outbox: createOutbox({ postgres: run, fetcher }),
+    outbox: createSqlOutbox({ postgres: run, fetcher }),
     receipt: outboxRow,
     async commit(receipt, { id, amount, isSlow }) {
       await sql`BEGIN`;
