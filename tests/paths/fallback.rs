@@ -433,11 +433,59 @@ async fn a_mail_that_the_fallback_does_not_take_is_reported_unless_its_address_i
 }
 
 #[tokio::test]
+async fn a_mail_that_the_fallback_s_sandbox_refuses_stays_reported_while_other_mail_passes() {
+    for (outage, is_bulk) in [("service_unavailable", false), ("invalid_key", true)] {
+        let mut world = world_with_fallback(&[]).await;
+        world.config.policy = policy_with(|family| {
+            family.urgent = family.name == "notice";
+            family.bulk = is_bulk && !family.urgent;
+        });
+        start_outage(&world, "resend", outage);
+        for minute in 0..60 {
+            world.mailer.outages.borrow_mut().remove("cloudflare");
+            send_urgent(&world, &minute.to_string()).await;
+            if minute >= 3 {
+                start_outage(&world, "cloudflare", "testing_address");
+            }
+            if minute == 3 {
+                world.record_one(ordinary_mail("a")).await;
+            }
+            world.run_with_redelivery_for(MINUTE, MINUTE).await;
+            let standing = listed_field(&world, "/v1/alarms", "alarm").await;
+            assert!(
+                minute < 15 || standing.contains(&json!("rows_late")),
+                "{outage} {minute} {standing:?}"
+            );
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_mailing_at_its_pace_is_not_late_in_one_outage_or_the_next() {
+    let mut world = world_with_fallback(&[]).await;
+    world.config.policy = policy_with(|family| (family.bulk, family.batch, family.rate_per_minute) = (true, false, 1));
+    let mails = Vec::from_iter((0..60).map(|n| ordinary_mail(&n.to_string())));
+    world.record(&mails).await;
+    for down in [&["resend", "cloudflare"][..], &["resend"], &[], &["resend"]] {
+        end_outages(&world);
+        for provider in down {
+            start_outage(&world, provider, "service_unavailable");
+        }
+        for minute in 0..14 {
+            world.run_with_redelivery_for(MINUTE, 10 * SECOND).await;
+            let standing = listed_field(&world, "/v1/alarms", "alarm").await;
+            assert!(!standing.contains(&json!("rows_late")), "{down:?} {minute}");
+        }
+    }
+    assert!((20..60).contains(&world.mailer.accepted_count()));
+}
+
+#[tokio::test]
 async fn the_fallback_s_unclear_refusal_is_excused_only_if_it_names_the_address_and_other_mail_passes() {
     for (message, sends_another, is_late) in [
         ("This account cannot reach the recipient", true, false),
         ("This account cannot reach the recipient", false, true),
-        ("This account cannot do that", true, true),
+        ("This account may not send from that address", true, true),
     ] {
         let world = world_with_fallback(&[]).await;
         start_outage(&world, "resend", "daily_quota");

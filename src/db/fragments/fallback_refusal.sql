@@ -4,9 +4,10 @@
   SELECT CASE error
     WHEN 'deferred_by_server' THEN ''
     WHEN 'fallback_refused' THEN iif({is_refusal_of_set_up}, error, '')
-    -- As in is_address_trouble.sql, other mail must have been accepted meanwhile.
+    -- Its words must blame the address, and other mail must have been accepted meanwhile.
     WHEN 'refusal_unexplained' THEN iif(
-      NOT {is_refusal_of_set_up}
+      1 IN (said LIKE '%recipient%', said LIKE '%illegal%', said LIKE '%invalid%address%')
+        AND 1 NOT IN (said LIKE '%from%', said LIKE '%sender%', said LIKE '%authoriz%', said LIKE '%limit%')
         AND EXISTS (SELECT 1 FROM outbox INDEXED BY outbox_sent WHERE status = 'sent' AND settled_at > o.created_at),
       '', error
     )
@@ -14,12 +15,9 @@
   END
   FROM (
     -- `fallback_refused` is stored in place of the provider's code, so the refusal is judged as under the general one.
-    SELECT
-      error, reply AS said,
-      iif(provider = 'smtp' AND error = 'fallback_refused', 'refused_by_server', 'request_refused') AS code
+    SELECT error, iif(provider = 'smtp', 'refused_by_server', 'request_refused') AS code, reply AS said
     FROM attempts
-    WHERE outbox_id = o.id
-      AND error IN ('fallback_refused', 'domain_not_verified', 'refusal_unexplained', 'deferred_by_server')
+    WHERE outbox_id = o.id AND (outcome = 'refused' OR error = 'domain_not_verified')
       AND (SELECT min(scope <> 'provider:' || attempts.provider) FROM pauses WHERE scope GLOB 'provider:*')
     ORDER BY opened_at DESC
     LIMIT 1
