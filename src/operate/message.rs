@@ -57,7 +57,7 @@ impl TextSource {
                 "Subject, text, files and tags are hidden from everybody: this mail's family is sensitive, or the project no longer has it.",
             ),
             Self::Gone => Some(
-                "The text and the addresses are not stored: the mail is past its retention, its recipient was forgotten, or another system sent it.",
+                "The text and the addresses are not stored: the mail is past its retention, its recipient was forgotten, another system sent it, or it was a refused row that the app canceled.",
             ),
             Self::Unreadable => Some(
                 "The text cannot be shown: its template is gone or no longer fits the mail's data, or the stored mail is damaged.",

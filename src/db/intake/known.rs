@@ -21,6 +21,8 @@ pub struct Conflicting {
     pub position: usize,
     /// The first recipient of that other mail.
     pub recipient_hash: String,
+    /// The cause of that mail's state.
+    pub cause: String,
 }
 
 /// Returns the positions of the intents that reuse a key for a different mail. It is called after recording has failed

@@ -173,7 +173,11 @@ fn key_problem(fault: Fault) -> Problem {
 }
 
 fn verdict_on(conflict: Conflict) -> Verdict {
-    let problem = key_problem(KEY_CONFLICT);
+    let problem = key_problem(if conflict.is_canceled_by_app {
+        KEY_CANCELED
+    } else {
+        KEY_CONFLICT
+    });
     if conflict.has_same_recipient {
         Verdict::Repeated(problem)
     } else {

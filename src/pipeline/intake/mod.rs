@@ -40,7 +40,7 @@ use crate::db::intake::known::{conflicting_positions, known};
 use crate::db::intake::record::NewIntent;
 use crate::db::intake::request::{Intake, OTHER_FINGERPRINT, record};
 use crate::db::intake::revisions::RevisionKey;
-use crate::mail::codes::{FieldCode, LogCode, RefusalCode};
+use crate::mail::codes::{Cause, FieldCode, LogCode, RefusalCode};
 use crate::mail::intent::{Intent, joined, parse_intents};
 use crate::mail::message::attachment::Upload;
 use crate::mail::problem::{Fault, Pointer, Problem};
@@ -108,6 +108,7 @@ enum Recording {
 #[derive(Clone, Copy)]
 struct Conflict {
     has_same_recipient: bool,
+    is_canceled_by_app: bool,
 }
 
 /// Records all intents or none. For example, a request has the keys A, B and A, and B is already stored:
@@ -127,7 +128,10 @@ async fn record_rows(
     let conflict_with_earlier = |row: &NewIntent| {
         let first = first_with_same_key(new_rows, row);
         let has_same_recipient = first.recipient_hash == row.recipient_hash;
-        (first.fingerprint != row.fingerprint).then_some(Conflict { has_same_recipient })
+        (first.fingerprint != row.fingerprint).then_some(Conflict {
+            has_same_recipient,
+            is_canceled_by_app: Cause::CanceledByProducer == first.cause,
+        })
     };
     if new_rows.iter().find_map(conflict_with_earlier).is_some() {
         return Ok(Recording::Conflicts(
@@ -233,6 +237,7 @@ async fn find_conflicts(
             .find(|stored| distinct.get(stored.position).is_some_and(has_its_key))?;
         Some(Conflict {
             has_same_recipient: stored.recipient_hash == intent.recipient_hash,
+            is_canceled_by_app: Cause::CanceledByProducer == stored.cause.as_str(),
         })
     })))
 }

@@ -7,7 +7,7 @@
 --   other apps.
 -- - {fingerprint_differs} is true if `requested` and `existing` differ in recipient, content, attachments or sending
 --   window.
-SELECT requested.key AS position, existing.recipient_hash
+SELECT requested.key AS position, existing.recipient_hash, existing.cause
 FROM json_each(:intents) requested
 CROSS JOIN outbox existing ON existing.id = coalesce({mail_by_key}, {mail_by_shared_key})
 WHERE {fingerprint_differs}
