@@ -1,7 +1,5 @@
 // An outbox in the app's own database: a mail is a row in the app's transaction, and is handed over to Sealpost after
 // the commit.
-//
-// Mocks, `Parameters` and `ReturnType` read a function's last signature, so that one stays as 0.8.0 has released it.
 import { asKeySource, byKey } from './by-key.js';
 import { type Connection, connect, type Settings } from './connection.js';
 import { SealpostError } from './error.js';
@@ -42,29 +40,44 @@ export interface OutboxSettings<Statement extends OutboxStatement = OutboxStatem
 export type SqlOutboxSettings = Settings &
   ({ postgres: RunSql; sqlite?: never } | { sqlite: RunSql; postgres?: never });
 
-/** `Own` is what names a request's own row. */
-export interface SqlOutbox<Own = OutboxRow> {
+/**
+ * A call takes any `OutboxMail`. A mock or a type that is derived from the function gets an `Intent`, as in 0.8.0,
+ * because TypeScript uses a type parameter's default in a call, and its constraint elsewhere.
+ */
+type RowMail<Use> = Use extends 'derived' ? Intent : OutboxMail;
+// biome-ignore lint/suspicious/noExplicitAny: only `any` meets the constraint and also takes the second branch
+type Called = any;
+
+/**
+ * A spy such as `vi.fn` would apply the default to a single signature, so there are two. They belong to a method,
+ * because only then can a function that takes an `Intent` stand in for them.
+ */
+interface TakesMail<Result> {
+  method<Use extends 'derived' = Called>(mail: RowMail<Use>): Result;
+  method<_Use extends 'derived' = Called>(mail: Intent): Result;
+}
+
+export interface SqlOutbox {
   /**
-   * Hands a request's own rows over to Sealpost, and a few that other requests have left behind. Call it after the
-   * commit; in a Worker, pass it to `waitUntil`. It never rejects.
+   * Hands rows over to Sealpost. It never rejects: it logs a failure, and leaves the rows for the next sweep.
+   *
+   * - After a commit, pass the request's own rows; in a Worker, inside `waitUntil`. It also takes a few that other
+   *   requests have left behind.
+   * - In a scheduled job, pass nothing. It then takes all committed rows, as it does with anything but rows.
    */
-  sweep(rows: Own | readonly Own[]): Promise<SweepResult>;
-  /**
-   * Hands all committed rows over to Sealpost. Call it from a scheduled job. It never rejects: it logs a failure, and
-   * leaves the rows for the next sweep.
-   */
-  sweep(): Promise<SweepResult>;
+  sweep(rows?: OutboxRow | readonly OutboxRow[]): Promise<SweepResult>;
   /** The rows that Sealpost has refused, newest first; 20 by default. */
   refused(options?: { limit?: number }): Promise<RefusedRow[]>;
 }
 
-export interface D1Outbox<Statement = OutboxStatement> extends SqlOutbox<OutboxRow | Statement> {
+export interface D1Outbox<Statement = OutboxStatement> extends SqlOutbox {
   /**
    * The statement for your `batch`. The mail is stored if and only if that commits. Sealpost checks it afterwards, and
    * may still refuse it. It throws like `outboxRow`.
    */
-  statement(mail: OutboxMail): Statement;
-  statement(mail: Intent): Statement;
+  statement: TakesMail<Statement>['method'];
+  /** Also takes the results of `statement`. Any other value is allowed, since apps pass `sweep` as a callback. */
+  sweep(rows?: unknown): Promise<SweepResult>;
 }
 
 /** A `D1Outbox` whose mails have keys, and which sweeps all rows. An app's own implementation may rely on that. */
@@ -73,17 +86,11 @@ export interface Outbox<Statement = OutboxStatement> extends Pick<SqlOutbox, 're
   sweep(): Promise<SweepResult>;
 }
 
-/** Unlike a function's type, a method's also takes a stand-in that accepts only an `Intent`. */
-interface RowMaker {
-  row(mail: OutboxMail): OutboxRow;
-  row(mail: Intent): OutboxRow;
-}
-
 /**
  * The row of a mail, which the app inserts in its transaction. Without a key, each row is a mail of its own. It throws a
  * `TypeError` for a value outside `data` that JSON would change, and a `RangeError` for a mail that is too large.
  */
-export const outboxRow: RowMaker['row'] = (mail: OutboxMail) => {
+export const outboxRow: TakesMail<OutboxRow>['method'] = (mail: OutboxMail) => {
   const keyed = withKey(mail);
   const intent = toJson(keyed);
   const bytes = new TextEncoder().encode(intent).length;
@@ -107,22 +114,17 @@ function withKey(mail: OutboxMail): object {
 /** The outbox in D1. It makes no request and no query, so it can be called for each of the app's requests. */
 export function createOutbox<Statement extends OutboxStatement>(
   settings: OutboxSettings<Statement>,
-  world?: World,
-): D1Outbox<Statement>;
-export function createOutbox<Statement extends OutboxStatement>(
-  settings: OutboxSettings<Statement>,
-  world?: World,
-): Outbox<Statement>;
-export function createOutbox(settings: OutboxSettings, world: World = platform): D1Outbox {
+  world: World = platform,
+): D1Outbox<Statement> {
   const { db } = settings;
   if (typeof db?.prepare !== 'function') {
     throw new TypeError(
       "createOutbox needs the D1 binding itself as db, such as env.DB, and not an ORM's client. For another database, use createSqlOutbox: see Sealpost's docs/outbox.md.",
     );
   }
-  const bound = (sql: string, values: string[]): OutboxStatement => db.prepare(sql).bind(...values);
+  const bound = (sql: string, values: string[]): Statement => db.prepare(sql).bind(...values);
   const engine = sqliteEngine(async (sql, values) => (await bound(sql, values).all()).results);
-  function statement(mail: OutboxMail): OutboxStatement {
+  function statement(mail: OutboxMail): Statement {
     const { id, intent } = outboxRow(mail);
     const insert = bound(INSERT, [id, intent]);
     insertedIds.set(Object(insert), id);
@@ -143,7 +145,7 @@ export function createSqlOutbox(settings: SqlOutboxSettings, world: World = plat
   return outboxIn(engine, connect(settings, world, 'createSqlOutbox'), world);
 }
 
-function outboxIn(engine: Engine, connection: Connection, world: World): SqlOutbox<object> {
+function outboxIn(engine: Engine, connection: Connection, world: World): SqlOutbox {
   const table = new OutboxTable(engine);
   const post: Post = (rows, options) => {
     const body = { rows: rows.map(({ committedAt, intent, canceled }) => ({ committedAt, intent, canceled })) };

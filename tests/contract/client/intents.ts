@@ -95,3 +95,7 @@ export function derived(db: OutboxDatabase): Intent[] {
 /** An app's own versions of the functions, with the parameters of 0.8.0. */
 export const wrapped: typeof createOutbox = (settings, world) => createOutbox({ ...settings, db: settings.db }, world);
 export const keyedRow: typeof outboxRow = (mail: Intent) => outboxRow(mail);
+export const sendingRow: typeof outboxRow = (mail) => (void createClient({}).send(mail), outboxRow(mail));
+export function inferred(db: OutboxDatabase, seen: Intent[], outbox = createOutbox({ db })): typeof outbox {
+  return { ...outbox, statement: (mail) => outbox.statement(seen[0] = mail), sweep: (...none) => outbox.sweep(...none) };
+}

@@ -1,6 +1,6 @@
 // The app of crashes.mjs, without its database. It stores orders with their receipts as the manual says, and can stop
 // before or after each step, so that the test kills a process exactly there.
-import type { Fetcher, OutboxMail, SqlOutbox } from '../../../client/src/index.ts';
+import type { Fetcher, OutboxMail, SqlOutbox, SweepResult } from '../../../client/src/index.ts';
 import type { Order } from './plan.ts';
 
 export interface Service {
@@ -18,7 +18,7 @@ type Step = <Value>(name: string, run: () => Promise<Value>) => Promise<Value>;
 
 /** The app's database, for one invocation. */
 export interface Store<Receipt> {
-  outbox: SqlOutbox<Receipt>;
+  outbox: SqlOutbox & { sweep(receipt: Receipt): Promise<SweepResult> };
   receipt(mail: OutboxMail): Receipt;
   /** Inserts the receipt first, so that a failing order has to roll it back. */
   commit(receipt: Receipt, order: Order): Promise<unknown>;
