@@ -128,8 +128,9 @@ fn configuration_fault(step: Step, reply: &Reply) -> Option<ProviderResponse> {
         return None;
     }
     let may_require_login = step == Step::Sender || (step == Step::Recipient && !is_about_the_recipient(reply));
-    // Amazon SES calls a verified address or domain an identity, and may restrict an account to those.
-    let ses_refuses_identity = words.contains_any("identities failed") || reply.text.contains("identity/");
+    // Amazon SES calls a verified address or domain an identity, and may restrict an account to those. It names one
+    // by its ARN, while SendGrid's refusal of a sender links to `/sender-identity/`.
+    let ses_refuses_identity = words.contains_any("identities failed") || reply.text.contains(":identity/");
     let ses_denies_permission = words.contains_any("not authorized to perform");
     let ses_suspended_account = words.contains_any("sending paused|sending suspended");
     let rejects_our_host = words.contains_any("client host rejected|helo command rejected");

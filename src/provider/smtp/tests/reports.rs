@@ -124,7 +124,16 @@ fn one_keyword_or_status_can_decide_the_classification() {
         (DATA, "554 spam", unexplained),
         (END, "554 Message rejected as spam: SPF failed", unexplained),
         // `identity/` is Amazon SES's wording when our account may mail only certain recipients.
-        (END, "554 Not identity/a.example", "Misconfigured TestingRecipient"),
+        (
+            END,
+            "554 Not arn:aws:ses:r:1:identity/a.example",
+            "Misconfigured TestingRecipient",
+        ),
+        (
+            END,
+            "550 No verified Sender Identity. Visit https://a.example/sender-identity/",
+            sender,
+        ),
     ] {
         // Repeat the reply, because the mail has three recipients.
         let (responses, _) = send(&[&SUCCESS_REPLIES[..step], &[reply; 3]].concat(), 1);
