@@ -128,9 +128,13 @@ fn comes_from_stall(pause: &MeasuredPause, figures: &Figures, rules: &Rules<'_>,
         })
 }
 
-/// Whether it pauses a provider of a family whose other provider is paused too.
+/// Whether it pauses a provider of a family whose other provider is paused too. A partial pause lets new mail pass.
 fn leaves_no_provider(pause: &MeasuredPause, figures: &Figures, rules: &Rules<'_>) -> bool {
-    let is_paused = |provider| figures.pauses.iter().any(|other| other.scope == pause_scope(provider));
+    let is_full = |pause: &MeasuredPause| !ProviderCode::is_partial_pause(&pause.reason);
+    let is_paused = |provider| {
+        let mut pauses = figures.pauses.iter();
+        pauses.any(|other| other.scope == pause_scope(provider) && is_full(other))
+    };
     let has_none = |family| pause.concerns(family, rules) && rules.providers.candidates_for(family).all(is_paused);
     pause.scope.starts_with(PAUSE_PREFIX)
         && rules.providers.fallback.is_some()

@@ -23,12 +23,12 @@ fn loss(kind: LossKind, family: &str, person: i64, minutes_ago: i64) -> Loss {
     }
 }
 
-fn is_trouble(losses: impl IntoIterator<Item = Loss>, reports: Vec<Report>) -> bool {
+fn findings(figures: &Figures) -> Vec<Finding> {
     let providers = Providers {
         accounts: Vec::new(),
         usual: "resend",
         of_families: [].into(),
-        fallback: None,
+        fallback: Some("smtp"),
     };
     let code = Family {
         name: "code",
@@ -42,12 +42,15 @@ fn is_trouble(losses: impl IntoIterator<Item = Loss>, reports: Vec<Report>) -> b
         quarantined_alarm_at: 1,
         has_alarm_url: true,
     };
-    let figures = Figures {
+    find(figures, &rules, NOW)
+}
+
+fn is_trouble(losses: impl IntoIterator<Item = Loss>, reports: Vec<Report>) -> bool {
+    let found = findings(&Figures {
         losses: losses.into_iter().collect(),
         reports,
         ..Figures::default()
-    };
-    let found = find(&figures, &rules, NOW);
+    });
     assert!(found.iter().all(|finding| !finding.fails_health));
     !found.is_empty()
 }
@@ -141,6 +144,26 @@ fn an_alarm_explains_only_the_expiries_of_its_families_and_its_time() {
             is_trouble([loss(kind, "code", 0, minutes_ago)], vec![report]),
             expected,
             "{cause}"
+        );
+    }
+}
+
+#[test]
+fn a_partial_pause_of_the_fallback_leaves_a_provider() {
+    for (reason, is_none_left) in [("unauthorized", true), ("refusal_unexplained", false)] {
+        let pauses = [("resend", "invalid_api_key"), ("smtp", reason)].map(|(provider, reason)| MeasuredPause {
+            scope: format!("{PAUSE_PREFIX}{provider}"),
+            reason: reason.to_owned(),
+            ..MeasuredPause::default()
+        });
+        let found = findings(&Figures {
+            pauses: pauses.into(),
+            ..Figures::default()
+        });
+        assert_eq!(
+            found.iter().any(|finding| finding.fails_health),
+            is_none_left,
+            "{reason}"
         );
     }
 }

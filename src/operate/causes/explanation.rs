@@ -98,7 +98,7 @@ pub(super) fn explain_group(group: &HeldGroup, providers: &Providers) -> Explana
         ),
         "paused" if paused_provider.is_some() => explained_as(
             Class::Provider,
-            "A provider is paused, and the other one takes over",
+            "A provider is paused",
             advice.unwrap_or("Mails that it has certainly not taken go through the other provider, unless that is paused too. Sealpost checks by itself whether it works again."),
             &[Remedy::LiftPause],
         ),

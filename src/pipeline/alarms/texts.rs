@@ -67,8 +67,13 @@ fn advice(main: &Finding, findings: &[&Finding], config: &Config) -> String {
         let fields = distinct(findings.iter().flat_map(|finding| &finding.fields).map(String::as_str));
         return text + &naming("This concerns", &causes_of(&findings)) + &naming("Wrong or missing", &fields);
     }
+    let full = || {
+        findings
+            .iter()
+            .filter(|pause| !ProviderCode::is_partial_pause(&pause.reason))
+    };
     let is_of_fallback = |pause: &&Finding| pause.scope.strip_prefix(PAUSE_PREFIX) == config.providers.fallback;
-    if main.trouble == Trouble::ProviderDown && findings.len() > 1 && findings.iter().any(is_of_fallback) {
+    if main.trouble == Trouble::ProviderDown && full().count() > 1 && full().any(is_of_fallback) {
         Trouble::NoProviderLeft.entry().advice.clone_into(&mut text);
         text += &naming("This concerns", &causes_of(&findings));
     }
