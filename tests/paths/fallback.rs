@@ -486,6 +486,7 @@ async fn the_fallback_s_unclear_refusal_is_excused_only_if_it_names_the_address_
         ("This account cannot reach the recipient", true, false),
         ("This account cannot reach the recipient", false, true),
         ("This account may not send from that address", true, true),
+        ("Recipient address rejected: account quota exceeded", true, true),
     ] {
         let world = world_with_fallback(&[]).await;
         start_outage(&world, "resend", "daily_quota");
@@ -512,6 +513,34 @@ async fn the_fallback_s_unclear_refusal_is_excused_only_if_it_names_the_address_
             "{message} {sends_another}"
         );
     }
+}
+
+#[tokio::test]
+async fn a_code_whose_address_the_fallback_refuses_expires_without_an_alarm_of_its_own() {
+    let mut world = world_with_fallback(&[]).await;
+    world.config.policy = policy_with(|family| (family.urgent, family.expires_after_s) = (true, Some(300)));
+    start_outage(&world, "resend", "invalid_key");
+    start_outage(&world, "cloudflare", "refuse");
+    let id = send_urgent(&world, "a").await;
+    for minute in 0..20 {
+        if minute == 10 {
+            end_outages(&world);
+            send_urgent(&world, "b").await;
+        }
+        world.run_with_redelivery_for(MINUTE, MINUTE).await;
+        let standing = listed_field(&world, "/v1/alarms", "alarm").await;
+        assert!(
+            standing.iter().all(|code| code == "provider_down"),
+            "{minute} {standing:?}"
+        );
+        assert_eq!(
+            operator_get(&world, "/health").await.body["troubles"],
+            json!([]),
+            "{minute}"
+        );
+    }
+    assert_eq!(world.status(&id).await, "expired");
+    assert!(list_items(&world, "/v1/alarms").await.is_empty());
 }
 
 #[tokio::test]

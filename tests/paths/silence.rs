@@ -188,6 +188,51 @@ async fn mails_that_expire_among_flowing_mail_are_posted_unless_their_addresses_
 }
 
 #[tokio::test]
+async fn unclear_refusals_among_flowing_mail_are_posted_once_unless_they_are_about_addresses_or_one_visitor() {
+    let policy = ("End", 550, "Administrative prohibition");
+    let posted = &["mails_failing", "notice (refusal_unexplained)"][..];
+    for (reply, people, is_urgent, fault, parts) in [
+        (policy, 3, false, "set_up", posted),
+        (("End", 451, "4.7.1 Please try again later"), 3, false, "set_up", posted),
+        (
+            ("Recipient", 554, "5.7.1 Recipient address rejected: Access denied"),
+            3,
+            false,
+            "set_up",
+            posted,
+        ),
+        (policy, 1, true, "set_up", posted),
+        (policy, 1, false, "set_up", &[]),
+        (("Recipient", 550, "Unrouteable address"), 3, true, "address", &[]),
+        (("End", 552, "5.2.2 Your mailbox is full"), 3, true, "address", &[]),
+    ] {
+        let mut world = TestWorld::with(config_with(&[crate::smtp::SETTINGS, &[ALARM_URL]].concat())).await;
+        world.config.policy = policy_with(|family| (family.urgent, family.retry_limit) = (is_urgent, 8));
+        let mut ids = Vec::new();
+        for person in 0..people {
+            // An urgent mail is tried again at once.
+            (0..10).for_each(|_| script(&world, reply));
+            ids.push(attempt(&world, mail(person, &json!({}))).await);
+            world.mailer.responses.take();
+            crate::smtp::script_acceptance(&world);
+            attempt(&world, mail(10 + person, &json!({}))).await;
+        }
+        for minute in 1..=60 {
+            (0..100).for_each(|_| script(&world, reply));
+            let posts = posts_within(&world, MINUTE).await;
+            assert_says(&posts, if minute == 10 { parts } else { &[] });
+            world.mailer.responses.take();
+            crate::smtp::script_acceptance(&world);
+            attempt(&world, mail(100 + minute, &json!({}))).await;
+        }
+        assert_eq!(world.statuses(&ids).await, vec!["dead_letter"; people]);
+        let listed = list_items(&world, &format!("/v1/mails?which=unreached&fault={fault}")).await;
+        assert_eq!(listed.len(), people, "{reply:?}");
+        assert_eq!(operator_get(&world, "/health").await.status, 200);
+    }
+}
+
+#[tokio::test]
 async fn an_unverified_sender_of_a_mail_with_a_template_is_posted_while_its_family_flows() {
     let world = world_with(|_| ()).await;
     let refusal = json!({ "name": "validation_error", "message": "The billing.example.net domain is not verified." });

@@ -14,7 +14,7 @@ CASE
     SELECT iif({says_mailbox_full} AND said NOT LIKE '%' || char(10) || '%@%: 5%', 'mailbox_full', 'undetermined')
     FROM (SELECT {last_reply} AS said)
   )
-  WHEN o.status IN ('retry', 'dead_letter', 'expired') AND {is_address_trouble} THEN (
+  WHEN o.status IN ('retry', 'dead_letter', 'expired') AND {is_refused_alone} THEN (
     SELECT iif({says_mailbox_full}, 'mailbox_full', iif(o.last_error = 'deferred_by_server', 'transient', NULL))
     FROM (SELECT {last_reply} AS said)
   )

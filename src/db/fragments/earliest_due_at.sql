@@ -16,7 +16,7 @@
       SELECT id, owed_since
       FROM owed_mails
       WHERE owed_since <= :now
-        AND NOT EXISTS (SELECT 1 FROM outbox o WHERE o.id = owed_mails.id AND {is_address_trouble})
+        AND NOT EXISTS (SELECT 1 FROM outbox o WHERE o.id = owed_mails.id AND {is_refused_alone})
       ORDER BY owed_since
       LIMIT 1
     )

@@ -2,7 +2,7 @@
 -- if that is NULL, since the last judgement. On a good day every source is empty.
 SELECT
   o.id, o.family, o.recipient_hash, o.provider, o.status, o.cause, o.last_error, o.updated_at, o.window_anchor_at,
-  o.delivery, o.attempt_count, o.doubts, pause.reason AS pause_reason,
+  o.created_at, o.delivery, o.attempt_count, o.doubts, pause.reason AS pause_reason,
   max(o.created_at, coalesce(o.not_before, 0), coalesce(pause.created_at, o.kept_until)) AS due_at,
   CASE
     WHEN o.relay_at IS NULL THEN 'ended'

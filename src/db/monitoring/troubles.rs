@@ -13,7 +13,7 @@ use crate::mail::app_event::FAILING_FOR;
 use crate::mail::codes::Cause;
 use crate::mail::daily::day_of;
 use crate::mail::rates::alarm_rules;
-use crate::mail::time::{DAY_MS, Millis};
+use crate::mail::time::{DAY_MS, Millis, whole_ms};
 use crate::mail::trouble::alarm::Alarm;
 use crate::mail::trouble::{
     Count, Figures, LATE_MAX, LOSSES_MAX, LOST_AFTER_MS, Loss, LossKind, MeasuredPause, Report, Trouble,
@@ -203,6 +203,7 @@ impl Measuring {
                     late_since,
                     brief_until,
                     urgent_families,
+                    late_ms = whole_ms(LATE_MAX),
                     ended_by = now.get().saturating_sub(LOST_AFTER_MS),
                     causes = json(&Wait::causes(|_| true)),
                     rows_max = LOSSES_MAX

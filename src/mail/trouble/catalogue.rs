@@ -262,6 +262,13 @@ troubles! {
         advice: "They failed within the last day, and their addresses do not explain it. Each mail's page has the response. Fix the content or the account, and then send them again.",
         page: SET_UP_FAULTS, may_dismiss: true, effect: Effect::Refuses,
     }
+    /// The provider has [put some mails off](monitoring.md#late-and-lost-mails) for ten minutes, in words that do not blame their addresses. Each mail's page has the response. Fix its cause, and try them now.
+    MailsRefused = "mails_failing" {
+        title: "The provider does not take some mails",
+        health: Health::Passes, post: Post::AtOnce, unit: Unit::Families,
+        advice: "It takes other mail, but has put these off for more than ten minutes, and their addresses do not explain it. Each mail's page has the response. Fix the content or the account. Then run `sealpost try-now` for those that still wait, and look at `sealpost dead-letters` for those whose tries are used up.",
+        page: SET_UP_FAULTS, may_dismiss: true,
+    }
     /// Decide about the [unknown mails](runbook.md#unknown-mails). Urgent ones that expire within half an hour do not count.
     OutcomesUnknown = "outcomes_unknown" {
         title: "Some mails have an unknown outcome",
@@ -308,7 +315,7 @@ troubles! {
     ProviderDown = "provider_down" {
         title: "A provider is paused",
         health: Health::Passes, post: Post::AtOnce, unit: Unit::Count("provider"),
-        advice: "A provider is paused. Mails that it has certainly not accepted go through the fallback until it recovers. Run `sealpost causes` to see whether there is something to fix.",
+        advice: "A provider is paused. Mails that it has certainly not accepted go through the other provider until it recovers, as far as that one takes them. Run `sealpost causes` to see whether there is something to fix.",
         page: "pauses", effect: Effect::Diverts, groups: &["paused"],
     }
     /// 0.06 % of the sent mails, and at least 2, were marked as spam. Find the family with `sealpost rates`, and pause it if its mails are unwanted.

@@ -51,6 +51,9 @@ string_enum! {
         ExpiredEarly = "expired_early",
         /// The provider has refused it.
         Failed = "failed",
+        /// The provider has put it off for ten minutes while it took others. That may be one visitor's spam, so it counts
+        /// like a loss, and not like a late mail.
+        Refused = "refused",
         /// It is urgent and late, and may never have left.
         Unknown = "unknown",
         /// See `RefusalKind`.
@@ -114,6 +117,7 @@ impl Loss {
         match self.kind {
             LossKind::Expired | LossKind::ExpiredOnArrival | LossKind::ExpiredEarly => Trouble::MailsExpired,
             LossKind::Failed => Trouble::MailsFailed,
+            LossKind::Refused => Trouble::MailsRefused,
             LossKind::Unknown => Trouble::UrgentMailsUnknown,
             LossKind::Request => Trouble::RequestsRefused,
             LossKind::RowForNow => Trouble::RowsAwaitDeployment,
@@ -125,8 +129,11 @@ impl Loss {
         self.outbox_id.is_some()
     }
 
-    const fn is_row(&self) -> bool {
-        matches!(self.kind, LossKind::RowForNow | LossKind::RowForGood)
+    const fn may_still_leave(&self) -> bool {
+        matches!(
+            self.kind,
+            LossKind::Refused | LossKind::RowForNow | LossKind::RowForGood
+        )
     }
 
     /// Whether it is trouble although nobody else has lost mail. A refused request may be a developer's trial, and a
@@ -148,7 +155,7 @@ impl Loss {
                 LossKind::ExpiredEarly => family.is_some_and(|family| family.quiet_hours.is_some()) || has_alarm(),
                 LossKind::ExpiredOnArrival => false,
                 LossKind::Unknown => has_alarm(),
-                LossKind::Failed => has_stall(),
+                LossKind::Failed | LossKind::Refused => has_stall(),
                 LossKind::Request | LossKind::RowForNow | LossKind::RowForGood => {
                     FieldCode::FamilyUnknown == reason && family.is_some()
                 }
@@ -218,9 +225,9 @@ pub(super) fn add(found: &mut Vec<Finding>, figures: &Figures, rules: &Rules<'_>
     for loss in &losses {
         let (own, alarm) = (loss.finding(), figures.alarm(loss.trouble()));
         let is_due = loss.is_recorded() || have_refusals_lasted || alarm.is_some();
-        // The alarm about some rows stands until the last of them is corrected.
-        let is_left =
-            loss.is_row() && alarm.is_some_and(|alarm| own.causes.iter().all(|own| alarm.causes.contains(own)));
+        // The alarm about such mails stands until the last of them has left.
+        let is_left = loss.may_still_leave()
+            && alarm.is_some_and(|alarm| own.causes.iter().all(|own| alarm.causes.contains(own)));
         let has_stall = found.iter().any(|stall| is_stall_of(stall, &own));
         if has_stall || (counts(loss) && (are_many || is_left || loss.counts_alone(rules)) && is_due) {
             add_to_group(&mut groups, own, &loss.field);

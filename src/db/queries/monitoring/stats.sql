@@ -13,9 +13,9 @@ SELECT
     SELECT count(*)
     FROM (SELECT 1 FROM parking WHERE state = 'parked' AND source <> 'outbox' LIMIT :rows_max)
   ) AS quarantined,
-  -- Mails of the last day that failed, bounced, expired or were suppressed, or have trouble with their address.
-  ended.mails + (SELECT count(*) FROM ({mails_with_address_trouble}) WHERE updated_at > :now - 86400000) AS unreached,
-  ended.unreached_for_set_up,
+  -- Mails of the last day that failed, bounced, expired or were suppressed, or are refused while others pass.
+  unreached.mails AS unreached,
+  unreached.unreached_for_set_up,
   (
     SELECT count(*)
     -- Providers' reports, such as bounces, that match no mail yet. `received_at > 0` only makes SQLite use an index.
@@ -43,8 +43,12 @@ FROM
   (
     SELECT count(*) AS mails, count(*) FILTER (WHERE fault = 'set_up') AS unreached_for_set_up
     -- 86400000 is a day in ms.
-    FROM (SELECT {fault} AS fault FROM unreached_mails o WHERE settled_at > :now - 86400000 LIMIT :rows_max)
-  ) AS ended,
+    FROM (
+      SELECT * FROM (SELECT {fault} AS fault FROM unreached_mails o WHERE settled_at > :now - 86400000 LIMIT :rows_max)
+      UNION ALL
+      SELECT {fault} FROM ({mails_refused_alone}) o WHERE updated_at > :now - 86400000
+    )
+  ) AS unreached,
   (
     SELECT
       -- All rows of the list of blocked addresses, and the people who are blocked now.

@@ -1,7 +1,7 @@
 -- Lists a page of the mails that ended between :from and :until and failed to reach at least one recipient, the newest
 -- first. `place` and `seq` are the cursor for the next page.
 --
--- Mails that have not ended, but have trouble with their address, stand at the time when they were recorded.
+-- Mails that have not ended, but are refused while others pass, stand at the time when they were recorded.
 SELECT id, seq, family, status, cause, delivery, created_at, NULL AS waits_until, settled_at, settled_at AS place,
   {bounce_type} AS bounce_type
 FROM unreached_mails o
@@ -14,10 +14,10 @@ WHERE (settled_at, seq) < (:after, :after_seq)
   AND NOT EXISTS (SELECT 1 {from_reported_mail} AND reported.seq <> o.seq)
 UNION ALL
 SELECT id, seq, family, status, cause, delivery, created_at, next_attempt_at, settled_at, created_at, {bounce_type}
-FROM ({mails_with_address_trouble}) o
+FROM ({mails_refused_alone}) o
 WHERE (created_at, seq) < (:after, :after_seq)
   AND created_at BETWEEN :from AND :until
   AND {passes_list_filter}
-  AND :fault IS NOT 'set_up'
+  AND (:fault IS NULL OR {fault} = :fault)
 ORDER BY place DESC, seq DESC
 LIMIT :rows_max

@@ -41,15 +41,15 @@ FROM
     WHERE NOT {is_urgent} OR coalesce(o.not_after > :brief_until, true)
   ),
   (
-    -- Trouble with an address counts only if ten people have had it within a day.
+    -- Mails that were refused while others passed count only if ten people have had that within a day.
     SELECT
       iif(
-        count(DISTINCT recipient_hash) FILTER (WHERE is_of_address AND updated_at > :day_ago) >= 10,
-        count(*), sum(NOT is_of_address)
+        count(DISTINCT recipient_hash) FILTER (WHERE is_alone AND updated_at > :day_ago) >= 10,
+        count(*), sum(NOT is_alone)
       ) AS dead_letters,
-      group_concat(DISTINCT family || ' (' || cause || ')') FILTER (WHERE NOT is_of_address) AS dead_letters_causes
+      group_concat(DISTINCT family || ' (' || cause || ')') FILTER (WHERE NOT is_alone) AS dead_letters_causes
     FROM (
-      SELECT recipient_hash, family, cause, updated_at, {is_address_trouble} AS is_of_address
+      SELECT recipient_hash, family, cause, updated_at, {is_refused_alone} AS is_alone
       FROM outbox o
       WHERE status = 'dead_letter' AND seq > 0
       ORDER BY seq DESC

@@ -1,4 +1,4 @@
--- Lists the newest :rows_max losses since :day_ago from each of three sources, unless their address is the cause.
+-- Lists the newest :rows_max losses since :day_ago from each of four sources, unless their address is the cause.
 --
 -- `kind` is a `LossKind`, and `reason` the code of the error or the last wait. `person` is a hash. Only mails that
 -- Sealpost has refused have an `app`, a wrong `field` and a number of `refusals`. `family_sent` is the most mails on
@@ -54,6 +54,33 @@ FROM (
     ) o
     -- Until it is late, an event may still prove that it went out.
     WHERE {is_urgent} AND due_at BETWEEN :day_ago AND :late_since AND {fault} = 'set_up'
+    LIMIT :rows_max
+  )
+  UNION ALL
+  SELECT * FROM (
+    SELECT 'refused', id, family, '', recipient_hash, last_error, '', refused_at, refused_at + :late_ms, 0
+    FROM (
+      SELECT
+        *, (SELECT min(opened_at) FROM attempts WHERE outbox_id = mail.id AND error = mail.last_error) AS refused_at
+      FROM (
+        -- These include a mail that is being tried again, but no bulk mail.
+        SELECT id FROM (
+          SELECT id, owed_since FROM owed_mails WHERE owed_since <= :late_since ORDER BY owed_since DESC LIMIT 50
+        )
+        UNION
+        SELECT * FROM (
+          SELECT id FROM outbox INDEXED BY outbox_waiting
+          WHERE status = 'retry' AND next_attempt_at IS NOT NULL AND cause = 'refusal_unexplained'
+          LIMIT 50
+        )
+        UNION
+        SELECT * FROM (SELECT id FROM outbox WHERE status = 'dead_letter' AND seq > 0 ORDER BY seq DESC LIMIT :rows_max)
+      )
+      CROSS JOIN outbox mail USING (id)
+    ) o
+    WHERE {is_refused_alone} AND refused_at BETWEEN :day_ago AND :late_since
+      AND (SELECT {is_refusal_of_set_up} FROM (SELECT o.last_error AS code, {last_reply} AS said))
+    ORDER BY refused_at DESC
     LIMIT :rows_max
   )
   UNION ALL

@@ -25,11 +25,12 @@ FROM (
   SELECT *
   FROM (
     SELECT 'urgent_held', family, cause, max(created_at, coalesce(not_before, 0))
-    FROM outbox INDEXED BY outbox_waiting
+    FROM outbox o INDEXED BY outbox_waiting
     WHERE status = 'retry' AND next_attempt_at IS NOT NULL
       AND cause IN (SELECT value FROM json_each(:causes))
       AND family IN (SELECT value FROM json_each(:urgent_families))
       AND next_attempt_at > max(created_at, coalesce(not_before, 0)) + :held_ms_max
+      AND {fallback_refusal} IS NOT ''
     -- An idle tick reads neither list.
     LIMIT 50 * EXISTS (SELECT 1 FROM outbox INDEXED BY outbox_tries WHERE status = 'retry' AND next_attempt_at > 0)
   )

@@ -1,7 +1,7 @@
--- Query: the mails that wait for a retry, or are dead letters, because of their recipient.
+-- Query: the mails that wait for a retry, or are dead letters, although their provider works.
 SELECT *
 FROM outbox o
-WHERE {is_address_trouble} AND seq IN (
+WHERE {is_refused_alone} AND seq IN (
   SELECT seq FROM (
     SELECT seq FROM outbox INDEXED BY outbox_waiting
     WHERE status = 'retry' AND next_attempt_at IS NOT NULL AND cause IN ('deferred_by_server', 'refusal_unexplained')
