@@ -48,8 +48,9 @@ pub struct Store {
     clear_sql: String,
     rewrites: Rewrites,
     /// The compiled statements, keyed by the address and length of their constant SQL text. That avoids hashing texts
-    /// of thousands of characters.
-    prepared: RefCell<HashMap<(usize, usize), Prepared>>,
+    /// of thousands of characters. An optimised build merges equal texts, whose callers may order the arguments
+    /// differently, so the address of the arguments' names is part of the key.
+    prepared: RefCell<HashMap<(usize, usize, usize), Prepared>>,
     /// Which rewrites found their text at least once.
     applied_rewrites: RefCell<Vec<bool>>,
     /// Copies of the tables that the invariant checks read after every transaction. A write to a table drops its copy.
@@ -223,7 +224,7 @@ impl Store {
     fn execute_statement(&self, requested: &Statement) -> rusqlite::Result<Rows> {
         let Statement { sql, names, args, .. } = requested;
         let mut prepared = self.prepared.borrow_mut();
-        let compiled = match prepared.entry((sql.as_ptr() as usize, sql.len())) {
+        let compiled = match prepared.entry((sql.as_ptr() as usize, sql.len(), names.as_ptr() as usize)) {
             Entry::Occupied(compiled) => compiled.into_mut(),
             Entry::Vacant(free) => free.insert(self.prepare(requested)?),
         };
