@@ -201,9 +201,22 @@ async fn unclear_refusals_among_flowing_mail_are_posted_once_unless_they_are_abo
             "set_up",
             posted,
         ),
-        (policy, 1, true, "set_up", posted),
+        (
+            ("End", 550, "5.2.0 <mail@example.com> From: Domain is invalid"),
+            1,
+            true,
+            "set_up",
+            posted,
+        ),
         (policy, 1, false, "set_up", &[]),
         (("Recipient", 550, "Unrouteable address"), 3, true, "address", &[]),
+        (
+            ("Recipient", 550, "The account or domain may not exist"),
+            1,
+            true,
+            "address",
+            &[],
+        ),
         (("End", 552, "5.2.2 Your mailbox is full"), 3, true, "address", &[]),
     ] {
         let mut world = TestWorld::with(config_with(&[crate::smtp::SETTINGS, &[ALARM_URL]].concat())).await;
@@ -229,6 +242,43 @@ async fn unclear_refusals_among_flowing_mail_are_posted_once_unless_they_are_abo
         let listed = list_items(&world, &format!("/v1/mails?which=unreached&fault={fault}")).await;
         assert_eq!(listed.len(), people, "{reply:?}");
         assert_eq!(operator_get(&world, "/health").await.status, 200);
+    }
+}
+
+#[tokio::test]
+async fn a_dead_letter_that_is_retried_after_a_day_and_refused_again_is_posted_again() {
+    let policy = ("End", 550, "Administrative prohibition");
+    let mut world = TestWorld::with(config_with(&[crate::smtp::SETTINGS, &[ALARM_URL]].concat())).await;
+    world.config.policy = policy_with(|family| (family.urgent, family.retry_limit) = (true, 2));
+    (0..10).for_each(|_| script(&world, policy));
+    let id = attempt(&world, mail(0, &json!({}))).await;
+    for day in 0..2 {
+        let mut posts = String::new();
+        for minute in 1..=15 {
+            world.mailer.responses.take();
+            crate::smtp::script_acceptance(&world);
+            attempt(&world, mail(100 * day + minute, &json!({}))).await;
+            (0..100).for_each(|_| script(&world, policy));
+            posts += &posts_within(&world, MINUTE).await;
+        }
+        assert_says(&posts, &["does not take some mails"]);
+        assert_eq!(world.status(&id).await, "dead_letter");
+        world.clock.advance(DAY);
+        assert_says(&posts_within(&world, MINUTE).await, &["mails_failing is over"]);
+        let retry = operator_post(&world, "/v1/queues/main/retry-dead", &json!({ "family": "notice" })).await;
+        assert_eq!(retry.status, 200, "{}", retry.body);
+    }
+}
+
+#[tokio::test]
+async fn a_typo_that_a_mail_server_refuses_after_the_content_wakes_nobody() {
+    for (text, parts) in [("Illegal address", &[][..]), ("Illegal header", &["mails_failing"])] {
+        let mut world = TestWorld::with(config_with(&[crate::smtp::SETTINGS, &[ALARM_URL]].concat())).await;
+        world.config.policy = policy_with(like_a_code);
+        script(&world, ("End", 554, &format!("Transaction failed: {text}")));
+        let id = attempt(&world, mail(0, &json!({}))).await;
+        assert_eq!(world.status(&id).await, "failed");
+        assert_says(&posts_within(&world, 5 * MINUTE).await, parts);
     }
 }
 

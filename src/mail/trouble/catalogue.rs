@@ -266,7 +266,7 @@ troubles! {
     MailsRefused = "mails_failing" {
         title: "The provider does not take some mails",
         health: Health::Passes, post: Post::AtOnce, unit: Unit::Families,
-        advice: "It takes other mail, but has put these off for more than ten minutes, and their addresses do not explain it. Each mail's page has the response. Fix the content or the account. Then run `sealpost try-now` for those that still wait, and look at `sealpost dead-letters` for those whose tries are used up.",
+        advice: "It takes other mail, but has put these off for more than ten minutes, and their addresses do not explain it. Each mail's page has the response. Fix the content or the account. Then run `sealpost try-now` for those that still wait. `sealpost dead-letters` lists those whose tries are used up, and the command retry-dead with their --family sends them.",
         page: SET_UP_FAULTS, may_dismiss: true,
     }
     /// Decide about the [unknown mails](runbook.md#unknown-mails). Urgent ones that expire within half an hour do not count.

@@ -60,10 +60,16 @@ FROM (
   SELECT * FROM (
     SELECT 'refused', id, family, '', recipient_hash, last_error, '', refused_at, refused_at + :late_ms, 0
     FROM (
-      SELECT
-        *, (SELECT min(opened_at) FROM attempts WHERE outbox_id = mail.id AND error = mail.last_error) AS refused_at
+      SELECT *, (
+        SELECT min(opened_at) FROM attempts
+        WHERE outbox_id = mail.id AND error = mail.last_error
+          -- A dead letter that an operator has retried counts anew.
+          AND opened_at >= (
+            SELECT coalesce(max(at), 0) FROM events WHERE outbox_id = mail.id AND from_status = 'dead_letter'
+          )
+      ) AS refused_at
       FROM (
-        -- These include a mail that is being tried again, but no bulk mail.
+        -- The first term has a mail that is being tried again, and the second has bulk mail.
         SELECT id FROM (
           SELECT id, owed_since FROM owed_mails WHERE owed_since <= :late_since ORDER BY owed_since DESC LIMIT 50
         )
