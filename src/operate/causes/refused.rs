@@ -29,7 +29,7 @@ const FIELDS: &[(&str, &str)] = &[
     ("family_not_allowed", "The app may not use this family. PRODUCER_RULES says which ones it may use."),
     ("family", "The mail names a family, or a template of Resend, that the deployed families.toml does not have. A new family works once mail/ is deployed."),
     ("not_carried header_not_taken", "The family's provider would refuse a part of the mail, such as a header or a file."),
-    ("key_known", "Another mail was recorded with the same key before."),
+    ("key_known", "Another mail was recorded with the same key before, or the app has canceled that key. If this one should go out, it needs its own key or a higher revision."),
     // `ide` matches both `identity_required` and `idempotency_key_invalid`.
     ("key ide revision send_id", "The key that identifies the mail is missing, or does not fit its family."),
     ("attachments_too_large", "The mail's files are too large together."),
