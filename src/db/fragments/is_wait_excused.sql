@@ -14,9 +14,10 @@
       WHERE scope NOT GLOB 'provider:*' OR (SELECT count(*) FROM json_each(o.held_by)) > 1
     )
     OR (o.held_by = json_object() AND o.status <> 'enqueued' AND o.updated_at > :now - 30000)
-    -- The alarm about a single provider explains only mail that its doubt keeps from the fallback.
+    -- The alarm about a single provider explains only mail that its doubt keeps from the fallback, and not one that is
+    -- stuck in the queue or at a consumer.
     OR (
-      o.doubts > 0 AND refusal IS NULL AND EXISTS (
+      o.doubts > 0 AND refusal IS NULL AND (o.status = 'retry' OR o.updated_at > :now - 120000) AND EXISTS (
         SELECT 1 FROM possible_attempts a CROSS JOIN pauses ON scope = 'provider:' || a.provider
         WHERE a.outbox_id = o.id AND strikes > 0
       )
