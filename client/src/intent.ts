@@ -14,12 +14,12 @@ export type Recipients = Recipient | readonly Recipient[];
 export type Time = string | Date;
 
 /** What stands in the intent or in its `content`, and not in both. */
-interface Head {
+type Head = {
   from?: Recipient;
   /** Up to 10; through Cloudflare, one. */
   replyTo?: Recipients;
   headers?: Record<string, string>;
-}
+};
 
 /** A mail that is ready. It has `html`, `text` or both. */
 export interface Content extends Head {
@@ -68,8 +68,8 @@ export interface Attachments extends Array<any> {
 /** The compiler's message shows this. Without it a file could lack its content, since methods are compared in both directions. */
 type FileAdvice = 'A file needs filename and one of content, text or path, and may have contentType and contentId';
 
-/** What every intent may say. */
-interface Common extends Head {
+/** What every intent may say. An app's declarations can spell out an alias that is not exported, but no such interface. */
+type Common = Head & {
   /** With `cc` and `bcc` up to 50; in a family with an unsubscribe link, one. */
   to: Recipients;
   cc?: Recipients;
@@ -88,7 +88,7 @@ interface Common extends Head {
   locale?: string;
   /** A name of this send: while one waits, another records nothing (`duplicateOf: 'id'`), and may be recorded when it is repeated later. */
   id?: string;
-}
+};
 
 /** What makes a repetition the same fact. Exactly one of them, so that whatever is repeated sends no second mail. */
 type Identity<Key> = { key: Key; idempotencyKey?: never } | { idempotencyKey: string; key?: never };

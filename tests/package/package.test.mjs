@@ -192,6 +192,21 @@ export const unknown: Intent = { family: 'pledge_receipt', idempotencyKey: 'a', 
   assert.equal(code, 0, stdout);
 });
 
+test('an app with one family can write declarations for what it derives from the outbox', async () => {
+  writeFileSync(
+    at('declared.ts'),
+    `import { createOutbox, outboxRow } from 'sealpost';
+declare module 'sealpost' {
+  interface Families { notice: { key: { reference: string } } }
+}
+export const helpers = { outboxRow, ...createOutbox({} as never) };
+`,
+  );
+  const options = ['--declaration', '--emitDeclarationOnly', '--outDir', 'declared', '--strict', '--module', 'nodenext'];
+  const { code, stdout } = await run(pinnedNode, [nodeModule('typescript', 'bin', 'tsc'), ...options, 'declared.ts'], { cwd: folder });
+  assert.equal(code, 0, stdout);
+});
+
 test('the client can be required: as the same module, or as CommonJS by a loader such as Jest', async () => {
   const script = `const required = require('sealpost');
 import('sealpost').then((imported) => {
