@@ -3,6 +3,7 @@ import {
   createClient,
   createOutbox,
   type Fetcher,
+  handOver,
   type Intent,
   OUTBOX_SCHEMA,
   type SweepResult,
@@ -13,7 +14,7 @@ import { type D1, watchedD1 } from '../tests/e2e/shop/watched-d1.ts';
 export type Way = 'none' | 'outbox' | 'send';
 
 /** What a request calls after it has stored a row. */
-export type Call = 'sweep(row)' | 'sweep()';
+export type Call = 'handOver' | 'sweep()';
 
 export type Task =
   | { kind: 'migrate' | 'sweep' }
@@ -97,7 +98,7 @@ async function perform(task: Task, env: Env): Promise<Report> {
       report.responseTrips = report.trips.length;
       report.responseMs = Date.now() - began;
       // A real app responds here, and leaves this to `waitUntil`.
-      if (task.way === 'outbox') record(await (task.call === 'sweep()' ? outbox.sweep() : outbox.sweep(receipts)));
+      if (task.way === 'outbox') record(await (task.call === 'sweep()' ? outbox.sweep() : handOver(outbox, receipts)));
     }
   }
   return report;

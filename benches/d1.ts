@@ -57,7 +57,7 @@ async function measure(stack: Stack, isObject: boolean): Promise<Figure[]> {
   await ask(sealpost, { kind: 'migrate' });
   const figures = [
     ...(await orders(sealpost, provider, stack.repetitions(ORDERS))),
-    ...(await rush(sealpost, provider, 'sweep(row)')),
+    ...(await rush(sealpost, provider, 'handOver')),
     ...(await rush(sealpost, provider, 'sweep()')),
     ...(await backlog(sealpost, provider)),
     ...(await idleSweeps(sealpost, provider)),

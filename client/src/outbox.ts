@@ -21,6 +21,8 @@ const REFUSED_ROWS_DEFAULT = 20;
 const INSERT = 'INSERT INTO sealpost_outbox (id, intent) VALUES (?, ?) ON CONFLICT (id) DO NOTHING';
 /** The id of the row that each of `statement`'s results inserts. */
 const insertedIds = new WeakMap<object, string>();
+/** Names the member behind `handOver`. As in `by-key.ts`, the types gain none. */
+const HAND_OVER = Symbol.for('sealpost.handOver');
 
 /** What the outbox uses of a `D1PreparedStatement`. */
 export interface OutboxStatement {
@@ -59,13 +61,10 @@ interface TakesMail<Result> {
 
 export interface SqlOutbox {
   /**
-   * Hands rows over to Sealpost. It never rejects: it logs a failure, and leaves the rows for the next sweep.
-   *
-   * - After a commit, pass the request's own rows; in a Worker, inside `waitUntil`. It also takes a few that other
-   *   requests have left behind.
-   * - In a scheduled job, pass nothing. It then takes all committed rows, as it does with anything but rows.
+   * Hands all committed rows over to Sealpost. Call it from a scheduled job. It never rejects: it logs a failure, and
+   * leaves the rows for the next sweep.
    */
-  sweep(rows?: OutboxRow | readonly OutboxRow[]): Promise<SweepResult>;
+  sweep(): Promise<SweepResult>;
   /** The rows that Sealpost has refused, newest first; 20 by default. */
   refused(options?: { limit?: number }): Promise<RefusedRow[]>;
 }
@@ -76,15 +75,15 @@ export interface D1Outbox<Statement = OutboxStatement> extends SqlOutbox {
    * may still refuse it. It throws like `outboxRow`.
    */
   statement: TakesMail<Statement>['method'];
-  /** Also takes the results of `statement`. Any other value is allowed, since apps pass `sweep` as a callback. */
-  sweep(rows?: unknown): Promise<SweepResult>;
 }
 
-/** A `D1Outbox` whose mails have keys, and which sweeps all rows. An app's own implementation may rely on that. */
-export interface Outbox<Statement = OutboxStatement> extends Pick<SqlOutbox, 'refused'> {
+/** A `D1Outbox` whose mails have keys. An app's own implementation may rely on that. */
+export interface Outbox<Statement = OutboxStatement> extends SqlOutbox {
   statement(mail: Intent): Statement;
-  sweep(): Promise<SweepResult>;
 }
+
+/** A result of `outboxRow`, or of an outbox's `statement`. */
+type OwnRow = OutboxRow | OutboxStatement;
 
 /**
  * The row of a mail, which the app inserts in its transaction. Without a key, each row is a mail of its own. It throws a
@@ -145,6 +144,15 @@ export function createSqlOutbox(settings: SqlOutboxSettings, world: World = plat
   return outboxIn(engine, connect(settings, world, 'createSqlOutbox'), world);
 }
 
+/**
+ * Hands a request's own rows over to Sealpost, and a few that other requests have left behind. Call it after the
+ * commit; in a Worker, inside `waitUntil`. Like `sweep`, it never rejects. For an app's own version of an outbox, such as
+ * a mock, it calls `sweep`.
+ */
+export function handOver(outbox: Pick<SqlOutbox, 'sweep'>, rows: OwnRow | readonly OwnRow[]): Promise<SweepResult> {
+  return Object(outbox)[HAND_OVER]?.(rows) ?? outbox.sweep();
+}
+
 function outboxIn(engine: Engine, connection: Connection, world: World): SqlOutbox {
   const table = new OutboxTable(engine);
   const post: Post = (rows, options) => {
@@ -161,24 +169,23 @@ function outboxIn(engine: Engine, connection: Connection, world: World): SqlOutb
     return result;
   }
 
-  return {
-    ...asKeySource(outboxByKey(table, post, byKey(connection))),
-    sweep(own?: unknown) {
-      const rows = ownRows(own);
-      return run((sweep) => (rows.length > 0 ? sweep.own(rows) : sweep.all()));
-    },
+  const outbox: SqlOutbox = {
+    sweep: () => run((sweep) => sweep.all()),
     refused: ({ limit = REFUSED_ROWS_DEFAULT } = {}) => table.refused(limit),
   };
+  return Object.assign(outbox, asKeySource(outboxByKey(table, post, byKey(connection))), {
+    [HAND_OVER](own: unknown): Promise<SweepResult> {
+      const rows = ownRows(own);
+      return rows ? run((sweep) => sweep.own(rows)) : outbox.sweep();
+    },
+  });
 }
 
-/**
- * Finds none unless each item names a row. A statement that the app has written itself does not, and neither does what
- * `sweep` gets as a callback, as in `.then(outbox.sweep)`.
- */
-function ownRows(own: unknown): { id: string }[] {
+/** Finds none unless each item names a row. A statement that the app has written itself does not. */
+function ownRows(own: unknown): { id: string }[] | undefined {
   const items: Partial<OutboxRow>[] = [own].flat().map(Object);
   const ids = items.map((item) => insertedIds.get(item) ?? (item.intent?.[0] === '{' ? item.id : undefined));
-  return ids.every((id) => typeof id === 'string') ? ids.map((id) => ({ id })) : [];
+  return ids.every((id) => typeof id === 'string') ? ids.map((id) => ({ id })) : undefined;
 }
 
 function adviceForSweep(error: unknown): string {

@@ -26,12 +26,12 @@ test("a batch's mails are handed over in their order, and a repeated statement a
 });
 
 test("a statement stands for its row, and one of the app's own for all rows", async () => {
-  const { sealpost, sweep, statement } = setUp();
+  const { sealpost, handOver, statement } = setUp();
   const statements = [statement({ key: 0 }), statement({ key: 1 }), ownInsert(client.outboxRow({ key: 2 }))];
   await db.batch(statements);
   await keepYoung();
-  await sweep(statements[1]);
-  await sweep(statements[2]);
+  await handOver(statements[1]);
+  await handOver(statements[2]);
   assert.deepEqual(sealpost.requests, [[1], [0, 2]]);
 });
 

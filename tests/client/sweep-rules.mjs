@@ -56,38 +56,45 @@ export function testSweepRules({ settings, run, insert, timeOf }) {
       return Response.json({ rows, settings: sealpost.settings });
     };
     const world = new HandWorld();
-    return { sealpost, world, ...createOutbox({ ...database, fetcher: { fetch } }, world) };
+    const outbox = createOutbox({ ...database, fetcher: { fetch } }, world);
+    return { sealpost, world, ...outbox, handOver: (rows) => client.handOver(outbox, rows) };
   }
 
   /** Keeps the rows from counting as left behind, however slow the test is. */
   const keepYoung = () => run(`UPDATE sealpost_outbox SET committed_at = ${timeOf(Date.now() + 3_600_000)}`);
 
   test('requests at once each hand over their own rows, and none that was not committed', async () => {
-    const { sealpost, world, sweep } = setUp();
+    const { sealpost, world, handOver } = setUp();
     world.jump = () => {};
     const rows = await store(range(0, 141).map((key) => ({ key })));
     await keepYoung();
-    await Promise.all([...rows.slice(0, 20), rows.slice(20, 140), client.outboxRow({ key: 999 })].map(sweep));
+    await Promise.all([...rows.slice(0, 20), rows.slice(20, 140), client.outboxRow({ key: 999 }), []].map(handOver));
     assert.deepEqual(
       [sealpost.requests.flat().sort((one, other) => one - other), await keysLeft()],
       [range(0, 140), [140]],
     );
   });
 
-  test('a sweep takes all rows if its argument names none, as when it is a callback', async () => {
-    const { sweep } = setUp();
-    for (const result of [[], null, 7, { id: 'an order', intent: 'CAPTURE' }, [{ success: true }]]) {
+  test("all rows are taken for anything but rows, for an app's own outbox, and by a sweep as a callback", async () => {
+    const { handOver, sweep } = setUp();
+    const other = client.outboxRow({ key: 2 });
+    const noRows = [undefined, null, 7, { id: 'an order', intent: 'CAPTURE' }, [other, { success: true }]];
+    for (const call of [
+      ...noRows.map((value) => () => handOver(value)),
+      () => client.handOver({ sweep }, other),
+      () => Promise.resolve(other).then(sweep),
+    ]) {
       await store([{ key: 1 }]);
       await keepYoung();
-      assert.deepEqual(await Promise.resolve(result).then(sweep), { handedOver: 1, refused: 0 });
+      assert.deepEqual(await call(), { handedOver: 1, refused: 0 });
     }
   });
 
   test('a request then takes ten rows that were left behind, and ten that a deployment may have cured', async () => {
-    const { sealpost, sweep } = setUp();
+    const { sealpost, handOver } = setUp();
     await backlog(12);
     await backlog(11, 'a');
-    assert.deepEqual(await sweep(await store([{ key: 99 }])), { handedOver: 21, refused: 0 });
+    assert.deepEqual(await handOver(await store([{ key: 99 }])), { handedOver: 21, refused: 0 });
     assert.deepEqual(
       [sealpost.requests, await keysLeft()],
       [
@@ -98,13 +105,13 @@ export function testSweepRules({ settings, run, insert, timeOf }) {
   });
 
   test("a request's row follows the older ones of its key, however many of those are refused", async () => {
-    const { sealpost, sweep } = setUp({
+    const { sealpost, handOver, sweep } = setUp({
       verdict: (key) => (key === 7 ? { refusal: REFUSAL, dependsOnSettings: true } : undefined),
     });
     await store(range(0, 30).map(() => ({ key: 7 })));
     await sweep();
     sealpost.requests = [];
-    assert.deepEqual(await sweep(await store([{ key: '7' }])), { handedOver: 1, refused: 0 });
+    assert.deepEqual(await handOver(await store([{ key: '7' }])), { handedOver: 1, refused: 0 });
     assert.deepEqual(sealpost.requests, [Array(10).fill(7), ['7']]);
   });
 

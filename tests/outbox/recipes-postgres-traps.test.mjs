@@ -7,6 +7,7 @@ import {
   blocksOf,
   cancelByKey,
   createSqlOutbox,
+  handOver,
   newSealpost,
   notice,
   OUTBOX_SCHEMA_POSTGRES,
@@ -57,7 +58,7 @@ suite('the traps of Postgres', () => {
     for (const end of ['ROLLBACK', 'COMMIT']) {
       await db.query('BEGIN; SAVEPOINT nested');
       const row = await insert(notice(end));
-      for (const { error } of [await outbox.sweep(row), await outbox.sweep()])
+      for (const { error } of [await handOver(outbox, row), await outbox.sweep()])
         assert.match(error.message, /open transaction/);
       assert.deepEqual(subjects(sealpost), []);
       await db.query(end);
@@ -82,7 +83,7 @@ suite('the traps of Postgres', () => {
 
   test('an owner that is no superuser needs no policy', async () => {
     await db.query('ALTER TABLE sealpost_outbox OWNER TO shop; SET ROLE shop');
-    assert.deepEqual(await outbox.sweep(await insert(notice('own'))), ONE_SENT);
+    assert.deepEqual(await handOver(outbox, await insert(notice('own'))), ONE_SENT);
   });
 
   test("another role gets an error until it has the page's policy", async () => {
@@ -109,7 +110,7 @@ suite('the traps of Postgres', () => {
     const row = await insert(notice('kept'));
     await db.query('CREATE POLICY own ON sealpost_outbox FOR SELECT TO shop USING (true)');
     await db.query('GRANT ALL ON sealpost_outbox TO shop; SET ROLE shop');
-    assert.match((await outbox.sweep(row)).error.message, /no row is handed over/);
+    assert.match((await handOver(outbox, row)).error.message, /no row is handed over/);
     assert.deepEqual(subjects(sealpost), []);
   });
 
@@ -117,19 +118,19 @@ suite('the traps of Postgres', () => {
     await db.query(
       "CREATE POLICY own ON sealpost_outbox USING (current_user = 'shop'); GRANT ALL ON sealpost_outbox TO shop; SET ROLE shop",
     );
-    assert.equal((await outbox.sweep(await insert(notice('seen')))).handedOver, 1);
+    assert.equal((await handOver(outbox, await insert(notice('seen')))).handedOver, 1);
     await assert.rejects(cancelByKey(outbox, { family: 'notice', idempotencyKey: 'a' }), /row-level security hides/);
     const policies = ['SELECT', 'UPDATE', 'DELETE'].map(
       (command) => `CREATE POLICY may_${command} ON sealpost_outbox FOR ${command} TO shop USING (true);`,
     );
     await db.query(`RESET ROLE; ${policies.join('')} SET ROLE shop`);
-    assert.deepEqual(await outbox.sweep(await insert(notice('open'))), ONE_SENT);
+    assert.deepEqual(await handOver(outbox, await insert(notice('open'))), ONE_SENT);
   });
 
   for (const role of ['anon', 'anonymous', 'authenticated']) {
     test(`a table that ${role} can reach is reported, and holds no mail back`, async () => {
       await db.query(`ALTER TABLE sealpost_outbox DISABLE ROW LEVEL SECURITY; GRANT ALL ON sealpost_outbox TO ${role}`);
-      const { error, ...counts } = await outbox.sweep(await insert(notice('exposed')));
+      const { error, ...counts } = await handOver(outbox, await insert(notice('exposed')));
       assert.match(error.message, /strangers may read codes/);
       assert.deepEqual(counts, ONE_SENT);
       await db.query(OUTBOX_SCHEMA_POSTGRES[2]);
@@ -165,7 +166,7 @@ suite('the traps of Postgres', () => {
 
   test("a row's time does not depend on the connection's time zone", async () => {
     const at = '2026-07-01T12:00:00.123Z';
-    await outbox.sweep(await insert(notice('typo', { to: 'ada' })));
+    await handOver(outbox, await insert(notice('typo', { to: 'ada' })));
     await db.query('UPDATE sealpost_outbox SET committed_at = $1', [at]);
     for (const zone of ['America/Los_Angeles', 'Asia/Kathmandu']) {
       await db.query(`SET TIME ZONE '${zone}'`);
@@ -181,7 +182,10 @@ suite('the traps of Postgres', () => {
     await client.connect();
     const row = await insert(notice('once'));
     const [{ error }] = await Promise.all([
-      outboxOn((text, values) => client.query(text, values)).sweep(row),
+      handOver(
+        outboxOn((text, values) => client.query(text, values)),
+        row,
+      ),
       client.end(),
     ]);
     assert.match(error.message, /closed|terminated/);
@@ -190,7 +194,7 @@ suite('the traps of Postgres', () => {
 
   test("each read calls now(), which keeps it out of Hyperdrive's cache", async (context) => {
     const run = context.mock.fn((text, values) => db.query(text, values));
-    await outboxOn(run).sweep(await insert(notice('read')));
+    await handOver(outboxOn(run), await insert(notice('read')));
     const reads = run.mock.calls.map((call) => call.arguments[0]).filter((text) => text.startsWith('SELECT'));
     assert.deepEqual(new Set(reads.map((text) => text.includes('now()'))), new Set([true]));
   });

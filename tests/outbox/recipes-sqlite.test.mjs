@@ -7,6 +7,7 @@ import { createClient } from '@libsql/client';
 import {
   blocksOf,
   checkTypes,
+  handOver,
   importApp,
   newSealpost,
   notice,
@@ -26,7 +27,7 @@ INSERT INTO stock VALUES ('7'), ('8');
 CREATE TABLE orders (id TEXT REFERENCES stock DEFERRABLE INITIALLY DEFERRED);`;
 
 /** The page's object, with methods for the tests. Its clock stands in the future, so no alarm runs by itself. */
-const TEST_WORKER = `import { outboxRow } from 'sealpost';
+const TEST_WORKER = `import { handOver, outboxRow } from 'sealpost';
 import { Shop } from './object.js';
 let now = ${Date.now() + 86_400_000};
 Date.now = () => now;
@@ -38,7 +39,7 @@ export class TestShop extends Shop {
     await Promise.all(tasks);
   }
   async orderAndCrash(id, mail) {
-    this.outbox.sweep = () => this.crash();
+    this.outbox = { sweep: () => this.crash() };
     await this.order(id, mail);
   }
   async crashInAlarm() {
@@ -56,7 +57,7 @@ export class TestShop extends Shop {
     try {
       this.ctx.storage.transactionSync(() => {
         this.ctx.storage.sql.exec('${INSERT}', row.id, row.intent);
-        sweeps = [this.outbox.sweep(row), this.outbox.sweep()];
+        sweeps = [handOver(this.outbox, row), this.outbox.sweep()];
         throw new Error('rolled back');
       });
     } catch {}
@@ -126,7 +127,7 @@ for (const [place, url] of Object.entries({ 'a file': `file:${join(app, 'shop.db
     const row = outboxRow(notice('uncommitted'));
     const transaction = await db.transaction('write');
     await transaction.execute({ sql: INSERT, args: [row.id, row.intent] });
-    await Promise.all([shop.outbox.sweep(row), shop.outbox.sweep()]);
+    await Promise.all([handOver(shop.outbox, row), shop.outbox.sweep()]);
     await transaction.rollback();
     await assertOrders(shop);
   });
@@ -140,7 +141,7 @@ test('a shared connection sends only committed mail, and lists a refused row', a
   const row = outboxRow(notice('uncommitted'));
   db.exec('BEGIN');
   db.prepare(INSERT).run(row.id, row.intent);
-  for (const { error } of [await shop.outbox.sweep(row), await shop.outbox.sweep()])
+  for (const { error } of [await handOver(shop.outbox, row), await shop.outbox.sweep()])
     assert.match(error.message, /transaction is open/);
   db.exec('ROLLBACK');
   await assertOrders(shop);

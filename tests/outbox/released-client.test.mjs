@@ -86,9 +86,9 @@ for (const [one, other] of [
   });
 }
 
-test('`sweep(row)` does not overtake a row of 0.8.0 with its key', async () => {
+test('`handOver` does not overtake a row of 0.8.0 with its key', async () => {
   const own = row('today', 'second', 'shared');
   await db.batch([row('0.8.0', 'first', 'shared'), own]);
-  assert.deepEqual(await outbox('today').sweep(own), { handedOver: 1, refused: 1 });
+  assert.deepEqual(await client.handOver(outbox('today'), own), { handedOver: 1, refused: 1 });
   await assertSent(['first']);
 });

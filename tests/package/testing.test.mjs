@@ -22,7 +22,17 @@ const inPackage = (...names) => join(folder, 'node_modules', 'sealpost', ...name
 const load = (name) => import(pathToFileURL(createRequire(join(folder, 'package.json')).resolve(name)));
 const [
   { createTestClient, testBinding },
-  { SealpostError, createClient, verifyEvent, createOutbox, outboxRow, statusByKey, cancelByKey, OUTBOX_SCHEMA },
+  {
+    SealpostError,
+    createClient,
+    verifyEvent,
+    createOutbox,
+    handOver,
+    outboxRow,
+    statusByKey,
+    cancelByKey,
+    OUTBOX_SCHEMA,
+  },
 ] = await Promise.all(['sealpost/testing', 'sealpost'].map(load));
 
 /** A project as `init` writes it, with these folders of the package copied over it. */
@@ -336,7 +346,7 @@ suite("the code of docs/d1.md and docs/outbox.md, with the test client, Drizzle 
       env: { DB: d1.db, SEALPOST: sealpost.binding },
       ctx: { waitUntil: (task) => tasks.push(task) },
     };
-    const scope = { sql, index, integer, sqliteTable, text, createOutbox, outboxRow, ...app, ...values };
+    const scope = { sql, index, integer, sqliteTable, text, createOutbox, handOver, outboxRow, ...app, ...values };
     const code = (block('sqliteTable') + block(part)).replace(/^(import .*|export )| as const/gm, '');
     const returned = await new runBlock.constructor(...Object.keys(scope), `${code}return ${result}`)(
       ...Object.values(scope),

@@ -1,5 +1,6 @@
 // Stores an order and its receipt in one transaction of the app's D1.
 import { env, waitUntil } from 'cloudflare:workers';
+import { handOver } from 'sealpost';
 import { outbox } from './sealpost.server';
 
 export type Order = { id: string; email: string; product: string };
@@ -26,6 +27,6 @@ export async function storeOrder(order: Order): Promise<Order> {
     return earlier;
   } finally {
     // The visitor does not wait for this. If it fails, the scheduled handler in workers/app.ts catches up.
-    waitUntil(outbox.sweep(receipt));
+    waitUntil(handOver(outbox, receipt));
   }
 }

@@ -1,6 +1,6 @@
 // What the compiler must take and must refuse; it is never run. A line below `@ts-expect-error` that has no error is one.
 import { createClient as libsql } from '@libsql/client';
-import { cancelByKey, createClient, createOutbox, createSqlOutbox, outboxRow, outboxStatements, statusByKey, type Attachment, type Intent, type Outbox, type OutboxDatabase } from 'sealpost-client';
+import { cancelByKey, createClient, createOutbox, createSqlOutbox, handOver, outboxRow, outboxStatements, statusByKey, type Attachment, type Intent, type Outbox, type OutboxDatabase } from 'sealpost-client';
 
 const to = 'ada@example.com';
 const content = { subject: 'Hello', text: 'Good news.' };
@@ -68,7 +68,7 @@ export async function sendOne(): Promise<boolean> {
 /** Only a row may lack its key. */
 export async function byKey(): Promise<void> {
   const outbox = createSqlOutbox({ url: 'https://mail.example.com', postgres: async () => ({ rows: [] }) });
-  await outbox.sweep([outboxRow({ family: 'invitation', to, data }), ...right.map(outboxRow)]);
+  await handOver(outbox, [outboxRow({ family: 'invitation', to, data }), ...right.map(outboxRow)]);
   await cancelByKey(outbox, { family: 'invitation', key: { invitationId: 'inv-1' }, revision: 1 });
   await Promise.all(right.map((mail) => statusByKey(createClient({}), mail)));
   // @ts-expect-error: another family's key
@@ -98,4 +98,7 @@ export const keyedRow: typeof outboxRow = (mail: Intent) => outboxRow(mail);
 export const sendingRow: typeof outboxRow = (mail) => (void createClient({}).send(mail), outboxRow(mail));
 export function inferred(db: OutboxDatabase, seen: Intent[], outbox = createOutbox({ db })): typeof outbox {
   return { ...outbox, statement: (mail) => outbox.statement(seen[0] = mail), sweep: (...none) => outbox.sweep(...none) };
+}
+export function forwarding(db: OutboxDatabase, declared: Outbox, outbox = createOutbox({ db })): typeof outbox {
+  return { ...outbox, sweep: (...none) => declared.sweep(...none) };
 }

@@ -14,7 +14,7 @@ export interface Order {
   amount: number;
   hasKey: boolean;
   /** What the request calls after its transaction. */
-  call: 'sweep(row)' | 'sweep()';
+  call: 'handOver' | 'sweep()';
   /** Its transaction stays open until the next order has been placed. A batch of D1 cannot do that. */
   isSlow: boolean;
   /** A point such as "after commit". The next invocation that gets there stops. */
@@ -37,7 +37,7 @@ export function planRounds(seed: string): Round[] {
   const order = (id: number, stopAt?: string): Order => ({
     id,
     hasKey: below(2) === 0,
-    call: below(2) === 0 ? 'sweep(row)' : 'sweep()',
+    call: below(2) === 0 ? 'handOver' : 'sweep()',
     isSlow: below(100) < SLOW_PERCENT,
     ...(stopAt ? { amount: 1, stopAt } : { amount: below(100) < FAILING_PERCENT ? 0 : 1 }),
   });

@@ -1,6 +1,13 @@
 // The app of crashes.mjs, without its database. It stores orders with their receipts as the manual says, and can stop
 // before or after each step, so that the test kills a process exactly there.
-import type { Fetcher, OutboxMail, SqlOutbox, SweepResult } from '../../../client/src/index.ts';
+import {
+  type Fetcher,
+  handOver,
+  type OutboxMail,
+  type OutboxRow,
+  type OutboxStatement,
+  type SqlOutbox,
+} from '../../../client/src/index.ts';
 import type { Order } from './plan.ts';
 
 export interface Service {
@@ -18,7 +25,7 @@ type Step = <Value>(name: string, run: () => Promise<Value>) => Promise<Value>;
 
 /** The app's database, for one invocation. */
 export interface Store<Receipt> {
-  outbox: SqlOutbox & { sweep(receipt: Receipt): Promise<SweepResult> };
+  outbox: SqlOutbox;
   receipt(mail: OutboxMail): Receipt;
   /** Inserts the receipt first, so that a failing order has to roll it back. */
   commit(receipt: Receipt, order: Order): Promise<unknown>;
@@ -53,7 +60,9 @@ function watch(env: Env): [Fetcher, Step] {
 }
 
 /** Returns the Worker's handlers. */
-export function shopOn<Bindings, Receipt>(open: (env: Bindings, fetcher: Fetcher, step: Step) => Store<Receipt>) {
+export function shopOn<Bindings, Receipt extends OutboxRow | OutboxStatement>(
+  open: (env: Bindings, fetcher: Fetcher, step: Step) => Store<Receipt>,
+) {
   return {
     async fetch(request: Request, env: Env & Bindings, context: { waitUntil(work: Promise<unknown>): void }) {
       const order = (await request.json()) as Order;
@@ -71,7 +80,7 @@ export function shopOn<Bindings, Receipt>(open: (env: Bindings, fetcher: Fetcher
         (error: Error) => (/check constraint/i.test(error.message) ? 'failed' : error.message),
       );
       // Also after a rollback, when it must send nothing.
-      const sweep = order.call === 'sweep(row)' ? store.outbox.sweep(receipt) : store.outbox.sweep();
+      const sweep = order.call === 'handOver' ? handOver(store.outbox, receipt) : store.outbox.sweep();
       context.waitUntil(sweep.finally(store.close));
       return Response.json({ outcome, overlapped: overlapped.splice(0) });
     },
