@@ -1,7 +1,7 @@
 //! Decides when troubles are *reported*: logged once, and posted until `ALARM_URL` accepts that.
 //!
-//! An *alarm* stores what has been reported under one code. It is reported when it begins, for each new cause, when its
-//! count has doubled, and otherwise once a day.
+//! An *alarm* stores what has been reported under one code. It is reported when it begins, for each new cause, when it
+//! has grown much, and otherwise once a day.
 
 use az::SaturatingAs as _;
 
@@ -11,6 +11,10 @@ use crate::mail::time::{DAY_MS, whole_ms};
 
 /// An alarm remembers this many causes. Further ones are no news, since an app may invent families.
 const CAUSES_MAX: usize = 50;
+/// Lost mails add up by themselves, so their number is news only when it has grown by this factor.
+const LOSSES_FACTOR: i64 = 10;
+/// Lost mails weigh their number, up to this. A stall weighs `LOSSES_FACTOR` times as much.
+const LOSSES_WEIGHT_MAX: i64 = 100;
 
 /// The state of an alarm's post. The column `unheard` has its number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,7 +40,7 @@ pub struct Alarm {
     pub began_at: i64,
     /// When it was last reported (Unix ms). A successful post renews this.
     pub told_at: Option<i64>,
-    /// The lowest figure since then.
+    /// Its lowest `weight` since then.
     pub told_figure: i64,
     /// The state of that report's post.
     pub post_state: PostState,
@@ -79,13 +83,28 @@ pub fn causes_of<'a>(findings: &[&'a Finding]) -> Vec<&'a str> {
 /// The size of these findings together.
 pub fn figure_of(unit: Unit, findings: &[&Finding]) -> i64 {
     let figures = findings.iter().map(|finding| finding.figure);
+    let without_scope = findings.iter().filter(|finding| finding.scope.is_empty());
     let scopes = distinct(findings.iter().map(|finding| finding.scope.as_str()));
     match unit {
         Unit::Count(_) | Unit::Megabytes => figures.fold(0, i64::saturating_add),
         Unit::None | Unit::Time => figures.fold(0, i64::max),
-        Unit::Families => figures.fold(scopes.len().saturating_as(), i64::max),
+        Unit::Families => without_scope
+            .map(|count| count.figure)
+            .fold(scopes.len().saturating_as(), i64::max),
         Unit::Pauses => causes_of(findings).len().saturating_as(),
     }
+}
+
+/// How grave an alarm's findings are, and the factor by which that must grow to be reported again.
+fn weight(unit: Unit, findings: &[&Finding]) -> (i64, i64) {
+    if findings.iter().any(|finding| !finding.trouble.entry().may_dismiss) {
+        return (figure_of(unit, findings), 2);
+    }
+    let weight = match findings.iter().any(|finding| finding.fails_health) {
+        true => LOSSES_WEIGHT_MAX * LOSSES_FACTOR,
+        false => figure_of(Unit::Count("mail"), findings).min(LOSSES_WEIGHT_MAX),
+    };
+    (weight, LOSSES_FACTOR)
 }
 
 /// Compares the findings with the stored alarms.
@@ -142,20 +161,19 @@ fn update(alarm: &mut Alarm, findings: &[&Finding], now: i64) -> bool {
     let new = Vec::from_iter(new.take(CAUSES_MAX.saturating_sub(alarm.causes.len())));
     alarm.figure = figure_of(entry.unit, findings);
 
-    // Delays, stalls and losses grow by themselves.
-    let has_doubled = alarm.figure >= alarm.told_figure.saturating_mul(2)
-        && entry.unit != Unit::Time
-        && findings.iter().any(|finding| !finding.trouble.entry().may_dismiss);
+    let (weight, factor) = weight(entry.unit, findings);
+    // A delay grows by itself.
+    let has_grown = entry.unit != Unit::Time && weight >= alarm.told_figure.saturating_mul(factor);
     let may_report = now.saturating_sub(alarm.since) >= whole_ms(LATE_MAX)
         || findings
             .iter()
             .any(|finding| finding.trouble.entry().post == Post::AtOnce);
-    let is_reported = may_report && (is_stale || has_doubled || !new.is_empty());
+    let is_reported = may_report && (is_stale || has_grown || !new.is_empty());
 
     alarm.causes = [new, core::mem::take(&mut alarm.causes)].concat();
-    alarm.told_figure = alarm.told_figure.min(alarm.figure);
+    alarm.told_figure = alarm.told_figure.min(weight);
     if is_reported {
-        (alarm.told_at, alarm.told_figure) = (Some(now), alarm.figure);
+        (alarm.told_at, alarm.told_figure) = (Some(now), weight);
         if !alarm.is_to_be_posted() {
             alarm.post_state = PostState::Pending;
         }

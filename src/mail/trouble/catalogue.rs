@@ -315,7 +315,7 @@ troubles! {
     ProviderDown = "provider_down" {
         title: "A provider is paused",
         health: Health::Passes, post: Post::AtOnce, unit: Unit::Count("provider"),
-        advice: "A provider is paused. Mails that it has certainly not accepted go through the other provider until it recovers, as far as that one takes them. Run `sealpost causes` to see whether there is something to fix.",
+        advice: "A provider is paused. Mails that it has certainly not accepted go through the other provider until it recovers, as far as that one takes them. Those that it may have accepted wait for it. Run `sealpost causes` to see whether there is something to fix.",
         page: "pauses", effect: Effect::Diverts, groups: &["paused"],
     }
     /// 0.06 % of the sent mails, and at least 2, were marked as spam. Find the family with `sealpost rates`, and pause it if its mails are unwanted.

@@ -258,11 +258,7 @@ fn add_to_group(groups: &mut Vec<Finding>, loss: Finding, field: &str) {
         groups.push(loss.clone());
     }
     for group in groups.iter_mut().filter(|group| is_its(group)) {
-        group.figure = if loss.trouble.entry().unit == Unit::Families {
-            1
-        } else {
-            group.figure + 1
-        };
+        group.figure += 1;
         group.since = group.since.min(loss.since);
         if !field.is_empty() && !group.fields.iter().any(|known| known == field) {
             group.fields.push(field.to_owned());

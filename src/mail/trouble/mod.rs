@@ -116,7 +116,7 @@ impl Rules<'_> {
 pub struct Finding {
     /// Its kind.
     pub trouble: Trouble,
-    /// Its size, in the trouble's unit.
+    /// Its size, in the trouble's unit. If that is families, a finding with a scope counts its mails instead.
     pub figure: i64,
     /// When it began (Unix ms).
     pub since: i64,
@@ -256,12 +256,7 @@ fn of_stall(stall: &Stall, figures: &Figures, rules: &Rules<'_>, now: i64) -> Op
         Some(_) => ALL_MAIL.to_owned(),
         None => stall.family.clone(),
     };
-    let figure = if stall.code.entry().unit == Unit::Families {
-        1
-    } else {
-        stall.mails
-    };
-    let finding = Finding::new(stall.code, figure, stall.since).about(&mails, &stall.subject.app, &stall.reason);
+    let finding = Finding::new(stall.code, stall.mails, stall.since).about(&mails, &stall.subject.app, &stall.reason);
     Some(Finding {
         fails_health: finding.fails_health || now < stall.recent_until.unwrap_or(stall.since.saturating_add(DAY_MS)),
         scope: provider.map_or(&stall.family, |_| &stall.subject.scope).clone(),

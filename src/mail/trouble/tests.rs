@@ -190,6 +190,27 @@ fn a_standing_alarm_is_reported_again_for_a_new_cause() {
 }
 
 #[test]
+fn an_alarm_about_losses_is_reported_again_when_they_grow_tenfold_or_become_a_stall() {
+    let mut stored = Vec::new();
+    for (trouble, mails, expected) in [
+        (Trouble::MailsFailed, 1, true),
+        (Trouble::MailsFailed, 9, false),
+        (Trouble::MailsFailed, 10, true),
+        (Trouble::MailsFailed, 30, false),
+        (Trouble::MailsFailing, 3, true),
+        (Trouble::MailsFailing, 5_000, false),
+        (Trouble::MailsFailed, 30, false),
+        (Trouble::MailsFailing, 3, true),
+    ] {
+        let findings = [Finding::new(trouble, mails, 0).about("account", "", "validation_error")];
+        let next = plan(&stored, &findings, NOW);
+        assert_eq!(!next.reported.is_empty(), expected, "{trouble:?} {mails}");
+        assert_eq!(next.standing[0].figure, 1);
+        stored = next.standing;
+    }
+}
+
+#[test]
 fn every_trouble_reaches_a_monitor_or_a_chat_and_has_the_unit_of_its_alarm() {
     for trouble in Trouble::ALL {
         let entry = trouble.entry();

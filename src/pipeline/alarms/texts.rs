@@ -271,7 +271,7 @@ fn moment(unix_ms: i64) -> String {
 /// What has ended an alarm, and what became of the mails meanwhile.
 pub fn outcome(alarm: &EndedAlarm) -> String {
     let how = match (alarm.ending, alarm.code) {
-        (Ending::Mail, _) => "The provider has accepted such a mail again.",
+        (Ending::Mail, _) => "Such a mail has been accepted again.",
         (Ending::Check, _) => "The provider passes its health checks again.",
         (Ending::Deployment, _) => "The missing family is deployed.",
         (Ending::Operator, _) => "An operator has dismissed the alarm.",
