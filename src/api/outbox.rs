@@ -83,7 +83,7 @@ pub(super) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
 fn note_loss(refusal: &mut Refusal, row: &Row, verdict: &Verdict, wrong_value: Option<&Value>, config: &Config) {
     let address = wrong_value.and_then(|value| value.get("email").unwrap_or(value).as_str());
     let is_typo = refusal.field.split('.').next() == Some("to")
-        && address.is_some_and(|text| !NO_ADDRESSES.contains(&text.trim()));
+        && address.is_some_and(|text| !NO_ADDRESSES.contains(&without_name(text)));
     let kind = match verdict {
         Verdict::RefusedBySettings(_) if !is_typo => RefusalKind::RowForNow,
         Verdict::Refused(_) if !is_typo => RefusalKind::RowForGood,
@@ -105,6 +105,12 @@ fn note_loss(refusal: &mut Refusal, row: &Row, verdict: &Verdict, wrong_value: O
             .hashes
             .push(format!("row:{}", recipient_hash(&config.recipient_secret, &whole)));
     }
+}
+
+/// The part of `Ada <ada@example.com>` in brackets, or else the whole text.
+fn without_name(address: &str) -> &str {
+    let in_brackets = address.trim().strip_suffix('>').and_then(|text| text.rsplit_once('<'));
+    in_brackets.map_or(address, |(_, email)| email).trim()
 }
 
 /// Leaves out the urgent rows, which the sweep offers again at once without the others.

@@ -116,19 +116,25 @@ async fn a_deadline_in_quiet_hours_or_at_the_end_of_a_mailing_wakes_nobody() {
 
 #[tokio::test]
 async fn failures_among_flowing_mail_are_posted_unless_the_reply_is_about_the_address() {
-    for (message, parts) in [
+    for (name, message, parts) in [
         (
+            "validation_error",
             "The `\\n` is not allowed in the `subject` field.",
             &["mails_failing", "notice (validation_error)"][..],
         ),
         (
+            "validation_error",
             "Invalid `to` field. The email address needs to follow the `email@example.com` format.",
             &[],
         ),
         (
+            "validation_error",
             "Invalid `reply_to` field. The email address needs to follow the format.",
             &["--family notice"],
         ),
+        ("invalid_parameter", "Invalid from address", &["--family notice"]),
+        ("invalid_parameter", "From address is not allowed", &["--family notice"]),
+        ("invalid_parameter", "Invalid address: fromage@example", &[]),
     ] {
         let world = world_with(|_| ()).await;
         let mut first_failure = None;
@@ -137,7 +143,7 @@ async fn failures_among_flowing_mail_are_posted_unless_the_reply_is_about_the_ad
                 assert_says(&posts_within(&world, 3 * MINUTE).await, &[]);
                 world
                     .mailer
-                    .script_response(422, &json!({ "name": "validation_error", "message": message }));
+                    .script_response(422, &json!({ "name": name, "message": message }));
             }
             world.clock.advance(SECOND);
             world.record_one(mail(person, &json!({}))).await;
@@ -153,6 +159,25 @@ async fn failures_among_flowing_mail_are_posted_unless_the_reply_is_about_the_ad
         );
         assert_eq!(world.count_in_state("failed").await, 3);
         assert_eq!(operator_get(&world, "/health").await.status, 200);
+    }
+}
+
+#[tokio::test]
+async fn the_alarm_about_one_lost_code_does_not_hide_that_all_codes_fail_for_the_same_reason() {
+    let world = world_with(like_a_code).await;
+    let refusal = json!({ "name": "validation_error", "message": "The `subject` field is too long." });
+    for (refused, title, status) in [
+        (0..1, "has refused some mails", 200),
+        (1..4, "keeps refusing mails", 503),
+    ] {
+        attempt(&world, mail(10 + refused.start, &json!({}))).await;
+        for person in refused.clone() {
+            world.mailer.script_response(422, &refusal);
+            attempt(&world, mail(person, &json!({}))).await;
+        }
+        assert_says(&posts_within(&world, 4 * MINUTE).await, &[title]);
+        assert_eq!(operator_get(&world, "/health").await.status, status);
+        assert_says(&posts_within(&world, 10 * MINUTE).await, &[]);
     }
 }
 
@@ -311,6 +336,7 @@ async fn refused_rows_are_posted_with_their_field_and_their_future_unless_they_a
             json!({ "to": { "name": "A. Lovelace", "email": "undefined" } }),
             &["missing: to.", STAY],
         ),
+        (json!({ "to": "Ada <undefined>" }), &["missing: to.", STAY]),
         (json!({ "idempotencyKey": "k0" }), &["missing: key.", STAY]),
         (
             json!({ "family": "refund" }),
@@ -318,6 +344,7 @@ async fn refused_rows_are_posted_with_their_field_and_their_future_unless_they_a
         ),
         (json!({ "bcc": "archive@example" }), &["missing: bcc.", STAY]),
         (json!({ "to": "ada@example" }), &[]),
+        (json!({ "to": "Ada <ada@example>" }), &[]),
         (json!({ "to": [{ "email": "asdf" }] }), &[]),
         (
             json!({ "content": { "subject": "Paid on another day", "text": "Hi" } }),

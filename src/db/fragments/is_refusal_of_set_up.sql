@@ -17,7 +17,7 @@ CASE
   )
   -- Providers also use their general codes for an address that they do not take. Only their words tell.
   WHEN code IN ('validation_error', 'invalid_parameter', 'bad_request', 'unprocessable', 'request_refused') THEN
-    1 IN (said LIKE '%`from`%', said LIKE '%sender%', said LIKE '%reply%to%', said LIKE '%cc`%')
+    1 IN (said LIKE '%`from`%', said LIKE '%from %', said LIKE '%sender%', said LIKE '%reply%to%', said LIKE '%cc`%')
     OR 1 NOT IN (
       said LIKE '%`to`%', said LIKE '%recipient%', said LIKE '%address%', said LIKE '%domain%', said LIKE '%@%',
       said LIKE '%invalid email%'
