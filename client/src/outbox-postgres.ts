@@ -22,34 +22,37 @@ const FAULTS: Record<string, string> = {
   transaction:
     'Sealpost: the outbox got a connection with an open transaction, whose mails may still be rolled back. Use it after the commit, and give it the pool.',
   undeletable:
-    "Sealpost: row-level security hides sealpost_outbox from this role's DELETE, so no row is handed over. Connect as the table's owner, or add the policy in Sealpost's docs/postgres.md.",
+    "Sealpost: row-level security hides sealpost_outbox from this role's UPDATE or DELETE, so no row is handed over. Connect as the table's owner, or add the policy in Sealpost's docs/postgres.md.",
   hidden:
-    "Sealpost: no policy opens all of sealpost_outbox to this role, and a row that row-level security hides is never sent. Connect as the table's owner, or add the policy in Sealpost's docs/postgres.md.",
+    "Sealpost: the policies do not open all of sealpost_outbox to this role, and a row that row-level security hides is never sent. Connect as the table's owner, or add the policy in Sealpost's docs/postgres.md and drop any restrictive one.",
   exposed:
     "Sealpost: a role of your database's public API can reach sealpost_outbox, so strangers may read codes and send mail. Run `ALTER TABLE sealpost_outbox ENABLE ROW LEVEL SECURITY`, and let each of its policies name only your app's role after TO.",
 };
 
-/** The policies of the table `t` for a role. The grantee 0 is PUBLIC. */
-const policies = (role: string): string => `SELECT polcmd FROM pg_policy, unnest(polroles) grantee
-  WHERE polrelid = t.oid AND polpermissive AND (grantee = 0 OR pg_has_role(${role}, grantee, 'USAGE'))`;
-/** Those that open all rows. */
-const openPolicies = (role: string): string =>
-  `${policies(role)} AND pg_get_expr(coalesce(polqual, polwithcheck), polrelid) = 'true'`;
+/** The policies of the table `t` for a role that meet a condition. The grantee 0 is PUBLIC. */
+const policies = (role: string, condition: string): string => `SELECT polcmd FROM pg_policy, unnest(polroles) grantee
+  WHERE polrelid = t.oid AND ${condition} AND (grantee = 0 OR pg_has_role(${role}, grantee, 'USAGE'))`;
+const OPENS_ALL_ROWS = "polpermissive AND pg_get_expr(coalesce(polqual, polwithcheck), polrelid) = 'true'";
+const RESTRICTS_ROWS = "NOT polpermissive AND pg_get_expr(polqual, polrelid) <> 'true'";
+/** Whether one of these commands has no such policy for the current role. */
+const lacksPolicy = (commands: string, condition: string): string => `EXISTS (
+  SELECT 1 FROM unnest('{${commands}}'::text[]) command
+  WHERE NOT EXISTS (${policies('current_user', condition)} AND polcmd::text IN ('*', command))
+)`;
 
 // It runs in the same statement as each read, because a pool may give the next one another connection. The named roles
-// are Supabase's and Neon's. A sweep reads (r), updates (w) and deletes (d). Hyperdrive does not cache a query that
-// calls `now()`.
+// are Supabase's and Neon's. A sweep reads (r), updates (w) and deletes (d), and a lock counts as an update.
+// Hyperdrive does not cache a query that calls `now()`.
 const CHECKS = `SELECT now() AS uncached, CASE
   WHEN pg_current_xact_id_if_assigned() IS NOT NULL THEN 'transaction'
-  WHEN row_security_active(t.oid) AND NOT EXISTS (${policies('current_user')} AND polcmd IN ('*', 'd')) THEN 'undeletable'
+  WHEN row_security_active(t.oid) AND ${lacksPolicy('w,d', 'polpermissive')} THEN 'undeletable'
   WHEN row_security_active(t.oid) AND (
-    SELECT count(DISTINCT command) < 3 FROM (${openPolicies('current_user')}) policies, unnest('{r,w,d}'::text[]) command
-    WHERE polcmd::text IN ('*', command)
+    ${lacksPolicy('r,w,d', OPENS_ALL_ROWS)} OR EXISTS (${policies('current_user', RESTRICTS_ROWS)})
   ) THEN 'hidden'
   WHEN EXISTS (
     SELECT 1 FROM pg_roles r
     WHERE rolname IN ('anon', 'anonymous', 'authenticated') AND has_table_privilege(r.oid, t.oid, 'SELECT, INSERT, UPDATE')
-      AND (NOT t.relrowsecurity OR EXISTS (${openPolicies('r.oid')}))
+      AND (NOT t.relrowsecurity OR EXISTS (${policies('r.oid', OPENS_ALL_ROWS)}))
   ) THEN 'exposed'
 END AS fault
 FROM pg_class t WHERE t.oid = 'sealpost_outbox'::regclass`;
@@ -61,6 +64,8 @@ export function postgresEngine(run: RunSql): Engine {
     committedMs: 'floor(extract(epoch FROM committed_at::timestamptz) * 1000)::float8',
     nowMs: '(extract(epoch FROM now()) * 1000)::float8',
     items: 'json_array_elements(?::json)',
+    // In a plain join, Postgres would read the whole table for each item. The OFFSET keeps it from making one of this.
+    rowsById: (condition) => `LATERAL (SELECT * FROM sealpost_outbox WHERE id ${condition} OFFSET 0) o`,
     lock: (ids) => `SELECT id FROM sealpost_outbox WHERE id IN (${ids}) ORDER BY id FOR UPDATE`,
     async read(sql, values) {
       const checked = `SELECT fault, found.* FROM (${CHECKS} LIMIT 1) checks LEFT JOIN (${sql}) found ON true`;

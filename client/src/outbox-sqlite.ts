@@ -26,6 +26,7 @@ export function sqliteEngine(run: RunSql): Engine {
       "coalesce(CAST(iif(typeof(committed_at) = 'text', unixepoch(committed_at) * 1000, committed_at) AS INTEGER), 0)",
     nowMs: "unixepoch('subsec') * 1000",
     items: 'json_each(?)',
+    rowsById: (condition) => `sealpost_outbox o ON o.id ${condition}`,
     lock: (ids) => ids,
     read: query,
     write: query,

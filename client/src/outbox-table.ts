@@ -25,6 +25,8 @@ export interface Engine {
   nowMs: string;
   /** A table with a `value` for each item of a JSON list. */
   items: string;
+  /** Follows `CROSS JOIN`: the rows `o` whose id meets a condition. The database must find them by the primary key. */
+  rowsById(condition: string): string;
   /** Locks the rows with the selected ids in one order, so that two sweeps cannot deadlock. */
   lock(ids: string): string;
   /** Runs a query that has the column `id`. The rows come in any order. */
@@ -183,15 +185,15 @@ export class OutboxTable {
    * leave the ids as the only way to find the rows.
    */
   private pageQuery({ rowsMax, except }: PageChoice): string {
-    const { seq, committedMs, items } = this.engine;
+    const { seq, committedMs, items, rowsById } = this.engine;
     return `SELECT id, seq, state, committed, matches, (SELECT intent FROM sealpost_outbox WHERE id = page.id) AS intent
     FROM (
       SELECT *, count(*) OVER () AS matches,
         sum(bytes) OVER (ORDER BY seq) AS total
       FROM (
         SELECT o.id, ${seq} + 0 AS seq, refused_by AS state, ${committedMs} AS committed, octet_length(intent) AS bytes
-        FROM ${items} CROSS JOIN sealpost_outbox o
-        WHERE o.id BETWEEN (value ->> 0) AND (value ->> 1) AND ${seq} + 0 > CAST(? AS bigint)
+        FROM ${items} CROSS JOIN ${rowsById('BETWEEN (value ->> 0) AND (value ->> 1)')}
+        WHERE ${seq} + 0 > CAST(? AS bigint)
           ${except.map(() => 'AND coalesce(refused_by <> ?, true)').join(' ')}
         ORDER BY 2 LIMIT ${rowsMax + 1}
       ) matching

@@ -97,6 +97,10 @@ suite('the traps of Postgres', () => {
 
   for (const [policy, expected] of [
     ["TO shop USING (id = 'tenant')", /row-level security hides/],
+    [
+      "TO shop USING (true); CREATE POLICY tenant ON sealpost_outbox AS RESTRICTIVE USING (id = 'tenant')",
+      /row-level security hides/,
+    ],
     ['USING (true)', /strangers may read codes/],
   ]) {
     test(`the policy ${policy} is reported`, async () => {
@@ -108,9 +112,13 @@ suite('the traps of Postgres', () => {
 
   test('a role that can delete no row hands none over', async () => {
     const row = await insert(notice('kept'));
-    await db.query('CREATE POLICY own ON sealpost_outbox FOR SELECT TO shop USING (true)');
-    await db.query('GRANT ALL ON sealpost_outbox TO shop; SET ROLE shop');
-    assert.match((await handOver(outbox, row)).error.message, /no row is handed over/);
+    await db.query('GRANT ALL ON sealpost_outbox TO shop');
+    // Its lock needs a policy for UPDATE too.
+    for (const command of ['SELECT', 'DELETE']) {
+      await db.query(`RESET ROLE; CREATE POLICY may_${command} ON sealpost_outbox FOR ${command} TO shop USING (true)`);
+      await db.query('SET ROLE shop');
+      assert.match((await handOver(outbox, row)).error.message, /no row is handed over/);
+    }
     assert.deepEqual(subjects(sealpost), []);
   });
 
