@@ -22,7 +22,7 @@ const REORDERED_FIELDS_MAX: usize = 3;
 
 const EXACTLY_ONE_KEY: Fault = Fault::new(
     FieldCode::IdentityRequired,
-    "Send exactly one of key and idempotencyKey; it identifies a repeated request.",
+    "Send exactly one of key and idempotencyKey; it identifies a repeated request. For outboxRow you may omit both, but set neither to undefined.",
 );
 const NOT_DECLARED: Fault = Fault::new(
     FieldCode::KeyNotDeclared,
