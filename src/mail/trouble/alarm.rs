@@ -5,16 +5,14 @@
 
 use az::SaturatingAs as _;
 
-use super::{Finding, LATE_MAX, Post, Trouble, Unit};
+use super::{Finding, LATE_MAX, LOSSES_MAX, Post, Trouble, Unit};
 use crate::mail::sorting::distinct;
 use crate::mail::time::{DAY_MS, whole_ms};
 
 /// An alarm remembers this many causes. Further ones are no news, since an app may invent families.
 const CAUSES_MAX: usize = 50;
-/// Lost mails add up by themselves, so their number is news only when it has grown by this factor.
-const LOSSES_FACTOR: i64 = 10;
-/// Lost mails weigh their number, up to this. A stall weighs `LOSSES_FACTOR` times as much.
-const LOSSES_WEIGHT_MAX: i64 = 100;
+/// Lost mails add up by themselves, so only these numbers of them are news. No more than the last are read.
+const LOSS_STEPS: [usize; 3] = [1, 10, LOSSES_MAX];
 
 /// The state of an alarm's post. The column `unheard` has its number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,7 +38,7 @@ pub struct Alarm {
     pub began_at: i64,
     /// When it was last reported (Unix ms). A successful post renews this.
     pub told_at: Option<i64>,
-    /// Its lowest `weight` since then.
+    /// The lowest figure since then. An alarm about stalls and losses keeps the step that it has reported instead.
     pub told_figure: i64,
     /// The state of that report's post.
     pub post_state: PostState,
@@ -95,16 +93,14 @@ pub fn figure_of(unit: Unit, findings: &[&Finding]) -> i64 {
     }
 }
 
-/// How grave an alarm's findings are, and the factor by which that must grow to be reported again.
-fn weight(unit: Unit, findings: &[&Finding]) -> (i64, i64) {
-    if findings.iter().any(|finding| !finding.trouble.entry().may_dismiss) {
-        return (figure_of(unit, findings), 2);
-    }
-    let weight = match findings.iter().any(|finding| finding.fails_health) {
-        true => LOSSES_WEIGHT_MAX * LOSSES_FACTOR,
-        false => figure_of(Unit::Count("mail"), findings).min(LOSSES_WEIGHT_MAX),
+/// How many of `LOSS_STEPS` these losses have reached. A stall is one step beyond the last.
+fn step_of(findings: &[&Finding]) -> i64 {
+    let mails: usize = figure_of(Unit::Count("mail"), findings).saturating_as();
+    let step = match findings.iter().any(|finding| finding.fails_health) {
+        true => LOSS_STEPS.len() + 1,
+        false => LOSS_STEPS.iter().filter(|step| mails >= **step).count(),
     };
-    (weight, LOSSES_FACTOR)
+    step.saturating_as()
 }
 
 /// Compares the findings with the stored alarms.
@@ -161,9 +157,18 @@ fn update(alarm: &mut Alarm, findings: &[&Finding], now: i64) -> bool {
     let new = Vec::from_iter(new.take(CAUSES_MAX.saturating_sub(alarm.causes.len())));
     alarm.figure = figure_of(entry.unit, findings);
 
-    let (weight, factor) = weight(entry.unit, findings);
-    // A delay grows by itself.
-    let has_grown = entry.unit != Unit::Time && weight >= alarm.told_figure.saturating_mul(factor);
+    let (size, has_grown) = if entry.may_dismiss {
+        // Its step does not fall, so a stall that comes and goes among lasting losses is news once.
+        let step = step_of(findings);
+        (step, step > alarm.told_figure)
+    } else {
+        // Delays and losses grow by themselves.
+        let has_doubled = alarm.figure >= alarm.told_figure.saturating_mul(2)
+            && entry.unit != Unit::Time
+            && findings.iter().any(|finding| !finding.trouble.entry().may_dismiss);
+        alarm.told_figure = alarm.told_figure.min(alarm.figure);
+        (alarm.figure, has_doubled)
+    };
     let may_report = now.saturating_sub(alarm.since) >= whole_ms(LATE_MAX)
         || findings
             .iter()
@@ -171,9 +176,8 @@ fn update(alarm: &mut Alarm, findings: &[&Finding], now: i64) -> bool {
     let is_reported = may_report && (is_stale || has_grown || !new.is_empty());
 
     alarm.causes = [new, core::mem::take(&mut alarm.causes)].concat();
-    alarm.told_figure = alarm.told_figure.min(weight);
     if is_reported {
-        (alarm.told_at, alarm.told_figure) = (Some(now), weight);
+        (alarm.told_at, alarm.told_figure) = (Some(now), size);
         if !alarm.is_to_be_posted() {
             alarm.post_state = PostState::Pending;
         }

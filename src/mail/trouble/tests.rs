@@ -190,17 +190,19 @@ fn a_standing_alarm_is_reported_again_for_a_new_cause() {
 }
 
 #[test]
-fn an_alarm_about_losses_is_reported_again_when_they_grow_tenfold_or_become_a_stall() {
+fn an_alarm_about_losses_is_reported_again_once_for_ten_for_thirty_and_for_a_stall() {
     let mut stored = Vec::new();
     for (trouble, mails, expected) in [
-        (Trouble::MailsFailed, 1, true),
+        (Trouble::MailsFailed, 4, true),
         (Trouble::MailsFailed, 9, false),
         (Trouble::MailsFailed, 10, true),
-        (Trouble::MailsFailed, 30, false),
+        (Trouble::MailsFailed, 29, false),
+        (Trouble::MailsFailed, 30, true),
         (Trouble::MailsFailing, 3, true),
         (Trouble::MailsFailing, 5_000, false),
+        (Trouble::MailsFailed, 4, false),
         (Trouble::MailsFailed, 30, false),
-        (Trouble::MailsFailing, 3, true),
+        (Trouble::MailsFailing, 3, false),
     ] {
         let findings = [Finding::new(trouble, mails, 0).about("account", "", "validation_error")];
         let next = plan(&stored, &findings, NOW);
