@@ -22,7 +22,7 @@ const FAULTS: Record<string, string> = {
   transaction:
     'Sealpost: the outbox got a connection with an open transaction, whose mails may still be rolled back. Use it after the commit, and give it the pool.',
   undeletable:
-    "Sealpost: row-level security hides sealpost_outbox from this role's UPDATE or DELETE, so no row is handed over. Connect as the table's owner, or add the policy in Sealpost's docs/postgres.md.",
+    "Sealpost: row-level security hides rows of sealpost_outbox from this role's UPDATE or DELETE, so no row is handed over. Connect as the table's owner, or add the policy in Sealpost's docs/postgres.md and drop any restrictive one.",
   hidden:
     "Sealpost: the policies do not open all of sealpost_outbox to this role, and a row that row-level security hides is never sent. Connect as the table's owner, or add the policy in Sealpost's docs/postgres.md and drop any restrictive one.",
   exposed:
@@ -45,7 +45,11 @@ const lacksPolicy = (commands: string, condition: string): string => `EXISTS (
 // Hyperdrive does not cache a query that calls `now()`.
 const CHECKS = `SELECT now() AS uncached, CASE
   WHEN pg_current_xact_id_if_assigned() IS NOT NULL THEN 'transaction'
-  WHEN row_security_active(t.oid) AND ${lacksPolicy('w,d', 'polpermissive')} THEN 'undeletable'
+  WHEN row_security_active(t.oid) AND (
+    ${lacksPolicy('w,d', 'polpermissive')}
+    OR (${lacksPolicy('w,d', OPENS_ALL_ROWS)} AND NOT ${lacksPolicy('r', OPENS_ALL_ROWS)})
+    OR EXISTS (${policies('current_user', RESTRICTS_ROWS)} AND polcmd IN ('w', 'd'))
+  ) THEN 'undeletable'
   WHEN row_security_active(t.oid) AND (
     ${lacksPolicy('r,w,d', OPENS_ALL_ROWS)} OR EXISTS (${policies('current_user', RESTRICTS_ROWS)})
   ) THEN 'hidden'

@@ -110,17 +110,22 @@ suite('the traps of Postgres', () => {
     });
   }
 
-  test('a role that can delete no row hands none over', async () => {
-    const row = await insert(notice('kept'));
-    await db.query('GRANT ALL ON sealpost_outbox TO shop');
+  for (const policies of [
+    ['FOR SELECT TO shop USING (true)'],
     // Its lock needs a policy for UPDATE too.
-    for (const command of ['SELECT', 'DELETE']) {
-      await db.query(`RESET ROLE; CREATE POLICY may_${command} ON sealpost_outbox FOR ${command} TO shop USING (true)`);
-      await db.query('SET ROLE shop');
+    ['FOR SELECT TO shop USING (true)', 'FOR DELETE TO shop USING (true)'],
+    ['FOR SELECT TO shop USING (true)', "TO shop USING (id = 'tenant')"],
+    ['TO shop USING (true)', "AS RESTRICTIVE FOR DELETE USING (id = 'tenant')"],
+  ]) {
+    test(`a role that may read a row and not delete it hands none over: ${policies.join(', ')}`, async () => {
+      const row = await insert(notice('kept'));
+      for (const [number, policy] of policies.entries())
+        await db.query(`CREATE POLICY own_${number} ON sealpost_outbox ${policy}`);
+      await db.query('GRANT ALL ON sealpost_outbox TO shop; SET ROLE shop');
       assert.match((await handOver(outbox, row)).error.message, /no row is handed over/);
-    }
-    assert.deepEqual(subjects(sealpost), []);
-  });
+      assert.deepEqual(subjects(sealpost), []);
+    });
+  }
 
   test('policies that may hide rows hold no mail back, but no key is called absent', async () => {
     await db.query(
