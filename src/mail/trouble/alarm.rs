@@ -13,6 +13,8 @@ use crate::mail::time::{DAY_MS, whole_ms};
 const CAUSES_MAX: usize = 50;
 /// Lost mails add up by themselves, so only these numbers of them are news. No more than the last are read.
 const LOSS_STEPS: [usize; 3] = [1, 10, LOSSES_MAX];
+/// A stall that comes and goes among lasting losses is reported again only this long after the last report.
+const NEW_STALL_AFTER_MS: i64 = 3_600_000;
 
 /// The state of an alarm's post. The column `unheard` has its number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -145,7 +147,9 @@ pub fn plan(stored: &[Alarm], findings: &[Finding], now: i64) -> Plan {
 fn update(alarm: &mut Alarm, findings: &[&Finding], now: i64) -> bool {
     let entry = alarm.code.entry();
     let causes = causes_of(findings);
-    let is_stale = alarm.told_at.is_none_or(|at| now.saturating_sub(at) >= DAY_MS);
+    let told_at = alarm.told_at;
+    let is_older_than = |ms: i64| told_at.is_none_or(|at| now.saturating_sub(at) >= ms);
+    let is_stale = is_older_than(DAY_MS);
     // Only a sample of the late mails is read, so their causes come and go.
     if entry.unit != Unit::Time || (is_stale && !causes.is_empty()) {
         alarm.causes.retain(|known| causes.contains(&known.as_str()));
@@ -158,14 +162,14 @@ fn update(alarm: &mut Alarm, findings: &[&Finding], now: i64) -> bool {
     alarm.figure = figure_of(entry.unit, findings);
 
     let (size, has_grown) = if entry.may_dismiss {
-        // Its step does not fall, so a stall that comes and goes among lasting losses is news once.
         let step = step_of(findings);
+        if is_older_than(NEW_STALL_AFTER_MS) {
+            alarm.told_figure = alarm.told_figure.min(step.max(LOSS_STEPS.len().saturating_as()));
+        }
         (step, step > alarm.told_figure)
     } else {
-        // Delays and losses grow by themselves.
-        let has_doubled = alarm.figure >= alarm.told_figure.saturating_mul(2)
-            && entry.unit != Unit::Time
-            && findings.iter().any(|finding| !finding.trouble.entry().may_dismiss);
+        // A delay grows by itself.
+        let has_doubled = alarm.figure >= alarm.told_figure.saturating_mul(2) && entry.unit != Unit::Time;
         alarm.told_figure = alarm.told_figure.min(alarm.figure);
         (alarm.figure, has_doubled)
     };

@@ -213,6 +213,27 @@ fn an_alarm_about_losses_is_reported_again_once_for_ten_for_thirty_and_for_a_sta
 }
 
 #[test]
+fn a_stall_that_returns_after_an_hour_and_twice_as_many_unknown_codes_are_news() {
+    let mut stored = Vec::new();
+    for (minute, trouble, mails, expected) in [
+        (0, Trouble::MailsFailing, 3, true),
+        (90, Trouble::MailsFailing, 3, false),
+        (91, Trouble::MailsFailed, 30, false),
+        (92, Trouble::MailsFailing, 3, true),
+        (93, Trouble::MailsFailed, 30, false),
+        (94, Trouble::MailsFailing, 3, false),
+        (95, Trouble::UrgentMailsUnknown, 2, true),
+        (96, Trouble::UrgentMailsUnknown, 3, false),
+        (97, Trouble::UrgentMailsUnknown, 4, true),
+    ] {
+        let findings = [Finding::new(trouble, mails, 0).about("account", "", "")];
+        let next = plan(&stored, &findings, NOW + minute * MINUTE_MS);
+        assert_eq!(!next.reported.is_empty(), expected, "{minute}");
+        stored = next.standing;
+    }
+}
+
+#[test]
 fn every_trouble_reaches_a_monitor_or_a_chat_and_has_the_unit_of_its_alarm() {
     for trouble in Trouble::ALL {
         let entry = trouble.entry();
