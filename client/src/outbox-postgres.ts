@@ -32,7 +32,10 @@ const FAULTS: Record<string, string> = {
 /** The policies of the table `t` for a role that meet a condition. The grantee 0 is PUBLIC. */
 const policies = (role: string, condition: string): string => `SELECT polcmd FROM pg_policy, unnest(polroles) grantee
   WHERE polrelid = t.oid AND ${condition} AND (grantee = 0 OR pg_has_role(${role}, grantee, 'USAGE'))`;
-const OPENS_ALL_ROWS = "polpermissive AND pg_get_expr(coalesce(polqual, polwithcheck), polrelid) = 'true'";
+/** A policy without USING shows no row. */
+const OPENS_ROWS = 'polpermissive AND polqual IS NOT NULL';
+const OPENS_ALL_ROWS = "polpermissive AND pg_get_expr(polqual, polrelid) = 'true'";
+const OPENS_OR_TAKES_ALL_ROWS = "polpermissive AND pg_get_expr(coalesce(polqual, polwithcheck), polrelid) = 'true'";
 const RESTRICTS_ROWS = "NOT polpermissive AND pg_get_expr(polqual, polrelid) <> 'true'";
 /** Whether one of these commands has no such policy for the current role. */
 const lacksPolicy = (commands: string, condition: string): string => `EXISTS (
@@ -46,7 +49,7 @@ const lacksPolicy = (commands: string, condition: string): string => `EXISTS (
 const CHECKS = `SELECT now() AS uncached, CASE
   WHEN pg_current_xact_id_if_assigned() IS NOT NULL THEN 'transaction'
   WHEN row_security_active(t.oid) AND (
-    ${lacksPolicy('w,d', 'polpermissive')}
+    ${lacksPolicy('w,d', OPENS_ROWS)}
     OR (${lacksPolicy('w,d', OPENS_ALL_ROWS)} AND NOT ${lacksPolicy('r', OPENS_ALL_ROWS)})
     OR EXISTS (${policies('current_user', RESTRICTS_ROWS)} AND polcmd IN ('w', 'd'))
   ) THEN 'undeletable'
@@ -56,7 +59,7 @@ const CHECKS = `SELECT now() AS uncached, CASE
   WHEN EXISTS (
     SELECT 1 FROM pg_roles r
     WHERE rolname IN ('anon', 'anonymous', 'authenticated') AND has_table_privilege(r.oid, t.oid, 'SELECT, INSERT, UPDATE')
-      AND (NOT t.relrowsecurity OR EXISTS (${policies('r.oid', OPENS_ALL_ROWS)}))
+      AND (NOT t.relrowsecurity OR EXISTS (${policies('r.oid', OPENS_OR_TAKES_ALL_ROWS)}))
   ) THEN 'exposed'
 END AS fault
 FROM pg_class t WHERE t.oid = 'sealpost_outbox'::regclass`;

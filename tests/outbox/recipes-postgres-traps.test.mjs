@@ -115,9 +115,11 @@ suite('the traps of Postgres', () => {
     // Its lock needs a policy for UPDATE too.
     ['FOR SELECT TO shop USING (true)', 'FOR DELETE TO shop USING (true)'],
     ['FOR SELECT TO shop USING (true)', "TO shop USING (id = 'tenant')"],
+    ['FOR SELECT TO shop USING (true)', 'TO shop WITH CHECK (true)'],
+    ['TO shop WITH CHECK (true)'],
     ['TO shop USING (true)', "AS RESTRICTIVE FOR DELETE USING (id = 'tenant')"],
   ]) {
-    test(`a role that may read a row and not delete it hands none over: ${policies.join(', ')}`, async () => {
+    test(`a role that may not delete a row hands none over: ${policies.join(', ')}`, async () => {
       const row = await insert(notice('kept'));
       for (const [number, policy] of policies.entries())
         await db.query(`CREATE POLICY own_${number} ON sealpost_outbox ${policy}`);
