@@ -1,20 +1,22 @@
 //! Decides when troubles are *reported*: logged once, and posted until `ALARM_URL` accepts that.
 //!
-//! An *alarm* stores what has been reported under one code. It is reported when it begins, for each new cause, when it
-//! has grown much, and otherwise once a day.
+//! An *alarm* stores what has been reported under one code. It is reported when it begins, for each new cause, when its
+//! size has doubled, and otherwise once a day.
 
 use az::SaturatingAs as _;
 
-use super::{Finding, LATE_MAX, LOSSES_MAX, Post, Trouble, Unit};
+use super::{Entry, Finding, LATE_MAX, LOSSES_MAX, Post, Trouble, Unit};
 use crate::mail::sorting::distinct;
 use crate::mail::time::{DAY_MS, whole_ms};
 
 /// An alarm remembers this many causes. Further ones are no news, since an app may invent families.
 const CAUSES_MAX: usize = 50;
-/// Lost mails add up by themselves, so only these numbers of them are news. No more than the last are read.
-const LOSS_STEPS: [usize; 3] = [1, 10, LOSSES_MAX];
-/// A stall that comes and goes among lasting losses is reported again only this long after the last report.
-const NEW_STALL_AFTER_MS: i64 = 3_600_000;
+/// Fewer lost mails count as this many, so that the second and the fourth get no posts of their own.
+const FEW_MAILS: usize = 5;
+/// What a stall counts as. Its own mails add up by themselves, but its beginning is news after any number of losses.
+const STALL_MAILS: usize = 2 * LOSSES_MAX;
+/// A stall may come and go among lasting losses, so their reported size is kept for this long.
+const LOSSES_KNOWN_FOR_MS: i64 = 3_600_000;
 
 /// The state of an alarm's post. The column `unheard` has its number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,7 +34,7 @@ pub enum PostState {
 pub struct Alarm {
     /// The trouble that stands for its code.
     pub code: Trouble,
-    /// The size of all its findings.
+    /// The figure of all its findings.
     pub figure: i64,
     /// When it was raised (Unix ms).
     pub since: i64,
@@ -40,7 +42,7 @@ pub struct Alarm {
     pub began_at: i64,
     /// When it was last reported (Unix ms). A successful post renews this.
     pub told_at: Option<i64>,
-    /// The lowest figure since then. An alarm about stalls and losses keeps the step that it has reported instead.
+    /// Its smallest size since then; see `alarm_size`.
     pub told_figure: i64,
     /// The state of that report's post.
     pub post_state: PostState,
@@ -80,7 +82,7 @@ pub fn causes_of<'a>(findings: &[&'a Finding]) -> Vec<&'a str> {
     distinct(findings.iter().flat_map(|finding| &finding.causes).map(String::as_str))
 }
 
-/// The size of these findings together.
+/// The figure of these findings together.
 pub fn figure_of(unit: Unit, findings: &[&Finding]) -> i64 {
     let figures = findings.iter().map(|finding| finding.figure);
     let without_scope = findings.iter().filter(|finding| finding.scope.is_empty());
@@ -95,14 +97,18 @@ pub fn figure_of(unit: Unit, findings: &[&Finding]) -> i64 {
     }
 }
 
-/// How many of `LOSS_STEPS` these losses have reached. A stall is one step beyond the last.
-fn step_of(findings: &[&Finding]) -> i64 {
-    let mails: usize = figure_of(Unit::Count("mail"), findings).saturating_as();
-    let step = match findings.iter().any(|finding| finding.fails_health) {
-        true => LOSS_STEPS.len() + 1,
-        false => LOSS_STEPS.iter().filter(|step| mails >= **step).count(),
-    };
-    step.saturating_as()
+/// The size whose doubling is reported. That is the alarm's figure, unless this grows by itself.
+fn alarm_size(entry: &Entry, findings: &[&Finding]) -> i64 {
+    if entry.may_dismiss {
+        let stalls = findings.iter().filter(|finding| finding.fails_health).count();
+        let mails: usize = figure_of(Unit::Count("mail"), findings).saturating_as();
+        let losses = mails.clamp(FEW_MAILS, LOSSES_MAX);
+        losses.max(stalls.saturating_mul(STALL_MAILS)).saturating_as()
+    } else if entry.unit == Unit::Time {
+        1
+    } else {
+        figure_of(entry.unit, findings)
+    }
 }
 
 /// Compares the findings with the stored alarms.
@@ -161,23 +167,16 @@ fn update(alarm: &mut Alarm, findings: &[&Finding], now: i64) -> bool {
     let new = Vec::from_iter(new.take(CAUSES_MAX.saturating_sub(alarm.causes.len())));
     alarm.figure = figure_of(entry.unit, findings);
 
-    let (size, has_grown) = if entry.may_dismiss {
-        let step = step_of(findings);
-        if is_older_than(NEW_STALL_AFTER_MS) {
-            alarm.told_figure = alarm.told_figure.min(step.max(LOSS_STEPS.len().saturating_as()));
-        }
-        (step, step > alarm.told_figure)
-    } else {
-        // A delay grows by itself.
-        let has_doubled = alarm.figure >= alarm.told_figure.saturating_mul(2) && entry.unit != Unit::Time;
-        alarm.told_figure = alarm.told_figure.min(alarm.figure);
-        (alarm.figure, has_doubled)
-    };
+    let size = alarm_size(entry, findings);
+    if !entry.may_dismiss || is_older_than(LOSSES_KNOWN_FOR_MS) {
+        alarm.told_figure = alarm.told_figure.min(size);
+    }
+    let has_doubled = size >= alarm.told_figure.saturating_mul(2);
     let may_report = now.saturating_sub(alarm.since) >= whole_ms(LATE_MAX)
         || findings
             .iter()
             .any(|finding| finding.trouble.entry().post == Post::AtOnce);
-    let is_reported = may_report && (is_stale || has_grown || !new.is_empty());
+    let is_reported = may_report && (is_stale || has_doubled || !new.is_empty());
 
     alarm.causes = [new, core::mem::take(&mut alarm.causes)].concat();
     if is_reported {

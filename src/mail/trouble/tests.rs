@@ -190,47 +190,53 @@ fn a_standing_alarm_is_reported_again_for_a_new_cause() {
 }
 
 #[test]
-fn an_alarm_about_losses_is_reported_again_once_for_ten_for_thirty_and_for_a_stall() {
+fn a_standing_alarm_is_reported_again_when_its_size_has_doubled() {
+    use Trouble::{MailsFailed as Losses, MailsFailing as Stall, RowsLate, UrgentMailsUnknown};
     let mut stored = Vec::new();
-    for (trouble, mails, expected) in [
-        (Trouble::MailsFailed, 4, true),
-        (Trouble::MailsFailed, 9, false),
-        (Trouble::MailsFailed, 10, true),
-        (Trouble::MailsFailed, 29, false),
-        (Trouble::MailsFailed, 30, true),
-        (Trouble::MailsFailing, 3, true),
-        (Trouble::MailsFailing, 5_000, false),
-        (Trouble::MailsFailed, 4, false),
-        (Trouble::MailsFailed, 30, false),
-        (Trouble::MailsFailing, 3, false),
+    for (minute, trouble, figure, expected) in [
+        (0, Losses, 1, true),
+        (1, Losses, 9, false),
+        (2, Losses, 10, true),
+        (3, Losses, 19, false),
+        (4, Losses, 30, true),
+        (5, Stall, 3, true),
+        (6, Stall, 5_000, false),
+        // Within the hour, nothing that returns is news.
+        (7, Losses, 4, false),
+        (8, Losses, 30, false),
+        (9, Stall, 3, false),
+        (90, Stall, 3, false),
+        (91, Losses, 30, false),
+        (92, Stall, 3, true),
+        (200, Losses, 9, false),
+        (201, Losses, 10, false),
+        // The team has sent all but one again, and then the fault returns.
+        (202, Losses, 1, false),
+        (203, Losses, 10, true),
+        (300, UrgentMailsUnknown, 2, true),
+        (301, UrgentMailsUnknown, 3, false),
+        (302, UrgentMailsUnknown, 4, true),
+        (400, RowsLate, 11 * MINUTE_MS, true),
+        (500, RowsLate, 111 * MINUTE_MS, false),
     ] {
-        let findings = [Finding::new(trouble, mails, 0).about("account", "", "validation_error")];
-        let next = plan(&stored, &findings, NOW);
-        assert_eq!(!next.reported.is_empty(), expected, "{trouble:?} {mails}");
-        assert_eq!(next.standing[0].figure, 1);
+        let findings = [Finding::new(trouble, figure, 0).about("account", "", "")];
+        let next = plan(&stored, &findings, NOW + minute * MINUTE_MS);
+        assert_eq!(!next.reported.is_empty(), expected, "{minute}");
+        let is_of_families = trouble.entry().unit == Unit::Families;
+        assert_eq!(next.standing[0].figure, if is_of_families { 1 } else { figure });
         stored = next.standing;
     }
 }
 
 #[test]
-fn a_stall_that_returns_after_an_hour_and_twice_as_many_unknown_codes_are_news() {
-    let mut stored = Vec::new();
-    for (minute, trouble, mails, expected) in [
-        (0, Trouble::MailsFailing, 3, true),
-        (90, Trouble::MailsFailing, 3, false),
-        (91, Trouble::MailsFailed, 30, false),
-        (92, Trouble::MailsFailing, 3, true),
-        (93, Trouble::MailsFailed, 30, false),
-        (94, Trouble::MailsFailing, 3, false),
-        (95, Trouble::UrgentMailsUnknown, 2, true),
-        (96, Trouble::UrgentMailsUnknown, 3, false),
-        (97, Trouble::UrgentMailsUnknown, 4, true),
-    ] {
-        let findings = [Finding::new(trouble, mails, 0).about("account", "", "")];
-        let next = plan(&stored, &findings, NOW + minute * MINUTE_MS);
-        assert_eq!(!next.reported.is_empty(), expected, "{minute}");
-        stored = next.standing;
-    }
+fn one_familys_stall_does_not_hide_that_anothers_losses_have_become_one() {
+    let findings = |of_account| {
+        [(Trouble::MailsFailing, "notice"), (of_account, "account")]
+            .map(|(trouble, family)| Finding::new(trouble, 3, 0).about(family, "", "validation_error"))
+    };
+    let stored = plan(&[], &findings(Trouble::MailsFailed), NOW).standing;
+    let next = plan(&stored, &findings(Trouble::MailsFailing), NOW + MINUTE_MS);
+    assert_eq!(next.reported, [Trouble::MailsFailing]);
 }
 
 #[test]
