@@ -35,7 +35,8 @@ const policies = (role: string, condition: string): string => `SELECT polcmd FRO
 /** A policy without USING shows no row. */
 const OPENS_ROWS = 'polpermissive AND polqual IS NOT NULL';
 const OPENS_ALL_ROWS = "polpermissive AND pg_get_expr(polqual, polrelid) = 'true'";
-const OPENS_OR_TAKES_ALL_ROWS = "polpermissive AND pg_get_expr(coalesce(polqual, polwithcheck), polrelid) = 'true'";
+const OPENS_OR_TAKES_ALL_ROWS =
+  "polpermissive AND 'true' IN (pg_get_expr(polqual, polrelid), pg_get_expr(polwithcheck, polrelid))";
 const RESTRICTS_ROWS = "NOT polpermissive AND pg_get_expr(polqual, polrelid) <> 'true'";
 /** Whether one of these commands has no such policy for the current role. */
 const lacksPolicy = (commands: string, condition: string): string => `EXISTS (

@@ -102,6 +102,10 @@ suite('the traps of Postgres', () => {
       /row-level security hides/,
     ],
     ['USING (true)', /strangers may read codes/],
+    [
+      'TO shop USING (true); CREATE POLICY form ON sealpost_outbox TO anon USING (false) WITH CHECK (true)',
+      /strangers may read codes and send mail/,
+    ],
   ]) {
     test(`the policy ${policy} is reported`, async () => {
       await db.query(`CREATE POLICY own ON sealpost_outbox ${policy}`);
