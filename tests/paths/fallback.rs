@@ -575,6 +575,11 @@ async fn the_post_promises_no_fallback_that_is_paused_too() {
     let post = world.logs.posted_alarms.take().remove(0).body;
     assert!(post.contains("are both paused, so their mails wait"), "{post}");
     assert!(!post.contains("cloudflare; fallback: cloudflare"), "{post}");
+
+    send_urgent(&world, "b").await;
+    world.run_with_redelivery_for(5 * MINUTE, MINUTE).await;
+    let causes = operator_get(&world, "/v1/causes").await.body;
+    assert_eq!(causes["troubles"][0]["trouble"], "sending_paused", "{causes}");
 }
 
 #[tokio::test]

@@ -67,13 +67,6 @@ troubles! {
         health: Health::Fails, post: Post::Never, unit: Unit::None,
         advice: "No app has a token. Make one with `sealpost token add NAME --app`.",
     }
-    /// [Mail has stalled](monitoring.md#stalled-mail), because the provider returns errors or does not respond. Look at its status page. Waiting mails go out by themselves when it recovers.
-    ProviderFails = "provider_fails" {
-        title: "The provider fails",
-        health: Health::Fails, post: Post::AtOnce, unit: Unit::Count("mail"),
-        advice: "The provider gives only errors or no response. Look at its status page. If it lasts and you have no FALLBACK_PROVIDER, consider one. Waiting mails go out by themselves when it recovers, unless they expire.",
-        page: WAITING, effect: Effect::Delays, may_dismiss: true, groups: &["failing", "paused"],
-    }
     /// Fix the reason for the [pause](runbook.md#pauses), and lift it. It counts at once for a used-up quota, a mistake in the set-up, [several refusals in a row](internals/sending.md#a-partial-pause) or a [pause on bounces](bulk-mail.md#a-pause-on-bounces), and after ten minutes for a temporary fault that is no stall.
     SendingPaused = "sending_paused" {
         title: "Sending is paused",
@@ -87,6 +80,13 @@ troubles! {
         health: Health::Fails, post: Post::Never, unit: Unit::None,
         advice: "A provider and its fallback are both paused, so their mails wait. Fix the reason of either pause, and lift it.",
         page: "pauses",
+    }
+    /// [Mail has stalled](monitoring.md#stalled-mail), because the provider returns errors or does not respond. Look at its status page. Waiting mails go out by themselves when it recovers.
+    ProviderFails = "provider_fails" {
+        title: "The provider fails",
+        health: Health::Fails, post: Post::AtOnce, unit: Unit::Count("mail"),
+        advice: "The provider gives only errors or no response. Look at its status page. If it lasts and you have no FALLBACK_PROVIDER, consider one. Waiting mails go out by themselves when it recovers, unless they expire.",
+        page: WAITING, effect: Effect::Delays, may_dismiss: true, groups: &["failing", "paused"],
     }
     /// An operator has paused all mail, or has restored a backup. [Lift the pause](runbook.md#pauses) when its reason is over.
     PausedByOperator = "sending_paused" {
