@@ -24,6 +24,10 @@ fn like_a_code(family: &mut Family) {
     (family.urgent, family.expires_after_s) = (true, Some(600));
 }
 
+fn like_a_slow_mailing(family: &mut Family) {
+    (family.bulk, family.batch, family.rate_per_minute) = (true, false, 1);
+}
+
 /// A notice to a person of its own, with these members changed.
 fn mail(person: usize, changes: &Json) -> Json {
     let mut mail = notice_to(&format!("k{person}"), format!("p{person}@example.com"));
@@ -103,14 +107,40 @@ async fn a_forgotten_pause_or_hold_is_posted_only_for_urgent_mail() {
 #[tokio::test]
 async fn a_deadline_in_quiet_hours_or_at_the_end_of_a_mailing_wakes_nobody() {
     let quiet = world_with(|family| family.quiet_hours = Some((0, 23 * 60))).await;
-    let paced = world_with(|family| (family.bulk, family.batch, family.rate_per_minute) = (true, false, 1)).await;
-    for world in [quiet, paced] {
+    let paced = world_with(like_a_slow_mailing).await;
+    let quiet_and_paced = world_with(|family| {
+        like_a_slow_mailing(family);
+        family.quiet_hours = Some((0, 23 * 60));
+    })
+    .await;
+    for world in [quiet, paced, quiet_and_paced] {
         let deadline = json!({ "notAfter": world.clock.now().plus(2 * MINUTE).to_string() });
         world
             .record(&Vec::from_iter((0..9).map(|person| mail(person, &deadline))))
             .await;
         assert_says(&posts_within(&world, 15 * MINUTE).await, &[]);
         assert!(world.count_in_state("expired").await >= 3);
+    }
+}
+
+#[tokio::test]
+async fn a_mailing_that_a_pause_keeps_past_its_deadline_is_posted_even_if_it_had_begun() {
+    for minutes_before in [0, 3] {
+        let world = world_with(like_a_slow_mailing).await;
+        let deadline = json!({ "notAfter": world.clock.now().plus(20 * MINUTE).to_string() });
+        if minutes_before == 0 {
+            world.pause("notice", 30 * MINUTE).await;
+        }
+        world
+            .record(&Vec::from_iter((0..12).map(|person| mail(person, &deadline))))
+            .await;
+        assert_says(&posts_within(&world, minutes_before * MINUTE).await, &[]);
+        if minutes_before > 0 {
+            world.pause("notice", 30 * MINUTE).await;
+        }
+        assert_says(&posts_within(&world, 15 * MINUTE).await, &[]);
+        assert_says(&posts_within(&world, 25 * MINUTE).await, &["mails_expired", "notice ("]);
+        assert_eq!(world.count_in_state("sent").await > 0, minutes_before > 0);
     }
 }
 

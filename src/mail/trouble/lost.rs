@@ -147,12 +147,17 @@ impl Loss {
     /// Whether the team has meant it, has dealt with it, or hears of it in another way.
     fn is_excused(&self, figures: &Figures, reports: &[Report], rules: &Rules<'_>) -> bool {
         let (reason, family) = (self.reason.as_str(), rules.family(&self.family));
+        // Quiet hours leave no cause on a mail that expires early, or on a bulk mail whose turn has not come.
+        let may_be_quiet = family
+            .is_some_and(|family| family.quiet_hours.is_some() && (family.bulk || self.kind == LossKind::ExpiredEarly));
         let has_stall = || figures.stalls.iter().any(|stall| self.belongs_to(stall, rules));
         let has_alarm = || has_stall() || reports.iter().any(|report| report.explains(self, rules));
         figures.is_dismissed(self.trouble(), self.lost_at)
             || match self.kind {
-                LossKind::Expired => Cause::OutsideHours == reason || Cause::AppLimit == reason || has_alarm(),
-                LossKind::ExpiredEarly => family.is_some_and(|family| family.quiet_hours.is_some()) || has_alarm(),
+                LossKind::Expired => {
+                    may_be_quiet || Cause::OutsideHours == reason || Cause::AppLimit == reason || has_alarm()
+                }
+                LossKind::ExpiredEarly => may_be_quiet || has_alarm(),
                 LossKind::ExpiredOnArrival => false,
                 LossKind::Unknown => has_alarm(),
                 LossKind::Failed | LossKind::Refused => has_stall(),

@@ -36,8 +36,8 @@ FROM (
       -- An operator knows of their own verdict and replay.
       WHEN status NOT IN ('failed', 'expired') OR cause = 'verdict_not_sent' THEN false
       WHEN not_after <= created_at THEN replay_batch IS NULL
-      -- A deadline cuts off a mailing on purpose.
-      WHEN status = 'expired' AND bulk = 1 THEN false
+      -- A deadline cuts off a running mailing on purpose.
+      WHEN status = 'expired' AND bulk = 1 AND family NOT IN ({stopped_mailings}) THEN false
       ELSE {fault} = 'set_up' AND NOT EXISTS (SELECT 1 {from_reported_mail} AND reported.seq <> o.seq)
     END
     LIMIT :rows_max
