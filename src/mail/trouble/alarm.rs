@@ -5,7 +5,7 @@
 
 use az::SaturatingAs as _;
 
-use super::{Entry, Finding, LATE_MAX, LOSSES_MAX, Post, Trouble, Unit};
+use super::{Finding, LATE_MAX, LOSSES_MAX, Post, Trouble, Unit};
 use crate::mail::sorting::distinct;
 use crate::mail::time::{DAY_MS, whole_ms};
 
@@ -13,10 +13,12 @@ use crate::mail::time::{DAY_MS, whole_ms};
 const CAUSES_MAX: usize = 50;
 /// Fewer lost mails count as this many, so that the second and the fourth get no posts of their own.
 const FEW_MAILS: usize = 5;
+/// What `LOSSES_MAX` lost mails count as, since there may be any number more.
+const MANY_MAILS: usize = 2 * LOSSES_MAX;
 /// What a stall counts as. Its own mails add up by themselves, but its beginning is news after any number of losses.
-const STALL_MAILS: usize = 2 * LOSSES_MAX;
-/// A stall may come and go among lasting losses, so their reported size is kept for this long.
-const LOSSES_KNOWN_FOR_MS: i64 = 3_600_000;
+const STALL_MAILS: usize = 2 * MANY_MAILS;
+/// A stall may come and go among lasting losses. What returns is reported no sooner than this after the last report.
+const RETURN_AFTER_MS: i64 = 3_600_000;
 
 /// The state of an alarm's post. The column `unheard` has its number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -97,17 +99,27 @@ pub fn figure_of(unit: Unit, findings: &[&Finding]) -> i64 {
     }
 }
 
+fn are_stalls_or_losses(findings: &[&Finding]) -> bool {
+    findings.iter().all(|finding| finding.trouble.entry().may_dismiss)
+}
+
+const fn is_stall(finding: &Finding) -> bool {
+    finding.fails_health && finding.trouble.entry().may_dismiss
+}
+
 /// The size whose doubling is reported. That is the alarm's figure, unless this grows by itself.
-fn alarm_size(entry: &Entry, findings: &[&Finding]) -> i64 {
-    if entry.may_dismiss {
-        let stalls = findings.iter().filter(|finding| finding.fails_health).count();
-        let mails: usize = figure_of(Unit::Count("mail"), findings).saturating_as();
-        let losses = mails.clamp(FEW_MAILS, LOSSES_MAX);
+fn alarm_size(unit: Unit, findings: &[&Finding]) -> i64 {
+    if are_stalls_or_losses(findings) {
+        let stalls = findings.iter().filter(|finding| is_stall(finding)).count();
+        let losses = match figure_of(Unit::Count("mail"), findings).saturating_as() {
+            LOSSES_MAX.. => MANY_MAILS,
+            mails => FEW_MAILS.max(mails),
+        };
         losses.max(stalls.saturating_mul(STALL_MAILS)).saturating_as()
-    } else if entry.unit == Unit::Time {
+    } else if unit == Unit::Time {
         1
     } else {
-        figure_of(entry.unit, findings)
+        figure_of(unit, findings).max(1)
     }
 }
 
@@ -155,7 +167,10 @@ fn update(alarm: &mut Alarm, findings: &[&Finding], now: i64) -> bool {
     let causes = causes_of(findings);
     let told_at = alarm.told_at;
     let is_older_than = |ms: i64| told_at.is_none_or(|at| now.saturating_sub(at) >= ms);
-    let is_stale = is_older_than(DAY_MS);
+    let has_new_stall = findings
+        .iter()
+        .any(|finding| is_stall(finding) && Some(finding.since) > told_at);
+    let is_stale = is_older_than(if has_new_stall { RETURN_AFTER_MS } else { DAY_MS });
     // Only a sample of the late mails is read, so their causes come and go.
     if entry.unit != Unit::Time || (is_stale && !causes.is_empty()) {
         alarm.causes.retain(|known| causes.contains(&known.as_str()));
@@ -167,8 +182,8 @@ fn update(alarm: &mut Alarm, findings: &[&Finding], now: i64) -> bool {
     let new = Vec::from_iter(new.take(CAUSES_MAX.saturating_sub(alarm.causes.len())));
     alarm.figure = figure_of(entry.unit, findings);
 
-    let size = alarm_size(entry, findings);
-    if !entry.may_dismiss || is_older_than(LOSSES_KNOWN_FOR_MS) {
+    let size = alarm_size(entry.unit, findings);
+    if !are_stalls_or_losses(findings) || is_older_than(RETURN_AFTER_MS) {
         alarm.told_figure = alarm.told_figure.min(size);
     }
     let has_doubled = size >= alarm.told_figure.saturating_mul(2);

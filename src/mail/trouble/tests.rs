@@ -198,6 +198,8 @@ fn a_standing_alarm_is_reported_again_when_its_size_has_doubled() {
         (1, Losses, 9, false),
         (2, Losses, 10, true),
         (3, Losses, 19, false),
+        (3, Losses, 20, true),
+        (4, Losses, 29, false),
         (4, Losses, 30, true),
         (5, Stall, 3, true),
         (6, Stall, 5_000, false),
@@ -214,8 +216,8 @@ fn a_standing_alarm_is_reported_again_when_its_size_has_doubled() {
         (202, Losses, 1, false),
         (203, Losses, 10, true),
         (300, UrgentMailsUnknown, 2, true),
-        (301, UrgentMailsUnknown, 3, false),
-        (302, UrgentMailsUnknown, 4, true),
+        (301, UrgentMailsUnknown, 9, false),
+        (302, UrgentMailsUnknown, 10, true),
         (400, RowsLate, 11 * MINUTE_MS, true),
         (500, RowsLate, 111 * MINUTE_MS, false),
     ] {
@@ -224,6 +226,23 @@ fn a_standing_alarm_is_reported_again_when_its_size_has_doubled() {
         assert_eq!(!next.reported.is_empty(), expected, "{minute}");
         let is_of_families = trouble.entry().unit == Unit::Families;
         assert_eq!(next.standing[0].figure, if is_of_families { 1 } else { figure });
+        stored = next.standing;
+    }
+}
+
+#[test]
+fn a_stall_that_returns_within_the_hour_and_stays_is_reported_once_when_that_is_over() {
+    let mut stored = Vec::new();
+    for (minute, began_in, expected) in [
+        (2, 0, true),
+        (30, 28, false),
+        (61, 28, false),
+        (62, 28, true),
+        (200, 28, false),
+    ] {
+        let stall = Finding::new(Trouble::MailsFailing, 3, NOW + began_in * MINUTE_MS);
+        let next = plan(&stored, &[stall], NOW + minute * MINUTE_MS);
+        assert_eq!(!next.reported.is_empty(), expected, "{minute}");
         stored = next.standing;
     }
 }

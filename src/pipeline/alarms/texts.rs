@@ -233,6 +233,10 @@ pub fn size(trouble: Trouble, findings: &[&Finding]) -> Option<String> {
     let figure = figure_of(unit, findings);
     Some(match unit {
         Unit::None => return None,
+        // No more losses are read.
+        Unit::Count(thing) if trouble.entry().may_dismiss && usize::try_from(figure) == Ok(LOSSES_MAX) => {
+            format!("at least {}", counted(figure, thing))
+        }
         Unit::Count(thing) => counted(figure, thing),
         Unit::Families => format!("{figure} {}", if figure == 1 { "family" } else { "families" }),
         Unit::Pauses => counted(figure, "pause"),
