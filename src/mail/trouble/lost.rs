@@ -169,9 +169,11 @@ impl Loss {
 
     fn belongs_to(&self, stall: &Stall, rules: &Rules<'_>) -> bool {
         let has_its_reason = stall.reason == self.reason;
+        // The command in a stall's post does not retry earlier failures, so those remain losses.
+        let may_precede = has_its_reason && self.kind != LossKind::Failed;
         let is_part = match stall.subject.is_sender() {
             true => has_its_reason,
-            false => rules.covers(stall, &self.family) && (has_its_reason || stall.since <= self.lost_at),
+            false => rules.covers(stall, &self.family) && (may_precede || stall.since <= self.lost_at),
         };
         is_part && stall.ended_at.is_none_or(|end| self.due_at <= end)
     }
