@@ -10,8 +10,8 @@
 use std::collections::BTreeSet;
 
 use sealpost_testkit::{
-    Config, Lifted, MINUTE, ONE_CALL_AT_A_TIME, SECOND, TestWorld, config_with, integer, list_items, notice_with_key,
-    operator_get, policy_with, report_intent, state,
+    Config, Lifted, MINUTE, ONE_CALL_AT_A_TIME, SECOND, TestWorld, config_with, integer, list_items, notice_to,
+    notice_with_key, operator_get, policy_with, report_intent, state,
 };
 use serde_json::{Value as Json, json};
 
@@ -576,10 +576,17 @@ async fn the_post_promises_no_fallback_that_is_paused_too() {
     assert!(post.contains("are both paused, so their mails wait"), "{post}");
     assert!(!post.contains("cloudflare; fallback: cloudflare"), "{post}");
 
-    send_urgent(&world, "b").await;
+    world
+        .record(&["b", "c"].map(|name| notice_to(name, format!("{name}@example.com"))))
+        .await;
     world.run_with_redelivery_for(5 * MINUTE, MINUTE).await;
     let causes = operator_get(&world, "/v1/causes").await.body;
     assert_eq!(causes["troubles"][0]["trouble"], "sending_paused", "{causes}");
+    let post = world.logs.posted_alarms.take().remove(0).body;
+    assert!(
+        post.contains("Neither provider sends") && !post.contains("status page"),
+        "{post}"
+    );
 }
 
 #[tokio::test]

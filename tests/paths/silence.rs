@@ -145,6 +145,63 @@ async fn a_mailing_that_a_pause_keeps_past_its_deadline_is_posted_even_if_it_had
 }
 
 #[tokio::test]
+async fn a_mailing_that_is_throttled_for_good_is_posted_once() {
+    for (batch, mails) in [(true, 20), (false, 20), (false, 1)] {
+        let world = world_with(|family| (family.bulk, family.batch) = (true, batch)).await;
+        world.mailer.fault_always("rate_limit");
+        world
+            .record(&Vec::from_iter((0..mails).map(|person| mail(person, &json!({})))))
+            .await;
+        assert_says(
+            &posts_within(&world, 15 * MINUTE).await,
+            &["rows_late", "notice (provider_rate_limited)"],
+        );
+        assert_says(&posts_within(&world, 30 * MINUTE).await, &[]);
+        world.mailer.clear_faults();
+        assert_says(&posts_within(&world, 10 * MINUTE).await, &["rows_late is over"]);
+    }
+}
+
+#[tokio::test]
+async fn a_throttled_mailing_that_moves_or_is_then_paused_or_held_wakes_nobody() {
+    for then in ["moves", "paused", "held"] {
+        let mut world = world_with(like_a_slow_mailing).await;
+        world.mailer.fault_always("rate_limit");
+        world
+            .record(&Vec::from_iter((0..30).map(|person| mail(person, &json!({})))))
+            .await;
+        assert_says(&posts_within(&world, 3 * MINUTE).await, &[]);
+        match then {
+            "moves" => world.mailer.clear_faults(),
+            "paused" => world.pause("notice", DAY).await,
+            _ => world.config.policy = policy_with(|family| (family.bulk, family.mode) = (true, Mode::Hold)),
+        }
+        assert_says(&posts_within(&world, 20 * MINUTE).await, &[]);
+    }
+}
+
+#[tokio::test]
+async fn a_stall_that_comes_and_goes_keeps_one_alarm_whose_command_reaches_its_first_failure() {
+    let world = world_with(like_a_code).await;
+    let refusal = json!({ "name": "validation_error", "message": "The `subject` field is too long." });
+    let (mut posts, mut first_failure) = (Vec::new(), None);
+    for person in 0..30 {
+        if person % 6 < 5 {
+            world.mailer.script_response(422, &refusal);
+        }
+        attempt(&world, mail(person, &json!({}))).await;
+        first_failure.get_or_insert(world.clock.now());
+        posts.push(posts_within(&world, MINUTE).await);
+    }
+    assert_says(&posts[..6].concat(), &["mails_failing is over"]);
+    assert_says(
+        &posts[6..11].concat(),
+        &[&format!("--ended-from {}", first_failure.unwrap())],
+    );
+    assert_says(&posts[11..].concat(), &[]);
+}
+
+#[tokio::test]
 async fn failures_among_flowing_mail_are_posted_unless_the_reply_is_about_the_address() {
     for (name, message, parts) in [
         (

@@ -19,7 +19,7 @@ use crate::mail::trouble::{
     Count, Figures, LATE_MAX, LOSSES_MAX, LOST_AFTER_MS, Loss, LossKind, MeasuredPause, Report, Trouble,
     URGENT_HELD_MS_MAX, WaitKind, WaitingMails,
 };
-use crate::mail::wait::Wait;
+use crate::mail::wait::{Ends, Wait};
 use crate::ports::BrokerError;
 use crate::ports::database::{Database, DatabaseError};
 
@@ -176,6 +176,10 @@ impl Measuring {
                 urgent_families,
                 due_by = late_since,
                 causes = json(&Wait::causes(|entry| entry.cause != Cause::OutsideHours)),
+                turn_causes = json(&[Cause::RateLimited, Cause::TurnTaken, Cause::QuotaRecounted]),
+                holding_causes = json(&Wait::causes(|entry| {
+                    !entry.is_late || entry.ends == Ends::Provider || entry.cause == Cause::QuotaBacklog
+                })),
                 held_ms_max = URGENT_HELD_MS_MAX
             )),
             alarms: transaction.fetch(query!("monitoring/alarms")),

@@ -88,6 +88,13 @@ troubles! {
         advice: "The provider gives only errors or no response. Look at its status page. If it lasts and you have no FALLBACK_PROVIDER, consider one. Waiting mails go out by themselves when it recovers, unless they expire.",
         page: WAITING, effect: Effect::Delays, may_dismiss: true, groups: &["failing", "paused"],
     }
+    /// Mail has stalled, because its provider is paused and the [fallback](fallback.md#a-fallback) does not send it either. `sealpost causes` says why each is paused, and whether there is something to fix.
+    BothProvidersFail = "provider_fails" {
+        title: "Neither provider sends mail",
+        health: Health::Fails, post: Post::AtOnce, unit: Unit::Count("mail"),
+        advice: "Their provider is paused, and the fallback does not send these mails either. Run `sealpost causes`: it says why, and whether you have to fix something or they go on by themselves. Waiting mails expire at their deadlines.",
+        page: "pauses", effect: Effect::Delays, may_dismiss: true, groups: &["failing", "paused"],
+    }
     /// An operator has paused all mail, or has restored a backup. [Lift the pause](runbook.md#pauses) when its reason is over.
     PausedByOperator = "sending_paused" {
         title: "An operator has paused sending",
@@ -252,7 +259,7 @@ troubles! {
     MailsExpired = "mails_expired" {
         title: "Mails have expired",
         health: Health::Passes, post: Post::AtOnce, unit: Unit::Count("mail"),
-        advice: "These mails reached their deadlines within the last day, and only the app can send them anew. Each mail's page says what it waited for. If one had expired on arrival, check the app's notAfter and how often it sweeps its outbox.",
+        advice: "These mails reached their deadlines within the last day, and only the app can send them anew. Each mail's page says what it waited for; bulk mail that was never tried may have met a pause or a hold. If one had expired on arrival, check the app's notAfter and how often it sweeps its outbox.",
         page: UNREACHED, may_dismiss: true,
     }
     /// Mails were [lost](monitoring.md#late-and-lost-mails) to a refusal, while others may flow. Fix its cause, and [send them again](support.md#can-you-send-it-again).

@@ -3,6 +3,7 @@
 use super::{Figures, Finding, LATE_MAX, Rules, Trouble};
 use crate::mail::codes::Cause;
 use crate::mail::codes::provider::alarms_at_once;
+use crate::mail::family::Mode;
 use crate::mail::flow::Stall;
 use crate::mail::string_enum::string_enum;
 use crate::mail::time::whole_ms;
@@ -66,6 +67,14 @@ pub(super) fn add(found: &mut Vec<Finding>, figures: &Figures, rules: &Rules<'_>
             .iter()
             .any(|other| other.trouble == Trouble::SendingPaused && ["*", family].contains(&other.scope.as_str()));
         let (trouble, is_explained) = match mails.kind {
+            // A held bulk mail gets no turn, so it keeps the cause of its last one.
+            WaitKind::Overdue
+                if rules
+                    .family(family)
+                    .is_some_and(|own| own.bulk && own.mode == Mode::Hold) =>
+            {
+                continue;
+            }
             WaitKind::Overdue => (Trouble::RowsLate, has_stall),
             WaitKind::Backlog => (Trouble::QuotaBacklog, has_stall || has_pause),
             WaitKind::UrgentHeld if is_ordered => {

@@ -20,6 +20,7 @@ pub use lost::{LOSSES_MAX, LOST_AFTER_MS, Loss, LossKind, RefusalKind, Report};
 pub use pauses::MeasuredPause;
 
 use self::alarm::{Alarm, PostState};
+use super::codes::Cause;
 use super::family::Family;
 use super::flow::{Ending, Stall};
 use super::providers::{PAUSE_PREFIX, Providers};
@@ -256,7 +257,13 @@ fn of_stall(stall: &Stall, figures: &Figures, rules: &Rules<'_>, now: i64) -> Op
         Some(_) => ALL_MAIL.to_owned(),
         None => stall.family.clone(),
     };
-    let finding = Finding::new(stall.code, stall.mails, stall.since).about(&mails, &stall.subject.app, &stall.reason);
+    let is_of_both = stall.code == Trouble::ProviderFails && Cause::ProviderDown == stall.reason.as_str();
+    let trouble = if is_of_both {
+        Trouble::BothProvidersFail
+    } else {
+        stall.code
+    };
+    let finding = Finding::new(trouble, stall.mails, stall.since).about(&mails, &stall.subject.app, &stall.reason);
     Some(Finding {
         fails_health: finding.fails_health || now < stall.recent_until.unwrap_or(stall.since.saturating_add(DAY_MS)),
         scope: provider.map_or(&stall.family, |_| &stall.subject.scope).clone(),

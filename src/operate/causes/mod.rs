@@ -112,7 +112,7 @@ pub(crate) async fn holdups(
 
 fn shows(group: &HeldGroup, finding: &Finding) -> bool {
     let is_its_pause = match &group.reason {
-        Some(reason) if finding.trouble == Trouble::ProviderFails => group.mails > 0 && ends_by_itself(reason),
+        Some(reason) if Trouble::ProviderFails == finding.trouble.as_str() => group.mails > 0 && ends_by_itself(reason),
         Some(_) => group.scope.as_ref() == Some(&finding.scope),
         None => true,
     };

@@ -1,17 +1,24 @@
 -- Groups a sample of the waiting mails by `WaitKind`, family and `reason`: their last error, or the cause of their
 -- wait. `due_at` is when the first of a group was due. A bulk mail's turn and quiet hours are intended, and left out.
+WITH overdue AS NOT MATERIALIZED ({overdue_mails})
 SELECT kind, family, reason, min(due_at) AS due_at, count(*) AS mails
 FROM (
   SELECT 'overdue' AS kind, o.family, coalesce({fallback_refusal}, o.last_error, '') AS reason, owed_since AS due_at
   FROM (
-    SELECT * FROM ({overdue_mails} ORDER BY owed_since LIMIT 5)
+    SELECT * FROM (SELECT * FROM overdue ORDER BY owed_since LIMIT 5)
     UNION
     -- Those that have just become late may have a new cause.
-    SELECT * FROM ({overdue_mails} ORDER BY owed_since DESC LIMIT 50)
+    SELECT * FROM (SELECT * FROM overdue ORDER BY owed_since DESC LIMIT 50)
     UNION
     SELECT * FROM ({overdue_bulk_mails})
   )
   CROSS JOIN outbox o USING (id)
+  UNION ALL
+  SELECT 'overdue', stuck.family, stuck.cause, owed_since
+  FROM ({stuck_bulk_mails}) stuck
+  CROSS JOIN outbox o USING (id)
+  -- overdue_bulk_mails.sql has those that the fallback refuses.
+  WHERE {fallback_refusal} IS NULL
   UNION ALL
   SELECT *
   FROM (
