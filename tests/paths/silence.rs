@@ -163,6 +163,49 @@ async fn a_mailing_that_is_throttled_for_good_is_posted_once() {
 }
 
 #[tokio::test]
+async fn a_throttled_mailing_leaves_no_alarm_once_the_end_has_counted_its_expired_mails() {
+    let world =
+        world_with(|family| (family.bulk, family.batch, family.expires_after_s) = (true, true, Some(1_200))).await;
+    world.mailer.fault_always("rate_limit");
+    world
+        .record(&Vec::from_iter((0..9).map(|person| mail(person, &json!({})))))
+        .await;
+    assert_says(
+        &posts_within(&world, 30 * MINUTE).await,
+        &["rows_late is over", "9 expired"],
+    );
+    assert_eq!(list_items(&world, "/v1/alarms").await.len(), 0);
+}
+
+#[tokio::test]
+async fn one_address_that_is_put_off_at_the_end_of_a_mailing_wakes_nobody() {
+    let mut world = TestWorld::with(config_with(&[crate::smtp::SETTINGS, &[ALARM_URL]].concat())).await;
+    world.config.policy = policy_with(like_a_slow_mailing);
+    let reply = ("Recipient", 450, "4.2.1 The recipient has exceeded message rate limit");
+    (0..100).for_each(|_| script(&world, reply));
+    world.record_one(mail(0, &json!({}))).await;
+    assert_says(&posts_within(&world, 20 * MINUTE).await, &[]);
+    assert_eq!(world.count_in_state("sent").await, 0);
+}
+
+#[tokio::test]
+async fn a_fault_that_returns_after_hours_has_its_own_alarm_and_end() {
+    let world = world_with(|_| ()).await;
+    let refusal = json!({ "name": "validation_error", "message": "The `subject` field is too long." });
+    for first in [0, 10] {
+        for person in first..first + 3 {
+            world.mailer.script_response(422, &refusal);
+            attempt(&world, mail(person, &json!({}))).await;
+        }
+        let posts = posts_within(&world, 4 * MINUTE).await;
+        assert_eq!(posts.matches("--ended-from").count(), 1, "{posts}");
+        attempt(&world, mail(first + 3, &json!({}))).await;
+        assert_says(&posts_within(&world, 2 * MINUTE).await, &["is over", "3 failed"]);
+        world.clock.advance(3 * HOUR);
+    }
+}
+
+#[tokio::test]
 async fn a_throttled_mailing_that_moves_or_is_then_paused_or_held_wakes_nobody() {
     for then in ["moves", "paused", "held"] {
         let mut world = world_with(like_a_slow_mailing).await;

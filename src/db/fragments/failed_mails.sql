@@ -21,10 +21,11 @@ FROM (
   UNION
   SELECT id
   FROM (
-    SELECT id, status FROM unreached_mails WHERE settled_at > coalesce(:ended_after, {news_after})
+    SELECT id, status, bulk FROM unreached_mails WHERE settled_at > coalesce(:ended_after, {news_after})
     ORDER BY settled_at DESC LIMIT 200
   )
-  WHERE status IN ('failed', 'expired')
+  -- The last error of an expired bulk mail may be many turns old. troubles/losses.sql has those mails.
+  WHERE status = 'failed' OR (status = 'expired' AND bulk = 0)
   UNION
   SELECT id
   FROM (

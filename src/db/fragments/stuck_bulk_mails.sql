@@ -24,21 +24,23 @@ sample AS (
       LIMIT 20
     )
     WHERE bulk = 1
-    LIMIT 3
+    LIMIT 2
   )
   WHERE iif(name IS NULL, false, name NOT IN (SELECT value FROM json_each(:holding_causes)))
   UNION ALL
   SELECT * FROM (
     SELECT seq FROM outbox INDEXED BY outbox_admitted
     WHERE bulk = 1 AND status IN ('enqueued', 'processing') AND family > ''
-    LIMIT 3
+    LIMIT 2
   )
 ),
 stopped AS MATERIALIZED (
   SELECT id, family
   FROM sample
   CROSS JOIN outbox o USING (seq)
-  WHERE doubts = 0 AND claim_count > 0 AND created_at <= :due_by AND NOT {is_refused_alone}
+  WHERE doubts = 0 AND claim_count > 0 AND created_at <= :due_by
+    -- These may be about one address. For several people they begin a pause, or count as losses.
+    AND coalesce(last_error, '') NOT IN ('deferred_by_server', 'refusal_unexplained')
     AND NOT EXISTS (SELECT 1 FROM pauses WHERE scope IN ('*', o.family) AND until > :due_by)
     AND NOT EXISTS (
       SELECT 1
@@ -48,20 +50,20 @@ stopped AS MATERIALIZED (
       )
       WHERE family = o.family
     )
-),
-steps AS MATERIALIZED (
-  SELECT id, family, e.seq, e.cause, e.at, e.from_status, e.to_status
-  FROM stopped
-  CROSS JOIN events e ON e.seq IN (SELECT seq FROM events WHERE outbox_id = stopped.id ORDER BY seq DESC LIMIT 60)
 )
--- `cause` is from the row with the minimum.
-SELECT id, family, cause, min(at) AS owed_since
-FROM steps
-LEFT JOIN (
-  SELECT id, max(seq) AS held_seq FROM steps
-  WHERE cause IN (SELECT value FROM json_each(:holding_causes)) OR to_status IN ('dead_letter', 'failed')
-  GROUP BY id
-) USING (id)
-WHERE from_status = 'processing' AND to_status = 'retry' AND seq > coalesce(held_seq, 0) AND at <= :due_by
-  AND cause NOT IN (SELECT value FROM json_each(:turn_causes))
-GROUP BY id
+SELECT id, family, step.cause, (
+  SELECT at FROM events WHERE outbox_id = stopped.id AND cause = step.cause ORDER BY seq LIMIT 1
+) AS owed_since
+FROM stopped
+-- Its history is read backwards, up to a step that excuses it or one that makes it late.
+CROSS JOIN events step ON step.seq = (
+  SELECT iif(is_excuse, NULL, seq)
+  FROM (
+    SELECT *, to_status <> 'retry' OR cause IN (SELECT value FROM json_each(:holding_causes)) AS is_excuse
+    FROM events
+    WHERE outbox_id = stopped.id AND from_status = 'processing'
+  )
+  WHERE is_excuse OR (at <= :due_by AND cause NOT IN (SELECT value FROM json_each(:turn_causes)))
+  ORDER BY seq DESC
+  LIMIT 1
+)

@@ -18,7 +18,7 @@ const MANY_MAILS: usize = 2 * LOSSES_MAX;
 /// What a stall counts as. Its own mails add up by themselves, but its beginning is news after any number of losses.
 const STALL_MAILS: usize = 2 * MANY_MAILS;
 /// A stall may come and go among lasting losses. What returns is reported no sooner than this after the last report.
-const RETURN_AFTER_MS: i64 = 3_600_000;
+pub(super) const RETURN_AFTER_MS: i64 = 3_600_000;
 
 /// The state of an alarm's post. The column `unheard` has its number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -148,7 +148,7 @@ troubles! {
     RowsLate = "rows_late" {
         title: "Mails are late",
         health: Health::Fails, post: Post::AtOnce, unit: Unit::Time,
-        advice: "Mails have been due for more than ten minutes. Run `sealpost causes` to see why: relay, queue, consumer or provider. While a provider is paused, they may be mails that the fallback refuses or cannot carry.",
+        advice: "Mails have been due for more than ten minutes. Run `sealpost causes` to see why: relay, queue, consumer or provider. While a provider is paused, they may be mails that the fallback refuses or cannot carry. For provider_rate_limited, have the provider raise its limit, or lower PACE_PER_SECOND.",
         page: WAITING, effect: Effect::Delays, groups: &["failing", "late"],
     }
     /// A row has waited in the [letterbox](flows.md#the-letterbox) for more than ten minutes. The log line `letters_not_adopted` says why.

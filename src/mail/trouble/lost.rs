@@ -3,6 +3,7 @@
 //! A loss counts for a day, unless it is intended, or another alarm has reported it. One urgent mail is trouble, and so
 //! are mails to three people. A large family needs more than the usual share.
 
+use super::alarm::RETURN_AFTER_MS;
 use super::{ALL_MAIL, Effect, Figures, Finding, Rules, Trouble, Unit, all_mail_through};
 use crate::mail::codes::{Cause, FieldCode};
 use crate::mail::flow::{STALL_MS, Stall, is_fault_of_set_up};
@@ -96,19 +97,31 @@ pub struct Report {
 }
 
 impl Report {
-    fn explains(&self, loss: &Loss, rules: &Rules<'_>) -> bool {
+    /// Whether it stood for that mail's family while the mail was due.
+    fn covers(&self, loss: &Loss, rules: &Rules<'_>) -> bool {
         let through = all_mail_through(rules.providers.of_family(&loss.family));
         let concerns = |cause: &String| {
             let mails = cause.split(" (").next().unwrap_or_default();
             [ALL_MAIL, &through, &loss.family].contains(&mails)
         };
+        self.since <= loss.lost_at
+            && loss.due_at <= self.until
+            && (self.causes.is_empty() || self.causes.iter().any(concerns))
+    }
+
+    /// Whether its end has counted that loss, so long ago that a new stall is no return of the same fault.
+    fn has_closed(&self, loss: &Loss, rules: &Rules<'_>, now: i64) -> bool {
+        self.code == loss.trouble().as_str()
+            && (loss.lost_at..=now.saturating_sub(RETURN_AFTER_MS)).contains(&self.until)
+            && self.covers(loss, rules)
+    }
+
+    fn explains(&self, loss: &Loss, rules: &Rules<'_>) -> bool {
         // The alarm of a late mail ends when that expires, although a forgotten pause or hold goes on.
         let is_held = Cause::Paused == loss.reason.as_str() || Cause::Held == loss.reason.as_str();
         self.code.entry().effect == Effect::Delays
             && !(is_held && self.code == Trouble::RowsLate)
-            && self.since <= loss.lost_at
-            && loss.due_at <= self.until
-            && (self.causes.is_empty() || self.causes.iter().any(concerns))
+            && self.covers(loss, rules)
     }
 }
 
@@ -145,7 +158,7 @@ impl Loss {
     }
 
     /// Whether the team has meant it, has dealt with it, or hears of it in another way.
-    fn is_excused(&self, figures: &Figures, reports: &[Report], rules: &Rules<'_>) -> bool {
+    fn is_excused(&self, figures: &Figures, reports: &[Report], rules: &Rules<'_>, now: i64) -> bool {
         let (reason, family) = (self.reason.as_str(), rules.family(&self.family));
         // Quiet hours leave no cause on a mail that expires early, or on a bulk mail whose turn has not come.
         let may_be_quiet = family
@@ -160,7 +173,8 @@ impl Loss {
                 LossKind::ExpiredEarly => may_be_quiet || has_alarm(),
                 LossKind::ExpiredOnArrival => false,
                 LossKind::Unknown => has_alarm(),
-                LossKind::Failed | LossKind::Refused => has_stall(),
+                LossKind::Failed => has_stall() || reports.iter().any(|report| report.has_closed(self, rules, now)),
+                LossKind::Refused => has_stall(),
                 LossKind::Request | LossKind::RowForNow | LossKind::RowForGood => {
                     FieldCode::FamilyUnknown == reason && family.is_some()
                 }
@@ -216,7 +230,7 @@ pub(super) fn add(found: &mut Vec<Finding>, figures: &Figures, rules: &Rules<'_>
         figures
             .losses
             .iter()
-            .filter(|loss| !loss.is_excused(figures, &reports, rules)),
+            .filter(|loss| !loss.is_excused(figures, &reports, rules, now)),
     );
     let ours = Vec::from_iter(losses.iter().copied().filter(|loss| !loss.is_left_to_the_app()));
     let mut unusual = distinct(ours.iter().map(|loss| loss.family.as_str()));
