@@ -241,6 +241,11 @@ async fn a_stall_that_comes_and_goes_keeps_one_alarm_whose_command_reaches_its_f
         &posts[6..11].concat(),
         &[&format!("--ended-from {}", first_failure.unwrap())],
     );
+    let widest = format!("--scope failed --ended-from {}", first_failure.unwrap());
+    assert!(
+        !posts[6..].concat().contains(&widest),
+        "it would retry other families' earlier failures"
+    );
     assert_says(&posts[11..].concat(), &[]);
 }
 

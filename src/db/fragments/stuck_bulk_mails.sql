@@ -1,7 +1,8 @@
 -- Query: a sample of the bulk mails that were put off in their turn by :due_by, and whose family has sent nothing
 -- since. The view `owed_mails` cannot tell, because each turn moves its time.
 --
--- Every cause counts but :turn_causes, and :holding_causes, after which the time begins anew.
+-- Every cause counts but :turn_causes, and :holding_causes, after which it has to be put off again.
+-- `owed_since` is when the mail first met that cause.
 WITH RECURSIVE waits (name) AS (
   SELECT min(cause) FROM outbox INDEXED BY outbox_waiting
   WHERE status = 'retry' AND next_attempt_at IS NOT NULL AND cause > ''

@@ -109,7 +109,7 @@ fn body(
         });
         let (mut paragraphs, mut link) = (Vec::new(), None);
         for (kind, main) in kinds.into_iter().filter_map(|kind| Some((kind, main_finding(kind)?))) {
-            let (text, own_link) = (texts::posted_text(main, kind, &own, config), texts::link(main, config));
+            let (text, own_link) = (texts::posted_text(main, kind, config), texts::link(main, config));
             parts.push((texts::heading(main.trouble, kind), with_link(&text, &own_link)));
             paragraphs.push(text);
             link.get_or_insert(own_link);

@@ -113,8 +113,8 @@ pub fn listed_text(findings: &[&Finding], config: &Config) -> String {
     aimed(&Vec::from_iter(texts).join(" "), config)
 }
 
-/// All that a post says about the findings of one trouble after their [`heading`]. `of_alarm` are all with its code.
-pub(super) fn posted_text(main: &Finding, findings: &[&Finding], of_alarm: &[&Finding], config: &Config) -> String {
+/// All that a post says about the findings of one trouble after their [`heading`].
+pub(super) fn posted_text(main: &Finding, findings: &[&Finding], config: &Config) -> String {
     let Finding {
         trouble, scope, reason, ..
     } = main;
@@ -162,14 +162,7 @@ pub(super) fn posted_text(main: &Finding, findings: &[&Finding], of_alarm: &[&Fi
         lines.push(format!("Waiting mails expire at their deadlines. Lift the pause in the dashboard, or run `sealpost lift-pause \"{scope}\"`"));
     }
     if entry.effect == Effect::Refuses {
-        // A stall's command also reaches the losses that led up to it, whose own text may not fit into the message.
-        let is_same_fault = |other: &&&Finding| findings.iter().any(|own| own.causes == other.causes);
-        let from = of_alarm
-            .iter()
-            .filter(is_same_fault)
-            .map(|finding| finding.since)
-            .fold(began_at, i64::min);
-        let (from, is_sample) = (Millis::new(from), *trouble == Trouble::MailsFailed);
+        let (from, is_sample) = (Millis::new(began_at), *trouble == Trouble::MailsFailed);
         let family = main
             .family
             .as_ref()
@@ -179,7 +172,7 @@ pub(super) fn posted_text(main: &Finding, findings: &[&Finding], of_alarm: &[&Fi
             "To count the failed mails: `sealpost retry-dead --scope failed{family} --ended-from {from} --dry-run`. Without --dry-run that sends them, so first make sure that the app has not sent them anew."
         ));
         // An earlier time could reach mails that the team has dealt with.
-        lines.extend(is_sample.then(|| format!("This covers at most the newest {LOSSES_MAX}. If the alarm stays after that, repeat it with the time that `sealpost causes` then shows. Mails past their deadline stay failed, so dismiss the alarm for those.")));
+        lines.extend(is_sample.then(|| format!("This covers the newest {LOSSES_MAX}, unless past their deadline. For older ones, repeat it with the time that `sealpost causes` then shows.")));
     }
     if entry.may_dismiss {
         lines.push(format!(
