@@ -5,6 +5,7 @@ use std::time::Duration;
 use sealpost::mail::family::{Family, Mode};
 use sealpost_testkit::{
     DAY, HOUR, MINUTE, SECOND, TestWorld, config_with, list_items, notice_to, operator_get, operator_post, policy_with,
+    report_intent,
 };
 use serde_json::{Value as Json, json};
 
@@ -186,6 +187,27 @@ async fn one_address_that_is_put_off_at_the_end_of_a_mailing_wakes_nobody() {
     world.record_one(mail(0, &json!({}))).await;
     assert_says(&posts_within(&world, 20 * MINUTE).await, &[]);
     assert_eq!(world.count_in_state("sent").await, 0);
+}
+
+#[tokio::test]
+async fn the_advice_for_losses_names_each_family_with_its_own_time() {
+    let world = world_with(|_| ()).await;
+    let refusal = json!({ "name": "validation_error", "message": "The `subject` field is too long." });
+    let mut times = Vec::new();
+    for intent in [mail(0, &json!({})), mail(1, &json!({})), report_intent("r", Json::Null)] {
+        world.clock.advance(HOUR);
+        world.mailer.script_response(422, &refusal);
+        attempt(&world, intent.clone()).await;
+        times.push(format!(
+            "--family {} --ended-from {}",
+            intent["family"].as_str().unwrap(),
+            world.clock.now()
+        ));
+        attempt(&world, mail(10 + times.len(), &json!({}))).await;
+    }
+    let posts = posts_within(&world, 4 * MINUTE).await;
+    assert_says(&posts, &[&times[0], &times[2]]);
+    assert_eq!(posts.matches("--ended-from").count(), 2, "{posts}");
 }
 
 #[tokio::test]

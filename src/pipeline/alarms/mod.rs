@@ -110,7 +110,10 @@ fn body(
         let (mut paragraphs, mut link) = (Vec::new(), None);
         for (kind, main) in kinds.into_iter().filter_map(|kind| Some((kind, main_finding(kind)?))) {
             let (text, own_link) = (texts::posted_text(main, kind, config), texts::link(main, config));
-            parts.push((texts::heading(main.trouble, kind), with_link(&text, &own_link)));
+            // A chat message is short, so it has a line that an alarm's troubles share only once.
+            let is_new = |line: &&str| !paragraphs.iter().any(|earlier: &String| earlier.contains(line));
+            let short = Vec::from_iter(text.lines().filter(is_new)).join("\n");
+            parts.push((texts::heading(main.trouble, kind), with_link(&short, &own_link)));
             paragraphs.push(text);
             link.get_or_insert(own_link);
         }

@@ -162,17 +162,7 @@ pub(super) fn posted_text(main: &Finding, findings: &[&Finding], config: &Config
         lines.push(format!("Waiting mails expire at their deadlines. Lift the pause in the dashboard, or run `sealpost lift-pause \"{scope}\"`"));
     }
     if entry.effect == Effect::Refuses {
-        let (from, is_sample) = (Millis::new(began_at), *trouble == Trouble::MailsFailed);
-        let family = main
-            .family
-            .as_ref()
-            .filter(|_| is_sample && findings.iter().all(|other| other.family == main.family));
-        let family = family.map(|name| format!(" --family {name}")).unwrap_or_default();
-        lines.push(format!(
-            "To count the failed mails: `sealpost retry-dead --scope failed{family} --ended-from {from} --dry-run`. Without --dry-run that sends them, so first make sure that the app has not sent them anew."
-        ));
-        // An earlier time could reach mails that the team has dealt with.
-        lines.extend(is_sample.then(|| format!("This covers the newest {LOSSES_MAX}, unless past their deadline. For older ones, repeat it with the time that `sealpost causes` then shows.")));
+        lines.push(retry_advice(*trouble, findings));
     }
     if entry.may_dismiss {
         lines.push(format!(
@@ -185,6 +175,32 @@ pub(super) fn posted_text(main: &Finding, findings: &[&Finding], config: &Config
         &lines.join("\n"),
         config.deploy_target.as_ref().or(by_url.as_ref()).map(String::as_str),
     )
+}
+
+/// How to send the failed mails again. Losses may be a day apart, so each family gets its own time: a common one would
+/// reach mails that the team has dealt with.
+fn retry_advice(trouble: Trouble, findings: &[&Finding]) -> String {
+    let are_losses = trouble == Trouble::MailsFailed;
+    let flags = |family: Option<&str>| {
+        let own = findings
+            .iter()
+            .filter(|finding| family.is_none_or(|name| finding.scope == name));
+        let from = Millis::new(own.map(|finding| finding.since).fold(i64::MAX, i64::min));
+        let family = family.map(|name| format!("--family {name} ")).unwrap_or_default();
+        format!("{family}--ended-from {from}")
+    };
+    let families = distinct(findings.iter().map(|finding| finding.scope.as_str()));
+    let mut families = families.into_iter().filter(|_| are_losses).take(NAMES_MAX);
+    let mut text = format!(
+        "To count the failed mails: `sealpost retry-dead --scope failed {} --dry-run`",
+        flags(families.next())
+    );
+    text.extend(families.map(|family| format!(", and again with `{}`", flags(Some(family)))));
+    text += ". Without --dry-run that sends them, also those of ended alarms, so first make sure that the app has not sent them anew.";
+    if are_losses {
+        text += "\nMails past their deadline stay failed. If `sealpost causes` then shows an earlier time, repeat it with that.";
+    }
+    text
 }
 
 /// Such as `the family invoice`.
