@@ -198,7 +198,7 @@ fn retry_advice(trouble: Trouble, findings: &[&Finding]) -> String {
     text.extend(families.map(|family| format!(", and again with `{}`", flags(Some(family)))));
     text += ". Without --dry-run that sends them, also those of ended alarms, so first make sure that the app has not sent them anew.";
     if are_losses {
-        text += "\nMails past their deadline stay failed. If `sealpost causes` then shows an earlier time, repeat it with that.";
+        text += "\nMails past their deadline stay failed. If `sealpost causes` then shows only that family, with an earlier time, use that too.";
     }
     text
 }
