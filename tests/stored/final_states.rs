@@ -54,7 +54,16 @@ const FINAL_STATES: &[(&str, &str)] = &[
         "sent",
         "quota_refused quota_probe quota_backlog_one quota_backlog_other quota_backlog_last",
     ),
-    ("failed", "sender_refused"),
+    (
+        "sent",
+        "among_losses put_off_for_address put_off_for_set_up put_off_for_neither",
+    ),
+    ("failed", "sender_refused quota_probe_failed"),
+    ("failed", "failed_for_address failed_for_set_up failed_for_neither"),
+    (
+        "expired",
+        "dismissed_one dismissed_other dismissed_last expired_on_arrival expired_untried_one expired_untried_other",
+    ),
     ("unknown", "chain chain_to_failed chain_to_waiting resend_unknown"),
     (
         "unknown",
@@ -116,7 +125,9 @@ async fn check_final_state(
         frozen["idempotencyKey"] == sent.key.as_str() && frozen["bodySha256"] == sent.body_sha256.as_str()
     };
     // `bound_` stages use Cloudflare's binding, which has no idempotency key or raw body to compare.
-    if !frozen.is_null() && !stage.starts_with("bound_") && !matching.iter().all(is_frozen_request) {
+    // A mail server has put off the `put_off_` stages, and the recorded settings give them to Resend.
+    let is_for_resend = !stage.starts_with("bound_") && !stage.starts_with("put_off_");
+    if !frozen.is_null() && is_for_resend && !matching.iter().all(is_frozen_request) {
         faults.push(format!("{stage}: its request was frozen, and another one went out"));
     }
     faults

@@ -29,7 +29,7 @@ use program::Program;
 use serde_json::{Map, Value as Json, json};
 
 /// The SQL dump and the record of each release.
-const RELEASES: [(&str, &str); 8] = [
+const RELEASES: [(&str, &str); 9] = [
     (include_str!("schema-5.sql"), include_str!("schema-5.json")),
     (include_str!("schema-7.sql"), include_str!("schema-7.json")),
     (include_str!("schema-11.sql"), include_str!("schema-11.json")),
@@ -38,6 +38,10 @@ const RELEASES: [(&str, &str); 8] = [
     (include_str!("schema-27.sql"), include_str!("schema-27.json")),
     (include_str!("schema-31.sql"), include_str!("schema-31.json")),
     (include_str!("schema-32.sql"), include_str!("schema-32.json")),
+    (
+        include_str!("schema-32-0.9.0.sql"),
+        include_str!("schema-32-0.9.0.json"),
+    ),
 ];
 const HOUR: Duration = Duration::from_secs(3_600);
 
@@ -378,6 +382,28 @@ async fn a_learnt_quota_and_a_stall_survive() {
             is_raised("requests_refused") && !is_raised("sender_refused"),
             "{alarms}"
         );
+    }
+}
+
+#[tokio::test]
+async fn the_alarms_of_lost_mails_go_on_and_a_dismissed_loss_stays_dismissed() {
+    // The records have them from 0.9.0 on.
+    for record in records().filter(|record| !record["mails"]["dismissed_one"].is_null()) {
+        let program = open_unchanged(&record).await;
+        program.run_for(3 * HOUR, HOUR).await;
+        let alarms = program.get("/v1/alarms").await;
+        let find = |alarms: &Json, code: &str| {
+            let found = list(&alarms["items"]).iter().find(|alarm| alarm["alarm"] == code);
+            found.unwrap_or_else(|| panic!("no {code} in {alarms}")).clone()
+        };
+        for code in ["mails_expired", "mails_failing", "requests_refused"] {
+            let recorded = find(&record["lists"]["/v1/alarms"], code);
+            assert_eq!(find(&alarms, code)["since"], recorded["since"], "{code}");
+        }
+        // The dismissed mails are of the family `report_test`.
+        let expired = find(&alarms, "mails_expired");
+        let words = text(&expired["text"]);
+        assert!(words.contains("report") && !words.contains("report_test"), "{words}");
     }
 }
 

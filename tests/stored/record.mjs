@@ -15,7 +15,7 @@ import { SETTINGS, makeStages } from './stages.mjs';
 const { values: options } = parseArgs({
   options: {
     /** The commit whose Worker writes. */
-    commit: { type: 'string', default: 'c878fb4' },
+    commit: { type: 'string', default: '3cf85e4' },
     /** A checkout of that commit that is built already, instead of a fresh one. */
     checkout: { type: 'string' },
     /** Where the files go. */
@@ -139,15 +139,17 @@ async function record(folder) {
       business[table] = await stack.sql(`SELECT * FROM ${table}`);
     }
     const [{ version }] = await stack.sql('SELECT max(version) AS version FROM schema_migrations');
-    writeFileSync(join(options.out, `schema-${version}.sql`), await dump(stack));
-    writeFileSync(join(options.out, `schema-${version}.json`), inLines({ commit, recordedAt, settings: SETTINGS, limits: LIMITS, mails, lists, business, views, feeds, posted: [...posted], files }));
+    // Two releases may have the same schema.
+    const name = `${version}-${JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')).version}`;
+    writeFileSync(join(options.out, `schema-${name}.sql`), await dump(stack));
+    writeFileSync(join(options.out, `schema-${name}.json`), inLines({ commit, recordedAt, settings: SETTINGS, limits: LIMITS, mails, lists, business, views, feeds, posted: [...posted], files }));
 
     const backup = { commit, settings: { ...SETTINGS, ...BACKUP_SETTINGS }, frozen: await goOn() };
     backup.appOutbox = await recordAppOutbox(client, stack.settings.workerUrl, now);
     const words = ['backup', '--close', '--file', 'backup.db', '--url', stack.settings.workerUrl, '--token', stack.secrets.operatorToken];
     await mustRun('the backup', process.execPath, [join(folder, 'npm', 'sealpost.mjs'), ...words], { cwd: stack.home });
-    writeFileSync(join(options.out, `backup-${version}.db.gz`), gzipSync(readFileSync(join(stack.home, 'backup.db'))));
-    writeFileSync(join(options.out, `backup-${version}.json`), inLines(backup));
+    writeFileSync(join(options.out, `backup-${name}.db.gz`), gzipSync(readFileSync(join(stack.home, 'backup.db'))));
+    writeFileSync(join(options.out, `backup-${name}.json`), inLines(backup));
   } finally {
     await stack.stop();
     await app.close();

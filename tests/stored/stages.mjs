@@ -8,6 +8,7 @@ import { APP_SETTINGS, EARLIER_RULES, appsSend, appsWait, clubAsks, sendLargeFil
 import { providersFail } from './backup.ts';
 import { chainsGrow, chainsWait, limitsAreReached, providerRefuses, sendCopy, useUpTries } from './guards.ts';
 import { eventsAreDated, fieldIsRefused, unknownExpires } from './latest.ts';
+import { lossIsDismissed, mailsAreLost, mailsArePutOff } from './losses.ts';
 import { mailStalls, quotaIsLearnt } from './troubles.ts';
 import { providersHold, rateLimitsHold } from './waits.ts';
 
@@ -358,6 +359,8 @@ export async function makeStages(stack, buildWith, until, appUrl) {
   await eventsAreDated(steps);
   await fieldIsRefused(steps);
   await unknownExpires(steps);
+  await lossIsDismissed(steps);
+  await mailsAreLost(steps);
   await mailStalls(steps);
   await quotaIsLearnt(steps);
   await restart(QUEUE_ONLY);
@@ -423,6 +426,7 @@ export async function makeStages(stack, buildWith, until, appUrl) {
   await owe('frozen_inline');
   await reach('frozen_inline', 'processing', { fits: ({ attempts }) => attempts.length === 1 });
   await die();
+  await mailsArePutOff(steps);
   await rateLimitsHold(steps);
   await providerRefuses(steps);
   await providersHold(steps);

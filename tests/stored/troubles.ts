@@ -21,8 +21,10 @@ export async function quotaIsLearnt(steps: Steps): Promise<void> {
   await waitForStatus('quota_refused', 'retry');
   // The pause has run out by then, and the backlog's first turn is still to come.
   await advance(16 * MINUTE_MS);
-  await submit(['quota_probe'], '/v1/intents', { intents: [notice('quota_probe')] });
-  await waitForStatus('quota_probe', 'sent');
+  // An accepted probe would exceed the quota, which would then be forgotten. A wrong address ends the pause too.
+  await addFaults([{ kind: 'refuse', match: { to: 'quota-probe-failed' } }]);
+  await submit(['quota_probe_failed'], '/v1/intents', { intents: [notice('quota_probe_failed')] });
+  await waitForStatus('quota_probe_failed', 'failed');
   await tickAfter(0);
   for (const stage of backlog) await waitForStatus(stage, 'retry', { fits: ({ cause }) => cause === 'quota_backlog' });
 }
