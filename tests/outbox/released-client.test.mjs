@@ -1,25 +1,28 @@
-// The client of 0.8.0 and today's share one table of D1, as during an app's gradual deployment or after its rollback.
+// A released client and today's share one table, as during an app's gradual deployment or after its rollback.
 // Both hand their rows to the real Worker, which refuses the second row of a key if it has another subject.
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { after, beforeEach, mock, test } from 'node:test';
+import pg from 'pg';
 import { client } from '../client/hand.mjs';
 import { buildStarter } from '../contract/builds.mjs';
-import * as releasedClient from '../contract/released/outbox-c878fb4.mjs';
+import * as client090 from '../contract/released/outbox-3cf85e4.mjs';
+import * as client080 from '../contract/released/outbox-c878fb4.mjs';
 import { openD1 } from '../e2e/d1.ts';
 import { startStack, until } from '../e2e/harness.mjs';
 import { watchedD1 } from '../e2e/shop/watched-d1.ts';
+import { startPostgres } from './server.ts';
 
 const token = 'token-of-the-shop';
 const vars = { PACE_PER_SECOND: 0, PRODUCER_TOKENS: `shop:${createHash('sha256').update(token).digest('hex')}` };
 const stack = await startStack({ vars, build: buildStarter() });
 after(() => stack.stop());
-const { db, close } = await openD1(releasedClient.OUTBOX_SCHEMA);
+const { db, close } = await openD1(client080.OUTBOX_SCHEMA);
 after(close);
 mock.method(console, 'error', () => {});
 
 const settings = { db, url: stack.settings.workerUrl, token };
-const clients = { '0.8.0': releasedClient, today: client };
+const clients = { '0.8.0': client080, '0.9.0': client090, today: client };
 const outbox = (version, more) => clients[version].createOutbox({ ...settings, ...more });
 const rowCount = () => db.prepare('SELECT count(*) AS count FROM sealpost_outbox').first('count');
 
@@ -31,14 +34,14 @@ beforeEach(async () => {
   await stack.configure({});
 });
 
-const row = (version, subject, reference, more) =>
-  outbox(version).statement({
-    family: 'notice',
-    ...(reference && { key: { reference: `${reference}-${round}` } }),
-    to: `${reference ?? 'keyless'}-${round}@example.com`,
-    content: { subject, text: 'Thank you.' },
-    ...more,
-  });
+const mail = (subject, reference, more) => ({
+  family: 'notice',
+  ...(reference && { key: { reference: `${reference}-${round}` } }),
+  to: `${reference ?? 'keyless'}-${round}@example.com`,
+  content: { subject, text: 'Thank you.' },
+  ...more,
+});
+const row = (version, ...words) => outbox(version).statement(mail(...words));
 
 async function assertSent(subjects) {
   await until(async () => (await stack.sql("SELECT 1 FROM outbox WHERE status <> 'sent'")).length === 0);
@@ -48,6 +51,8 @@ async function assertSent(subjects) {
 for (const [one, other] of [
   ['0.8.0', 'today'],
   ['today', '0.8.0'],
+  ['0.9.0', 'today'],
+  ['today', '0.9.0'],
 ]) {
   test(`${other} sweeps the rows that ${one} has posted and not yet closed: one mail for each`, async () => {
     // These make more than a page between the two rows of one key.
@@ -86,9 +91,42 @@ for (const [one, other] of [
   });
 }
 
-test('`handOver` does not overtake a row of 0.8.0 with its key', async () => {
-  const own = row('today', 'second', 'shared');
-  await db.batch([row('0.8.0', 'first', 'shared'), own]);
-  assert.deepEqual(await client.handOver(outbox('today'), own), { handedOver: 1, refused: 1 });
-  await assertSent(['first']);
+for (const [one, other] of [
+  ['0.8.0', 'today'],
+  ['0.9.0', 'today'],
+  ['today', '0.9.0'],
+]) {
+  test(`\`handOver\` of ${other} does not overtake a row of ${one} with its key`, async () => {
+    const own = row(other, 'second', 'shared');
+    await db.batch([row(one, 'first', 'shared'), own]);
+    assert.deepEqual(await clients[other].handOver(outbox(other), own), { handedOver: 1, refused: 1 });
+    await assertSent(['first']);
+  });
+}
+
+test('in the Postgres table of 0.9.0, each client sends the rows that the other has left', async (context) => {
+  const server = await startPostgres();
+  const pool = new pg.Pool({ connectionString: server.url });
+  context.after(() => pool.end().finally(server.stop));
+  for (const statement of client090.OUTBOX_SCHEMA_POSTGRES) await pool.query(statement);
+  const postgres = (text, values) => pool.query(text, values);
+  const sweep = (version) => clients[version].createSqlOutbox({ url: settings.url, token, postgres }).sweep();
+  const insert = (version, ...words) => {
+    const { id, intent } = clients[version].outboxRow(mail(...words));
+    return pool.query('INSERT INTO sealpost_outbox (id, intent) VALUES ($1, $2)', [id, intent]);
+  };
+  for (const [one, other] of [
+    ['0.9.0', 'today'],
+    ['today', '0.9.0'],
+  ]) {
+    await stack.configure({ PRODUCER_RULES: 'shop: families=welcome' });
+    await insert(one, `refused of ${one}`, one);
+    assert.deepEqual(await sweep(one), { handedOver: 0, refused: 1 });
+    await insert(one, `keyless of ${one}`);
+    await insert(other, 'second row of a key', one);
+    await stack.configure({});
+    assert.deepEqual(await sweep(other), { handedOver: 2, refused: 1 });
+    await pool.query('DELETE FROM sealpost_outbox');
+  }
+  await assertSent(['refused of 0.9.0', 'keyless of 0.9.0', 'refused of today', 'keyless of today']);
 });
