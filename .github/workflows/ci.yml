@@ -1,4 +1,4 @@
-# Lints, tests and checks the advisories. For a version tag, release.yml calls it and publishes the tarball that it has tested.
+# Lints and tests. For a version tag, release.yml calls it and publishes the tarball that it has tested.
 name: CI
 on:
   push:
@@ -24,27 +24,6 @@ jobs:
         run: awk '/^```/ { file = "" } /^# \.github\/workflows\// { file = $2 } file { print > file }' docs/*.md
       # The image includes shellcheck.
       - uses: docker://rhysd/actionlint:1.7.12
-
-  advisories:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 15
-    steps:
-      - uses: actions/checkout@v6
-        with: { persist-credentials: false }
-      - uses: EmbarkStudios/cargo-deny-action@v2
-        with: { arguments: --workspace --all-features --locked }
-      - name: Check the npm packages that users install
-        if: ${{ !cancelled() }}
-        run: npm audit --omit=dev
-      # They are development dependencies, like the test tools, whose advisories must not stop a release. A test tool
-      # may have another version of the same package, so each is named by its folder in node_modules.
-      - name: Check the npm packages that we bundle
-        if: ${{ !cancelled() }}
-        env:
-          BUNDLED: '@babel/parser csv-parse fflate jsonc-parser postal-mime punycode.js smtp-server smtp-server/node_modules/nodemailer'
-        run: |
-          npm audit --json > audit.json || true
-          jq -e '[.vulnerabilities[] | select(any(.nodes[]; ltrimstr("node_modules/") | IN(env.BUNDLED | split(" ")[])))] | ., length == 0' audit.json
 
   test:
     runs-on: ubuntu-24.04

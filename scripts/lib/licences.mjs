@@ -1,14 +1,11 @@
-// Licences and sources of everything that is built in, and the advisories as far as this machine can know them.
+// Licences and sources of everything that is built in. Advisories must stop no push, so only audit.yml checks those.
 import { existsSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { piece } from './gate.mjs';
 import { root } from '../../npm/lib/paths.mjs';
-import { looksOffline, mustRun, run, which } from './programs.mjs';
+import { mustRun, which } from './programs.mjs';
 import { Failure } from '../../npm/lib/say.mjs';
-
-/** The longest that the advisory database may take to arrive; without it the check says so and goes on. */
-const ADVISORIES_TIMEOUT_MS = 60_000;
 
 /**
  * cargo-deny where it is installed (it compiles for minutes, so the gate does not install it), else a check of our own
@@ -17,16 +14,9 @@ const ADVISORIES_TIMEOUT_MS = 60_000;
 export async function checkLicences() {
   if (!which('cargo-deny') && !existsSync(join(homedir(), '.cargo', 'bin', 'cargo-deny'))) {
     await ownCheck();
-    return { passed: 1, failed: 0, skipped: 'advisories, because cargo-deny is not installed (cargo install cargo-deny); licences and sources were checked' };
+    return;
   }
   await piece('licences', 'cargo', ['deny', '--workspace', '--locked', 'check', 'licenses', 'bans', 'sources']);
-  const advisories = await run('cargo', ['deny', '--workspace', '--locked', 'check', 'advisories'], { timeoutMs: ADVISORIES_TIMEOUT_MS });
-  if (advisories.code === 0) return undefined;
-  const said = advisories.stdout + advisories.stderr;
-  if (advisories.code === -1 || looksOffline(said) || /failed to (fetch|clone|load|acquire).*advisor/i.test(said)) {
-    return { passed: 1, failed: 0, skipped: 'advisories, because the advisory database could not be fetched; licences and sources were checked' };
-  }
-  throw new Failure(`cargo deny check advisories ended with ${advisories.code}\n${said.slice(-6000)}`);
 }
 
 async function ownCheck() {

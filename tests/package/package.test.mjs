@@ -102,7 +102,7 @@ async function assertExplainedAsInTheManual(stack) {
 const welcome = (userId) => ({ family: 'welcome', key: { userId }, data: { name: 'Ada', company: 'Acme', startUrl: 'https://example.com/start' } });
 
 test("the workflow audits exactly the copies of npm packages that we bundle", () => {
-  const audited = /BUNDLED: '(.*)'/.exec(readFileSync(join(root, '.github', 'workflows', 'ci.yml'), 'utf8'))[1].split(' ');
+  const audited = /BUNDLED: '(.*)'/.exec(readFileSync(join(root, '.github', 'workflows', 'audit.yml'), 'utf8'))[1].split(' ');
   const dist = at('node_modules', 'sealpost', 'dist');
   const bundles = readdirSync(dist).filter((name) => name.endsWith('.mjs')).map((name) => readFileSync(join(dist, name), 'utf8'));
   // esbuild begins each module with its path.

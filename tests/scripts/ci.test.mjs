@@ -1,7 +1,7 @@
 // Tests .ci/run with stand-ins for npm and Node: a job in the background must still be able to fail the run.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { test } from 'node:test';
@@ -38,4 +38,13 @@ test('those commands run each stage of the tests and the linters once', () => {
   const required = new Set(['test', 'run test:release', 'run lint'].flatMap(stagesOf));
   assert.ok(required.has('simulation') && required.has('contract'));
   assert.deepEqual(ALL.slice(1).flatMap(stagesOf).sort(), [...required].sort());
+});
+
+test('advisories are checked on a schedule, and by no workflow that a push or a release needs', () => {
+  const folder = join(root, '.github', 'workflows');
+  const read = (name) => readFileSync(join(folder, name), 'utf8');
+  const auditing = readdirSync(folder).filter((name) => /cargo[- ]deny|npm audit|audit\.yml/.test(read(name)));
+  assert.deepEqual(auditing, ['audit.yml']);
+  const [triggers] = read('audit.yml').match(/^on:\n( .*\n)+/m);
+  assert.deepEqual(triggers.match(/(?<=^ {2})\w+/gm), ['schedule', 'workflow_dispatch']);
 });
