@@ -44,7 +44,8 @@ export interface Attachment<Body extends string | Bytes = string> extends Named 
 /** A text file, such as a CSV or a calendar entry. It is attached in UTF-8, and never taken for base64. */
 export interface TextAttachment extends Named {
   text: string;
-  content?: never;
+  /** Leave it out. With `never` as its type, programs for 0.7.0, which know no text files, could not read a mail's list. */
+  content?: any;
   path?: never;
 }
 
@@ -55,18 +56,8 @@ export interface RemoteAttachment extends Named {
   content?: never;
 }
 
-/**
- * A mail's files: each is an `Attachment`, a `TextAttachment` or a `RemoteAttachment`.
- *
- * Programs for 0.7.0 read this list as one without text files, and those for 0.8.0 write text files into it. No one type of
- * item allows both, so an item is read as `any`, and the compiler checks a written list by comparing its `push` with this one.
- */
-export interface Attachments extends Array<any> {
-  push(...files: (Attachment<string | Bytes> | TextAttachment | RemoteAttachment | FileAdvice)[]): number;
-}
-
-/** The compiler's message shows this. Without it a file could lack its content, since methods are compared in both directions. */
-type FileAdvice = 'A file needs filename and one of content, text or path, and may have contentType and contentId';
+/** A mail's files. To tell them apart, ask `'text' in file` first, and then look at `path`. */
+export type Attachments = (Attachment<string | Bytes> | TextAttachment | RemoteAttachment)[];
 
 /** What every intent may say. An app's declarations can spell out an alias that is not exported, but no such interface. */
 type Common = Head & {

@@ -154,7 +154,7 @@ describe('the client package', () => {
     const readme = [...readFileSync(join(root, 'client', 'README.md'), 'utf8').matchAll(/```ts\n(import .*?)```/gs)].map(([, text]) => text);
     assert.ok(readme.length > 1, 'there are programs');
     const sealpost = "declare const sealpost: import('sealpost-client').Client;\n";
-    await compile(['compare.ts', 'program.ts', 'intents.ts', ...readme.map((text) => AROUND + (text.includes('const sealpost') ? '' : sealpost) + text)]);
+    await compile(['compare.ts', 'program.ts', 'intents.ts', 'attachments.ts', ...readme.map((text) => AROUND + (text.includes('const sealpost') ? '' : sealpost) + text)]);
     await compile(['compare.ts'], RELEASED[1]);
     // As the package declares `sealpost/testing`, its inbox and `sealpost/vite`.
     const declare = ['--ignoreConfig', '--declaration', '--emitDeclarationOnly', '--noCheck', '--noResolve', '--rootDir', join(root, 'npm'), '--outDir', folder];
