@@ -39,6 +39,7 @@ const CHECKS: &[Check] = &[
     ),
     ("days::no_view_is_silent", super::days::self_check::check_views),
     ("days::trouble_has_two_posts", super::days::self_check::check_posts),
+    ("days::a_week_can_be_noisy", super::days::self_check::check_weeks),
     ("losses::figures_only_fall", super::losses::check_recording),
     ("losses::only_news_is_recorded", super::losses::check_news),
     ("ceiling::lateness_is_counted_apart", super::ceiling::check_ceiling),

@@ -1,13 +1,15 @@
 //! An account at a provider. It decides each call by the time and the calls before, and remembers them all.
 
 use std::cell::{Cell, RefCell};
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use sealpost_testkit::scramble;
 
+use super::address::{Address, GREYLISTED_MS};
 use super::clock::DayClock;
 use super::day::{
-    DAY_MS, Day, Failure, Family, Fault, HOUR_MS, Limit, MIDNIGHT_MS, MINUTE_MS, Mistake, Provider, SECOND_MS,
+    DAY_MS, Day, Failure, Family, Fault, HOUR_MS, Hiccup, Limit, MIDNIGHT_MS, MINUTE_MS, Mistake, Provider, SECOND_MS,
 };
 
 /// The wait that Resend names with a 429. The other providers name none.
@@ -48,6 +50,15 @@ impl Call {
     /// Whether its mails went out.
     pub const fn delivers(&self) -> bool {
         matches!(self.outcome, Outcome::Accepted | Outcome::Failed(Failure::LostResponse))
+    }
+}
+
+impl Hiccup {
+    pub const fn outcome(self) -> Outcome {
+        match self {
+            Self::Error => Outcome::Failed(Failure::Status(500)),
+            Self::Throttle => Outcome::OverLimit,
+        }
     }
 }
 
@@ -118,14 +129,20 @@ pub struct Account {
     pub connections: Cell<usize>,
     fault: Fault,
     is_single_fault_over: Cell<bool>,
+    /// Those that have yet to happen.
+    hiccups: RefCell<Vec<(i64, Hiccup)>>,
+    /// The idempotency keys of the calls whose mails went out.
+    used_keys: RefCell<BTreeSet<String>>,
+    /// When each greylisted mail was first tried.
+    first_tried_at: RefCell<BTreeMap<usize, i64>>,
 }
 
 impl Account {
     pub fn new(day: &Rc<Day>, provider: Provider, clock: &DayClock) -> Rc<Self> {
-        let (limit, fault) = if provider == day.provider {
-            (day.limit, day.fault.clone())
+        let (limit, fault, hiccups) = if provider == day.provider {
+            (day.limit, day.fault.clone(), day.hiccups.clone())
         } else {
-            (provider.usual_limit(), Fault::None)
+            (provider.usual_limit(), Fault::None, Vec::new())
         };
         Rc::new(Self {
             provider,
@@ -136,6 +153,9 @@ impl Account {
             connections: Cell::new(0),
             fault,
             is_single_fault_over: Cell::new(false),
+            hiccups: RefCell::new(hiccups),
+            used_keys: RefCell::default(),
+            first_tried_at: RefCell::default(),
         })
     }
 
@@ -162,6 +182,21 @@ impl Account {
     fn refuses_sender_of(&self, mail: usize) -> bool {
         self.day.mails[mail].family == Family::Invoice
             && self.day.mistake_at(self.now()) == Some(Mistake::UnverifiedSender)
+    }
+
+    /// Whether a mail server puts this mail off now, because it has not known it for long enough.
+    pub fn greylists(&self, mail: usize) -> bool {
+        self.day.mails[mail].address == Address::Greylisted
+            && self.now() < *self.first_tried_at.borrow_mut().entry(mail).or_insert(self.now()) + GREYLISTED_MS
+    }
+
+    /// Uses up a hiccup that is due, if there is one of a kind that can happen here.
+    pub fn take_hiccup(&self, can_happen: impl Fn(Hiccup) -> bool) -> Option<Hiccup> {
+        let mut hiccups = self.hiccups.borrow_mut();
+        let due = hiccups
+            .iter()
+            .position(|(at, hiccup)| *at <= self.now() && can_happen(*hiccup))?;
+        Some(hiccups.remove(due).1)
     }
 
     pub fn is_over_quota(&self, mails: usize) -> bool {
@@ -199,9 +234,12 @@ impl Account {
         } else {
             self.outage()
         };
-        let has_key = |call: &Call| call.delivers() && call.key.as_deref() == key;
+        // A mail server has its hiccups at their own stages of the dialogue.
+        let has_hiccups = !mails.is_empty() && self.provider != Provider::Smtp;
         if let Some(failure) = failure {
             Outcome::Failed(failure)
+        } else if let Some(hiccup) = self.take_hiccup(|_| has_hiccups) {
+            hiccup.outcome()
         } else if self.refuses_login() {
             Outcome::LoginRefused
         } else if self.is_over_rate() {
@@ -212,9 +250,12 @@ impl Account {
             Outcome::NoRecipient
         } else if mails.iter().any(|mail| self.refuses_sender_of(*mail)) {
             Outcome::BadSender
-        } else if mails.iter().any(|mail| self.day.mails[*mail].has_typo) {
+        } else if mails
+            .iter()
+            .any(|mail| self.day.refuses_address(&self.day.mails[*mail]))
+        {
             Outcome::BadAddress
-        } else if key.is_some() && self.calls.borrow().iter().any(has_key) {
+        } else if key.is_some_and(|key| self.used_keys.borrow().contains(key)) {
             Outcome::Repeated
         } else {
             self.take_single_fault().unwrap_or(Outcome::Accepted)
@@ -236,13 +277,17 @@ impl Account {
             let names: Vec<_> = mails.iter().map(|mail| self.day.label(*mail)).collect();
             format!("call {} [{}]: {outcome:?}", self.provider.name(), names.join(" "))
         });
-        self.calls.borrow_mut().push(Call {
+        let call = Call {
             at: self.now(),
             provider: self.provider,
             mails: mails.to_vec(),
             key: key.map(str::to_owned),
             outcome,
-        });
+        };
+        self.used_keys
+            .borrow_mut()
+            .extend(call.key.clone().filter(|_| call.delivers()));
+        self.calls.borrow_mut().push(call);
         outcome
     }
 }

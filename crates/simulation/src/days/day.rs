@@ -2,6 +2,9 @@
 
 use std::ops::Range;
 
+use super::address::{Address, Server};
+use super::weeks::Week;
+
 pub const SECOND_MS: i64 = 1_000;
 pub const MINUTE_MS: i64 = 60 * SECOND_MS;
 pub const HOUR_MS: i64 = 60 * MINUTE_MS;
@@ -51,6 +54,7 @@ pub enum Family {
     Welcome,
     Mailing,
     Receipt,
+    Notice,
     /// It has a sender of its own, at a subdomain.
     Invoice,
     Newsletter,
@@ -67,6 +71,7 @@ impl Family {
             Self::Welcome => "welcome",
             Self::Mailing => "mailing",
             Self::Receipt => "receipt",
+            Self::Notice => "notice",
             Self::Invoice => "invoice",
             Self::Newsletter => "newsletter",
             Self::BatchedNewsletter => "batched_newsletter",
@@ -129,6 +134,15 @@ pub enum Fault {
     Slow(i64),
 }
 
+/// What a working provider does to a call now and then.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Hiccup {
+    /// A 500, or what a mail server says instead.
+    Error,
+    /// The same for a 429.
+    Throttle,
+}
+
 /// A mistake in the set-up, which only invoices meet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mistake {
@@ -141,8 +155,7 @@ pub enum Mistake {
 pub struct Mail {
     pub asked_at: i64,
     pub family: Family,
-    /// Whether the provider refuses its address.
-    pub has_typo: bool,
+    pub address: Address,
     pub is_at_large_domain: bool,
 }
 
@@ -160,6 +173,9 @@ pub struct Day {
     pub provider: Provider,
     pub limit: Limit,
     pub fault: Fault,
+    /// Each meets the first mail that is tried from its time on.
+    pub hiccups: Vec<(i64, Hiccup)>,
+    pub server: Server,
     /// It always works, within its usual limit. The rival has none.
     pub fallback: Option<Provider>,
     pub api: Api,
@@ -174,6 +190,9 @@ pub struct Day {
     pub new_key_at: Option<i64>,
     /// It is there from the start, and corrected at this time.
     pub mistake: Option<(Mistake, i64)>,
+    /// The day lasts until then, even if nothing is left to do.
+    pub watched_until: i64,
+    pub week: Option<Week>,
     /// A mail's index is its number.
     pub mails: Vec<Mail>,
     /// The numbers of the mails that the app asks for together.
@@ -187,6 +206,8 @@ impl Day {
             provider,
             limit: provider.usual_limit(),
             fault: Fault::None,
+            hiccups: Vec::new(),
+            server: Server::Postfix,
             fallback: None,
             api: Api::Intents,
             is_on_free_plan: false,
@@ -195,6 +216,8 @@ impl Day {
             noticed_within_ms: None,
             new_key_at: None,
             mistake: None,
+            watched_until: 0,
+            week: None,
             mails: Vec::new(),
             jobs: Vec::new(),
         }
@@ -239,9 +262,26 @@ impl Day {
         mail.family == Family::Invoice && self.mistake_at(mail.asked_at).is_some()
     }
 
-    /// When a deployment brings a new key, or corrects the mistake.
-    pub fn deployment_at(&self) -> Option<i64> {
-        self.new_key_at.or(self.mistake.map(|(_, fixed_at)| fixed_at))
+    /// When deployments come: a week's, or one that brings a new key or corrects the mistake.
+    pub fn deployments_at(&self) -> impl Iterator<Item = i64> {
+        let weekly = self.week.iter().flat_map(|week| week.deployments_at.iter().copied());
+        weekly.chain(self.new_key_at.or(self.mistake.map(|(_, fixed_at)| fixed_at)))
+    }
+
+    /// Whether the provider refuses the mail's address every time.
+    pub fn refuses_address(&self, mail: &Mail) -> bool {
+        match mail.address {
+            Address::Good | Address::Greylisted => false,
+            Address::Invalid => true,
+            Address::NoDomain | Address::DeadDomain | Address::NoUser | Address::Full => {
+                self.provider == Provider::Smtp
+            }
+        }
+    }
+
+    /// Only Resend's events are modelled, and only a week has them.
+    pub fn has_events(&self) -> bool {
+        self.week.is_some() && self.provider == Provider::Resend
     }
 
     /// How often an uptime monitor asks. A daily quota is played for several days, which must stay cheap.
@@ -249,17 +289,30 @@ impl Day {
         if self.limit.is_daily() { 10 } else { 1 }
     }
 
+    /// How often the other views are compared with `/health`.
+    pub const fn views_interval_minutes(&self) -> u8 {
+        if self.week.is_some() {
+            60
+        } else {
+            self.monitor_interval_minutes()
+        }
+    }
+
     pub fn first_request_at(&self) -> i64 {
         self.mails.iter().map(|mail| mail.asked_at).min().unwrap_or_default()
     }
 
     pub fn comes_alone(&self, number: usize) -> bool {
-        self.jobs.contains(&(number..number + 1))
+        let job = self.jobs.partition_point(|job| job.end <= number);
+        self.jobs[job].len() == 1
     }
 
     /// Each mail has a recipient of its own, by whom a provider recognises it.
     pub fn address_of(&self, number: usize) -> String {
-        let domain = if self.mails[number].is_at_large_domain {
+        let mail = self.mails[number];
+        let domain = if matches!(mail.address, Address::NoDomain | Address::DeadDomain) {
+            SMALL_DOMAINS + 1 + number
+        } else if mail.is_at_large_domain {
             SMALL_DOMAINS
         } else {
             number % SMALL_DOMAINS
@@ -273,7 +326,7 @@ impl Day {
         self.mails.extend((first..first + count).map(|number| Mail {
             asked_at,
             family,
-            has_typo: false,
+            address: Address::Good,
             is_at_large_domain: number.is_multiple_of(3),
         }));
         self.jobs.push(first..first + count);
@@ -290,7 +343,9 @@ impl Day {
     pub fn typos(self, interval_ms: i64, family: Family, during: Range<i64>) -> Self {
         let first = self.mails.len();
         let mut day = self.each(interval_ms, family, during);
-        day.mails[first..].iter_mut().for_each(|mail| mail.has_typo = true);
+        day.mails[first..]
+            .iter_mut()
+            .for_each(|mail| mail.address = Address::Invalid);
         day
     }
 
@@ -307,13 +362,13 @@ impl Day {
         format!("{}/{number}", self.mails[number].family.name())
     }
 
-    /// The mails with a good address and set-up, and their numbers.
+    /// The mails whose address and set-up the provider takes, and their numbers.
     pub fn wanted(&self) -> impl Iterator<Item = (usize, Mail)> {
         self.mails
             .iter()
             .copied()
             .enumerate()
-            .filter(|(_, mail)| !mail.has_typo && !self.meets_mistake(mail))
+            .filter(|(_, mail)| !self.refuses_address(mail) && !self.meets_mistake(mail))
     }
 }
 

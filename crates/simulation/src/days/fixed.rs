@@ -1,9 +1,11 @@
 //! The days of the table.
 
+use std::sync::LazyLock;
+
 use super::day::Family::{self, Account, BatchedNewsletter, Code, Mailing, Newsletter, Receipt, Reset, Welcome};
 use super::day::Provider::{Cloudflare, Resend, Ses, Smtp};
 use super::day::{DAY_MS, Day, Failure, Fault, HOUR_MS, Limit, MIDNIGHT_MS, MINUTE_MS, Provider, SECOND_MS};
-use super::{guesses, quiet};
+use super::{guesses, quiet, weeks};
 
 /// When each family's first mail is asked for. None coincides with a tick.
 const FIRST_CODE_MS: i64 = 7 * SECOND_MS;
@@ -49,7 +51,12 @@ const THROUGH_EMAILS: [&str; 14] = [
 ];
 
 /// Every play of every day.
-pub fn all() -> Vec<Day> {
+pub fn all() -> &'static [Day] {
+    static PLAYS: LazyLock<Vec<Day>> = LazyLock::new(plays);
+    &PLAYS
+}
+
+fn plays() -> Vec<Day> {
     let days = [
         limits(),
         single_faults(),
@@ -75,16 +82,24 @@ pub fn all() -> Vec<Day> {
         plays.push(day.clone());
         plays.extend(with_first(&day, Receipt));
     }
+    plays.extend(weeks::all());
     plays
 }
 
 /// Whether `test:release` has the time for this play.
 pub fn is_quick(play: &Day) -> bool {
     let name = play.name.as_str();
-    if ["crowd-", "quota-", "quiet-"].iter().any(|kind| name.starts_with(kind)) {
+    if ["crowd-", "quota-", "quiet-", weeks::NAME_PREFIX]
+        .iter()
+        .any(|kind| name.starts_with(kind))
+    {
         matches!(
             name,
-            "crowd-resend-emails" | "quota-resend-100-a-day" | "quota-resend-upgrade-next-morning" | "quiet-smtp-1h"
+            "crowd-resend-emails"
+                | "quota-resend-100-a-day"
+                | "quota-resend-upgrade-next-morning"
+                | "quiet-smtp-1h"
+                | "week-smtp-1000-a-day"
         )
     } else {
         !name.contains(FAMILY_SEPARATOR) || name.starts_with("one-503-")

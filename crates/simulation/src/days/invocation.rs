@@ -14,9 +14,9 @@ use serde_json::Value as Json;
 
 use super::clock::DayClock;
 use super::day::number_in;
-use super::http;
 use super::outbox::Outbox;
 use super::smtp::MailServer;
+use super::{events, http};
 use crate::ports::ms;
 
 /// Half of a round trip to the database.
@@ -99,14 +99,21 @@ impl Mailer for Invocation {
         let bodies = body.as_array().map_or(std::slice::from_ref(&body), Vec::as_slice);
         let mails = Vec::from_iter(bodies.iter().filter_map(|mail| number_in(&mail["to"].to_string())));
         let account = self.outbox.account(request.provider);
-        http::call(
+        let result = http::call(
             account,
             &mails,
             request.idempotency_key,
             request.batch,
             ms(timeout + request.extra_time),
         )
-        .await
+        .await;
+        // In a week no response is lost, so each mail has just one that is good.
+        if self.outbox.day.has_events() && result.status() == Some(200) {
+            for (number, sent) in mails.iter().zip(bodies) {
+                events::schedule(&self.outbox, *number, sent);
+            }
+        }
+        result
     }
 
     async fn send_in_dialogue(&self, request: MailRequest<'_>, handover: &impl Handover) -> CallResult {

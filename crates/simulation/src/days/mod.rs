@@ -5,9 +5,11 @@
 //! for the days, and at `promises.rs` for what must hold.
 
 mod account;
+mod address;
 mod breach;
 mod clock;
 mod day;
+mod events;
 mod excuses;
 mod fixed;
 mod guesses;
@@ -27,6 +29,7 @@ mod smtp;
 mod table;
 mod trouble;
 mod views;
+mod weeks;
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -159,8 +162,8 @@ fn chosen(args: &DayArgs, recorded: &Recorded) -> Vec<String> {
             if args.record.is_some() {
                 others.extend(with_day(0..FIXED_SEEDS).map(random::name));
             }
-            let table = table.into_iter().filter(|day| !args.quick || fixed::is_quick(day));
-            table.map(|day| day.name).chain(others).collect()
+            let table = table.iter().filter(|day| !args.quick || fixed::is_quick(day));
+            table.map(|day| day.name.clone()).chain(others).collect()
         }
     }
 }
@@ -221,10 +224,10 @@ fn named(name: &str) -> Vec<Day> {
     if let Some(seed) = name.strip_prefix(random::NAME_PREFIX) {
         return Vec::from_iter(seed.parse().map(random::day));
     }
-    let mut days = fixed::all();
+    let days = fixed::all();
     let is_whole_name = days.iter().any(|day| day.name == name);
-    days.retain(|day| day.name == name || (!is_whole_name && day.name.contains(name)));
-    days
+    let is_meant = |day: &&Day| day.name == name || (!is_whole_name && day.name.contains(name));
+    days.iter().filter(is_meant).cloned().collect()
 }
 
 fn open_store() -> Rc<Store> {

@@ -23,7 +23,7 @@ use super::project;
 use super::queue::Queue;
 use super::reports::Reports;
 use super::trouble::REPORTED_WITHIN_MS;
-use super::views::{HEARD_WITHIN_MS, Views};
+use super::views::{HEARD_WITHIN_MS, Views, read_health};
 use crate::kernel::TaskId;
 use crate::store::Store;
 
@@ -43,8 +43,8 @@ pub struct Outbox {
     pub random: Seeded,
     pub reports: RefCell<Reports>,
     pub day: Rc<Day>,
-    /// Before and after the day's deployment.
-    configs: [Config; 2],
+    /// Before the day's deployments, and after each.
+    configs: Vec<Config>,
     accounts: [Rc<Account>; 4],
     /// The mails' numbers, by the ids that the app was given.
     numbers: RefCell<BTreeMap<String, usize>>,
@@ -70,7 +70,9 @@ pub fn play(day: &Rc<Day>, clock: &DayClock, store: &Rc<Store>) -> (Vec<Call>, V
     store.clear();
     let outbox = Rc::new(Outbox {
         clock: clock.clone(),
-        configs: [false, true].map(|is_deployed_again| project::config(day, is_deployed_again)),
+        configs: Vec::from_iter(
+            (0..=day.deployments_at().count()).map(|deployments| project::config(day, deployments)),
+        ),
         store: Rc::clone(store),
         queue: Queue::default(),
         random: Seeded::new(day.mails.iter().map(|mail| mail.asked_at.unsigned_abs()).sum()),
@@ -94,7 +96,9 @@ pub fn play(day: &Rc<Day>, clock: &DayClock, store: &Rc<Store>) -> (Vec<Call>, V
     let end =
         last_request_at + OVERTIME_MS_MAX + OVERTIME_PERIODS_MAX * day.limit.quota_period_ms().unwrap_or_default();
     // Looking for work reads every mail, so a long day ends only at a full hour.
-    let may_end = |now: i64| now > last_request_at + MINUTE_MS && (!day.limit.is_daily() || now % HOUR_MS == 0);
+    let may_end = |now: i64| {
+        now > day.watched_until.max(last_request_at + MINUTE_MS) && (!day.limit.is_daily() || now % HOUR_MS == 0)
+    };
     // The project is deployed in the hour of its first mail.
     let mut now = day.first_request_at() / HOUR_MS * HOUR_MS;
     while !may_end(now) || (now < end && outbox.has_work()) || outbox.awaits_post(now) {
@@ -118,19 +122,27 @@ impl Outbox {
 
     /// Plays the minute that begins now, and returns its end.
     fn play_minute(self: &Rc<Self>, now: i64) -> i64 {
-        self.spawn_at(now, async |outbox| {
-            let invocation = Invocation::new(&outbox);
-            tick(&invocation, &invocation, outbox.config()).await;
-        });
-        if now % (i64::from(self.day.monitor_interval_minutes()) * MINUTE_MS) == 0 {
-            self.spawn_at(now + MINUTE_MS / 2, async |outbox| outbox.ask_health().await);
+        let is_deployed_now = || self.day.deployments_at().any(|at| (now..now + MINUTE_MS).contains(&at));
+        if self.day.week.is_none() || !is_deployed_now() {
+            self.spawn_at(now, async |outbox| {
+                let invocation = Invocation::new(&outbox);
+                tick(&invocation, &invocation, outbox.config()).await;
+            });
+        }
+        let is_due = |interval_minutes: u8| now % (i64::from(interval_minutes) * MINUTE_MS) == 0;
+        if is_due(self.day.monitor_interval_minutes()) {
+            let compares_views = is_due(self.day.views_interval_minutes());
+            self.spawn_at(now + MINUTE_MS / 2, async move |outbox| {
+                outbox.ask_health(compares_views).await
+            });
         }
         self.clock.run_until(now + MINUTE_MS);
         now + MINUTE_MS
     }
 
     pub fn config(&self) -> &Config {
-        &self.configs[usize::from(self.day.deployment_at().is_some_and(|at| self.clock.kernel.now() >= at))]
+        let now = self.clock.kernel.now();
+        &self.configs[self.day.deployments_at().filter(|at| *at <= now).count()]
     }
 
     pub fn account(&self, provider: &str) -> &Rc<Account> {
@@ -176,7 +188,6 @@ impl Outbox {
         }
     }
 
-    /// Returns the response's body, and starts the work that follows it.
     async fn post(self: &Rc<Self>, path: &str, token: &str, body: &str) -> Json {
         let request = Request {
             method: "POST",
@@ -186,9 +197,14 @@ impl Outbox {
             body: Some(body.as_bytes()),
             ..Request::default()
         };
+        self.handle(&request).await.1
+    }
+
+    /// Returns the response's status and body, and starts the work that follows it.
+    pub async fn handle(self: &Rc<Self>, request: &Request<'_>) -> (u16, Json) {
         let invocation = Invocation::new(self);
-        let response = respond_whole(&invocation, self.config(), &request).await;
-        let body = response.body.clone();
+        let response = respond_whole(&invocation, self.config(), request).await;
+        let (status, body) = (response.status, response.body.clone());
         let now = self.clock.kernel.now();
         let task = self.spawn_at(now, async move |outbox| {
             publish_and_send(&invocation, &invocation, outbox.config(), &response.to_publish).await;
@@ -199,25 +215,28 @@ impl Outbox {
         self.spawn_at(now + AFTER_RESPONSE_MS, async move |outbox| {
             outbox.clock.kernel.kill(task)
         });
-        body
+        (status, body)
     }
 
-    /// An uptime monitor's request, and the other views. The project gets no provider events, which is left aside.
-    async fn ask_health(self: &Rc<Self>) {
-        let views = Views::read(self).await;
-        let mut reports = self.reports.borrow_mut();
-        match views.health.iter().find(|trouble| *trouble != "receipt_door_closed") {
-            Some(trouble) => reports.troubles.push((views.at, trouble.clone())),
-            None => reports.ok_at.push(views.at),
+    /// An uptime monitor's request, and the other views. That a project gets no provider events is left aside.
+    async fn ask_health(self: &Rc<Self>, compares_views: bool) {
+        let (at, health) = (self.clock.kernel.now(), read_health(self).await);
+        let counts = |trouble: &&String| self.day.has_events() || *trouble != "receipt_door_closed";
+        match health.iter().find(counts) {
+            Some(trouble) => self.reports.borrow_mut().troubles.push((at, trouble.clone())),
+            None => self.reports.borrow_mut().ok_at.push(at),
         }
-        reports.views.push(views);
+        if compares_views {
+            let views = Views::read(self, health).await;
+            self.reports.borrow_mut().views.push(views);
+        }
     }
 
     /// Whether a wanted mail is not sent, and there is still time for the first post since it was asked for.
     fn awaits_post(&self, now: i64) -> bool {
         self.day.mails.iter().zip(self.endings()).any(|(mail, ending)| {
             let age_ms = now - mail.asked_at;
-            !mail.has_typo
+            !self.day.refuses_address(mail)
                 && ending.state != "sent"
                 && age_ms <= HEARD_WITHIN_MS
                 && self.reports.borrow().longest_silence_ms(mail.asked_at..now) == age_ms
@@ -228,7 +247,7 @@ impl Outbox {
     fn has_work(&self) -> bool {
         let (rows, queued) = (self.store.outbox(), self.queue.waiting_ids());
         self.numbers.borrow().iter().any(|(id, number)| {
-            !self.day.mails[*number].has_typo
+            !self.day.refuses_address(&self.day.mails[*number])
                 && (OPEN_STATES.contains(&rows[id].status.as_str()) || queued.contains(id))
         })
     }

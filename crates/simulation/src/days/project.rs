@@ -11,6 +11,7 @@ use sealpost_testkit::config_with;
 use serde_json::{Value as Json, json};
 
 use super::day::{Api, Day, Family, Mistake, Provider};
+use super::events;
 
 const STARTER: &str = include_str!("../../../../npm/starter/families.toml");
 const MORE_FAMILIES: &str = r#"
@@ -68,7 +69,9 @@ const KEYS: [[&str; 4]; 2] = [
     ],
 ];
 
-pub fn config(day: &Day, is_deployed_again: bool) -> Config {
+/// The settings after so many of the day's deployments.
+pub fn config(day: &Day, deployments: usize) -> Config {
+    let is_deployed_again = deployments > 0;
     let has_new_key = is_deployed_again && day.new_key_at.is_some();
     let [resend_key, smtp_url, aws_id, aws_secret] = KEYS[usize::from(has_new_key)];
     let uses = |provider| day.provider == provider || day.fallback == Some(provider);
@@ -78,6 +81,7 @@ pub fn config(day: &Day, is_deployed_again: bool) -> Config {
         ("FALLBACK_PROVIDER", day.fallback.map_or("", Provider::name)),
         ("ALARM_URL", "https://chat.example.com/hook"),
         ("DEPLOY_TARGET", "--env test"),
+        ("DEPLOYMENT_ID", &deployments.to_string()),
         ("CALLS_AT_ONCE", "6"),
         ("RESEND_API_KEY", if_used(Provider::Resend, resend_key)),
         ("SMTP_URL", if_used(Provider::Smtp, smtp_url)),
@@ -90,11 +94,12 @@ pub fn config(day: &Day, is_deployed_again: bool) -> Config {
         ("PACE_PER_SECOND", ""),
         ("PACE_PER_DOMAIN_PER_MINUTE", ""),
         ("SUBREQUEST_BUDGET", ""),
-        ("WEBHOOK_SECRETS", ""),
+        ("WEBHOOK_SECRETS", if day.has_events() { events::SECRET } else { "" }),
     ]);
-    let has_invoices = day
-        .mistake
-        .is_some_and(|(mistake, _)| is_deployed_again || mistake != Mistake::MissingFamily);
+    let has_invoices = match day.mistake {
+        Some((mistake, _)) => is_deployed_again || mistake != Mistake::MissingFamily,
+        None => is_deployed_again && day.week.is_some(),
+    };
     config.policy = if has_invoices {
         &POLICY
     } else {

@@ -9,6 +9,7 @@ use super::record::Record;
 use super::reports::{missed_alarm, needless_alarm, wrong_counts, wrong_end};
 use super::trouble::{falsely_ok, falsely_troubled};
 use super::views::{disagreement, silence};
+use super::weeks::{noisy_week, unhealthy_week};
 use crate::invariant::Class::{self, Lateness, Safety};
 
 const LONE_MAIL_MS_MAX: i64 = 5 * SECOND_MS;
@@ -26,6 +27,8 @@ enum Check {
     /// It is made for each mail with a good address.
     Mail(fn(&Record, usize, Mail) -> Option<Breach>),
     Day(fn(&Record) -> Option<Breach>),
+    /// It is made only for an ordinary week. Of the others, a week has only those about safety.
+    Week(fn(&Record) -> Option<Breach>),
 }
 
 pub struct Promise {
@@ -158,11 +161,21 @@ pub const PROMISES: &[Promise] = &[
         "a missing mail is posted within 15 minutes",
         Check::Day(silence),
     ),
+    promise(
+        "R24",
+        Lateness,
+        "an ordinary week has at most one alarm",
+        Check::Week(noisy_week),
+    ),
+    promise("R25", Lateness, "/health is ok all week", Check::Week(unhealthy_week)),
 ];
 
 impl Promise {
     pub fn violations(&self, record: &Record) -> Vec<Breach> {
+        let is_week = record.day.week.is_some();
         match self.check {
+            Check::Week(check) => Vec::from_iter(is_week.then(|| check(record)).flatten()),
+            _ if is_week && self.class != Safety => Vec::new(),
             Check::Day(check) => Vec::from_iter(check(record)),
             Check::Mail(check) => Vec::from_iter(record.day.wanted().filter_map(|(number, mail)| {
                 let Breach { figure, what } = check(record, number, mail)?;

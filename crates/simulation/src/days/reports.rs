@@ -199,7 +199,7 @@ pub fn wrong_counts(record: &Record) -> Option<Breach> {
     // provider that is down does not say which those are.
     let ended_as = |state: &'static str| {
         let ended = || mails().filter(|(number, _)| record.endings[*number].state == state);
-        let wanted = ended().filter(|(_, mail)| !mail.has_typo).count();
+        let wanted = ended().filter(|(_, mail)| !record.day.refuses_address(mail)).count();
         (
             state,
             wanted.saturating_sub(said("waiting").saturating_sub(waiting)),

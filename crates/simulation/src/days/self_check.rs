@@ -294,6 +294,22 @@ pub fn check_views() {
     );
 }
 
+pub fn check_weeks() {
+    let [whole, shortened] = ["week-smtp-10-a-day", "week-smtp-1000-a-day"].map(|name| named(name).remove(0));
+    let posted = |week: &Day, times: &[i64]| {
+        let mut record = record(week, &[], &[], "sent");
+        let alarms = times.iter().map(|at| (*at, "rows_late".to_owned()));
+        record.reports.alarms.extend(alarms);
+        record
+    };
+    tells_apart("R24", [&[0][..], &[0, 1]].map(|times| posted(&whole, times)));
+    let outage_at = shortened.downtime().expect("an outage").start;
+    tells_apart("R24", [outage_at, outage_at - 1].map(|at| posted(&shortened, &[at])));
+    let [healthy, mut troubled] = [(); 2].map(|()| posted(&whole, &[]));
+    troubled.reports.troubles.push((0, String::new()));
+    tells_apart("R25", [healthy, troubled]);
+}
+
 /// Each family of the starter is sent by the same rules as one that the faults meet first.
 pub fn check_families() {
     let rules = |family: &sealpost::mail::family::Family| {

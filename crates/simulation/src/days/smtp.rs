@@ -5,7 +5,8 @@ use std::rc::Rc;
 use sealpost::ports::socket::{Broken, Security, Socket, Sockets};
 
 use super::account::{Account, Outcome};
-use super::day::{Failure, Limit, number_in};
+use super::address::{Address, Stage};
+use super::day::{Failure, Hiccup, Limit, number_in};
 
 const ONE_WAY_MS: i64 = 15;
 /// The handshakes of TCP and TLS.
@@ -60,7 +61,7 @@ impl Session {
             busy_until: 0,
             has_submitted: false,
         };
-        if !session.meets_outage() {
+        if !session.meets_outage() && !session.meets_hiccup(Stage::Greeting, &[]) {
             session.reply("220 mail.example.com ESMTP");
         }
         session
@@ -82,6 +83,24 @@ impl Session {
         failure
             .inspect(|failure| self.refuse(&[], Outcome::Failed(*failure)))
             .is_some()
+    }
+
+    fn meets_hiccup(&mut self, stage: Stage, mails: &[usize]) -> bool {
+        let server = self.account.day.server;
+        let wording = |hiccup| match hiccup {
+            Hiccup::Error => server.error(),
+            Hiccup::Throttle => server.throttling(),
+        };
+        let hiccup = self.account.take_hiccup(|hiccup| wording(hiccup).0 == stage);
+        hiccup
+            .inspect(|hiccup| self.refuse_with(mails, hiccup.outcome(), wording(*hiccup).1))
+            .is_some()
+    }
+
+    fn refuse_with(&mut self, mails: &[usize], outcome: Outcome, reply: &str) {
+        self.account.record(mails, None, outcome);
+        self.state = State::Idle;
+        self.reply(reply);
     }
 
     fn refuse(&mut self, mails: &[usize], outcome: Outcome) {
@@ -144,22 +163,30 @@ impl Session {
     fn begin_mail(&mut self) {
         if matches!(self.account.limit, Limit::PerMinute(_)) && self.account.is_over_quota(1) {
             self.refuse(&[], Outcome::OverQuota);
-        } else if !self.meets_outage() {
+        } else if !self.meets_outage() && !self.meets_hiccup(Stage::Sender, &[]) {
             self.state = State::HasSender;
             self.reply(OK);
         }
     }
 
     fn add_recipient(&mut self, mail: usize) {
-        if self.account.day.mails[mail].has_typo {
+        let day = Rc::clone(&self.account.day);
+        let address = day.mails[mail].address;
+        if address == Address::Invalid {
             self.refuse(&[mail], Outcome::BadAddress);
-        } else {
+        } else if day.refuses_address(&day.mails[mail]) || self.account.greylists(mail) {
+            let reply = day.server.refusal(address, &day.address_of(mail));
+            self.refuse_with(&[mail], Outcome::BadAddress, &reply);
+        } else if !self.meets_hiccup(Stage::Recipient, &[mail]) {
             self.state = State::HasRecipient(mail);
             self.reply(OK);
         }
     }
 
     fn submit(&mut self, mail: usize) {
+        if self.meets_hiccup(Stage::Text, &[mail]) {
+            return;
+        }
         let others = self.account.connections.get() - usize::from(self.has_submitted);
         let mut work_ms = SUBMISSION_MS;
         if let Limit::Connections(allowed) = self.account.limit {

@@ -27,7 +27,8 @@ impl LastingFault {
     pub fn of(record: &Record) -> Option<Self> {
         let day = &record.day;
         let time = day.downtime().or(day.mistake.map(|(_, fixed_at)| 0..fixed_at))?;
-        let is_concerned = |mail: &&Mail| !mail.has_typo && (day.mistake.is_none() || mail.family == Family::Invoice);
+        let is_concerned =
+            |mail: &&Mail| !day.refuses_address(mail) && (day.mistake.is_none() || mail.family == Family::Invoice);
         let mails = || day.mails.iter().filter(is_concerned);
         let met = mails().filter(|mail| !mail.family.is_bulk() && time.contains(&mail.asked_at));
         let mut met_at = Vec::from_iter(met.map(|mail| mail.asked_at));

@@ -8,6 +8,7 @@ use sealpost_in_memory::respond_whole;
 use sealpost_testkit::OPERATOR;
 use serde_json::Value as Json;
 
+use super::address::Address;
 use super::breach::Breach;
 use super::day::{DAY_MS, MINUTE_MS, seconds};
 use super::invocation::Invocation;
@@ -36,16 +37,29 @@ pub struct Views {
     pub said_to_be_posted: Codes,
 }
 
+fn get(path: &str) -> Request<'_> {
+    Request {
+        method: "GET",
+        path,
+        ..Request::default()
+    }
+}
+
+fn text(code: &Json) -> String {
+    code.as_str().expect("a code").to_owned()
+}
+
+/// The codes that fail `/health`.
+pub async fn read_health(outbox: &Rc<Outbox>) -> Vec<String> {
+    let response = respond_whole(&Invocation::observing(outbox), outbox.config(), &get("/health")).await;
+    Vec::from_iter(response.body["troubles"].as_array().expect("a list").iter().map(text))
+}
+
 impl Views {
-    pub async fn read(outbox: &Rc<Outbox>) -> Self {
+    /// Reads the other views, at the moment at which `/health` had these codes.
+    pub async fn read(outbox: &Rc<Outbox>, health: Vec<String>) -> Self {
         let observer = Invocation::observing(outbox);
         let ask = async |request: Request<'_>| respond_whole(&observer, outbox.config(), &request).await;
-        let get = |path| Request {
-            method: "GET",
-            path,
-            ..Request::default()
-        };
-        let health = ask(get("/health")).await.body;
         let causes = ask(Request {
             authorization: Some(OPERATOR),
             ..get("/v1/causes")
@@ -71,7 +85,6 @@ impl Views {
         .await
         .bytes();
 
-        let text = |code: &Json| code.as_str().expect("a code").to_owned();
         let listed = |unless_false: &str| {
             let troubles = causes["troubles"].as_array().expect("a list").iter();
             troubles
@@ -83,12 +96,7 @@ impl Views {
         let cards = page.split("data-trouble=\"").skip(1);
         Self {
             at,
-            health: health["troubles"]
-                .as_array()
-                .expect("a list")
-                .iter()
-                .map(text)
-                .collect(),
+            health,
             posts: outbox.reports.borrow().standing_at(at).map(str::to_owned).collect(),
             overview: cards
                 .filter_map(|card| Some(card.split_once('"')?.0.to_owned()))
@@ -118,9 +126,16 @@ pub fn disagreement(record: &Record) -> Option<Breach> {
     ))
 }
 
-/// The excuses are a mistyped address, a bulk mail's turn, and losses that are neither urgent nor three people's.
+/// The excuses are an address that is to blame, a bulk mail's turn, and losses that are neither urgent nor three people's.
 pub fn silence(record: &Record) -> Option<Breach> {
-    let mails = || record.day.mails.iter().enumerate().filter(|(_, mail)| !mail.has_typo);
+    let mails = || {
+        record
+            .day
+            .mails
+            .iter()
+            .enumerate()
+            .filter(|(_, mail)| mail.address == Address::Good)
+    };
     let is_lost = |number: usize| matches!(record.endings[number].state.as_str(), "failed" | "expired");
     let silences = mails().filter_map(|(number, mail)| {
         let left_at = record.sealpost.left_at(number);
