@@ -131,10 +131,17 @@ fn check_refusal(sim: &Sim, id: &str, fact: &str, code: &str) {
         let what = format!("{id} ({fact}) was refused as {code}");
         sim.oracle.report_violation(Invariant::NothingLost, what);
     }
-    if sim.store.one_number(QUARANTINED, id) == 0 {
+    if sim.store.one_number(QUARANTINED, id) == 0 && !was_forgotten(sim, id) {
         let what = format!("{id} ({fact}) was refused, and nobody is told");
         sim.oracle.report_violation(Invariant::NothingLost, what);
     }
+}
+
+/// Whether an operator has had the row's person forgotten. That discards the row's entry, which then leaves the
+/// quarantine after the retention. Nothing but discarding its entry empties a refused row, so that entry did exist.
+fn was_forgotten(sim: &Sim, id: &str) -> bool {
+    const EMPTIED: &str = "SELECT count(*) FROM letterbox WHERE id = ?1 AND intent = ''";
+    sim.has_asked_to_forget.get() && sim.store.one_number(EMPTIED, id) == 1
 }
 
 /// Counts a letterbox row's entries in the quarantine (`parking`), where operators see refused input.

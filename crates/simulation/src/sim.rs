@@ -87,6 +87,8 @@ pub struct Sim {
     /// The letterbox is a table into which apps write mail requests. This maps each row's id to the name of its fact,
     /// the business event that the mail is for.
     pub letterbox_rows: RefCell<BTreeMap<String, String>>,
+    /// Whether an operator has asked to erase somebody's data.
+    pub has_asked_to_forget: Cell<bool>,
     pub faults_are_over: Cell<bool>,
     /// The state of a closing scenario, which checks that mails go out promptly once a pause is lifted.
     pub recovery: Recovery,
@@ -149,6 +151,7 @@ impl Sim {
             instances: RefCell::new(instances),
             excuses: Excuses::default(),
             letterbox_rows: Default::default(),
+            has_asked_to_forget: Cell::new(false),
             faults_are_over: Cell::new(false),
             recovery: Recovery::default(),
             scenes: Scenes::default(),
