@@ -132,7 +132,11 @@ async fn lift_suppression(sim: &Rc<Sim>) {
         let news = || sim.store.one_number(LATEST_NEWS, &row.recipient_hash);
         let (asked_at, news_before) = (sim.now(), news());
         let response = post_operation(sim, "operator: lifts", path, &operation, &[404, 409]).await;
-        if response.is_some_and(|body| body["status"] == 409) && news() == news_before {
+        // An event that came just before has done so too, if its instance's clock then showed a later time than the
+        // slowest clock does now. The lift may be served by that one, which cannot tell which came first.
+        let slowest_skew_ms = sim.plan.skews.iter().min().expect("an instance");
+        let is_overtaken = news() != news_before || news_before > asked_at + slowest_skew_ms;
+        if response.is_some_and(|body| body["status"] == 409) && !is_overtaken {
             let what = format!("the lift of {asked_at} was refused, although no event has overtaken it");
             sim.oracle.report_violation(Invariant::NothingLost, what);
         }
