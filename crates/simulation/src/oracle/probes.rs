@@ -121,7 +121,9 @@ impl State {
             for scope in &scopes {
                 let probe = self.probes.probe(token, scope);
                 probe.has_called |= probe.has_started;
-                if !probe.has_started || rows.iter().all(|row| probe.exempt_rows.contains(&row.id)) {
+                // A repeated batch may contain a mail that is already sent, which no pause holds.
+                let mut unsent = rows.iter().filter(|row| row.status != "sent");
+                if !probe.has_started || unsent.all(|row| probe.exempt_rows.contains(&row.id)) {
                     continue;
                 }
                 self.report.checked(Invariant::PausesRespected);

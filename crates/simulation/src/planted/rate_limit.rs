@@ -17,7 +17,7 @@ const SLOTS_TO_RESERVE: &str = "ON a.id = t.value ->> 'attempt' GROUP BY";
 /// Selects the mails to wake. `:lifted_scope` is the scope that an operator lifted, or NULL after a probe.
 const MAILS_TO_WAKE: &str = "FROM lines WHERE :lifted_scope IS NOT NULL";
 
-pub const ALL: [&Planted; 14] = [
+pub const ALL: [&Planted; 15] = [
     &PROVIDER_SLOTS_NOT_RESERVED,
     &FAMILY_SLOTS_NOT_RESERVED,
     &DOMAIN_SLOTS_NOT_RESERVED,
@@ -26,6 +26,7 @@ pub const ALL: [&Planted; 14] = [
     &PRIORITY_IGNORED,
     &PAUSE_OF_A_FAMILY_IGNORED,
     &NO_PROBE,
+    &NO_PROBE_OF_PARTIAL_PAUSE,
     &LIFT_WAKES_NOTHING,
     &PROBE_WAKES_NOTHING,
     &PROBE_WITHOUT_A_CALL,
@@ -142,6 +143,18 @@ static NO_PROBE: Planted = Planted {
             "AND p.until > :now AND p.probe_token IS NOT :token AND",
         ),
     ],
+    ..BASE
+};
+
+/// The same for a partial pause alone. No single attempt is then wrong, but only the number of calls.
+static NO_PROBE_OF_PARTIAL_PAUSE: Planted = Planted {
+    name: "bystander: a partial pause ends without a probe",
+    breaks: Invariant::PausesRespected,
+    sql: &[(
+        "AS probing FROM pauses",
+        "AS probing FROM pauses WHERE until > (SELECT max(updated_at) FROM outbox)
+            OR reason NOT IN ('refusal_unexplained', 'testing_recipient', 'provider_refuses')",
+    )],
     ..BASE
 };
 
