@@ -39,6 +39,10 @@ const CHECKS: &[Check] = &[
     ),
     ("days::no_view_is_silent", super::days::self_check::check_views),
     ("days::trouble_has_two_posts", super::days::self_check::check_posts),
+    (
+        "days::an_alarm_must_be_about_the_mail",
+        super::days::self_check::check_concerns,
+    ),
     ("days::a_week_can_be_noisy", super::days::self_check::check_weeks),
     ("losses::figures_only_fall", super::losses::check_recording),
     ("losses::only_news_is_recorded", super::losses::check_news),

@@ -8,6 +8,7 @@ mod account;
 mod address;
 mod breach;
 mod clock;
+mod concern;
 mod day;
 mod events;
 mod excuses;

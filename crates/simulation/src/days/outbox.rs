@@ -17,6 +17,7 @@ use serde_json::Value as Json;
 
 use super::account::{Account, Call};
 use super::clock::DayClock;
+use super::concern::Missing;
 use super::day::{Day, HOUR_MS, MINUTE_MS, Mistake, Provider, SECOND_MS};
 use super::invocation::Invocation;
 use super::project;
@@ -232,14 +233,16 @@ impl Outbox {
         }
     }
 
-    /// Whether a wanted mail is not sent, and there is still time for the first post since it was asked for.
+    /// Whether a wanted mail is not sent, and there is still time for the first post about it since it was asked for.
     fn awaits_post(&self, now: i64) -> bool {
-        self.day.mails.iter().zip(self.endings()).any(|(mail, ending)| {
+        self.endings().iter().enumerate().any(|(number, ending)| {
+            let mail = &self.day.mails[number];
+            let missing = || Missing::new(&self.day, number, &ending.state, []);
             let age_ms = now - mail.asked_at;
             !self.day.refuses_address(mail)
                 && ending.state != "sent"
                 && age_ms <= HEARD_WITHIN_MS
-                && self.reports.borrow().longest_silence_ms(mail.asked_at..now) == age_ms
+                && self.reports.borrow().longest_silence_ms(&missing(), mail.asked_at..now) == age_ms
         })
     }
 

@@ -119,6 +119,10 @@ pub fn rules_of(day: &Day, family: Family) -> &'static family::Family {
     POLICY.family(name).expect("a family of the project")
 }
 
+pub fn family_names() -> impl Iterator<Item = &'static str> {
+    POLICY.families().map(|family| family.name)
+}
+
 pub fn starter_families() -> impl Iterator<Item = &'static family::Family> {
     POLICY
         .families()

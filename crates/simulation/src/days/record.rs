@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use super::account::{Call, Outcome};
 use super::clock::DayClock;
+use super::concern::Missing;
 use super::day::{Day, Family, Limit, MIDNIGHT_MS, MINUTE_MS, Mail};
 use super::outbox::{self, Ending};
 use super::reports::Reports;
@@ -79,6 +80,12 @@ impl Record {
             reports,
             trace,
         }
+    }
+
+    /// This mail, for the time in which no provider has it.
+    pub fn missing(&self, number: usize) -> Missing {
+        let tried = self.sealpost.calls_for(number).map(|call| call.provider);
+        Missing::new(&self.day, number, &self.endings[number].state, tried)
     }
 
     pub fn codes_from(&self, at: i64) -> Vec<(usize, Mail)> {

@@ -7,6 +7,7 @@ use serde_json::Value as Json;
 
 use super::breach::Breach;
 use super::clock::DayClock;
+use super::concern::{Alarm, Missing};
 use super::day::{Api, Failure, Family, Fault, MINUTE_MS, Mail, Provider, SECOND_MS, seconds};
 use super::record::Record;
 use super::trouble::{LATE_AFTER_MS, LastingFault, REPORTED_WITHIN_MS};
@@ -22,8 +23,7 @@ const LAG_MS_MAX: i64 = SECOND_MS;
 /// What the chat and an uptime monitor got, each with its time.
 #[derive(Default)]
 pub struct Reports {
-    /// The codes of the posted alarms.
-    pub alarms: Vec<(i64, String)>,
+    pub alarms: Vec<Alarm>,
     /// The entries of the posts' `ended`.
     pub ends: Vec<(i64, Json)>,
     /// The posts as a person reads them.
@@ -42,28 +42,31 @@ impl Reports {
         let list = |name: &str| post[name].as_array().into_iter().flatten();
         let text = |value: &Json| value.as_str().expect("a text").to_owned();
         self.alarms
-            .extend(list("alarms").map(|alarm| (at, text(&alarm["alarm"]))));
+            .extend(list("alarms").map(|alarm| Alarm::read(at, &text(&alarm["alarm"]), &text(&alarm["text"]))));
         self.ends.extend(list("ended").map(|end| (at, end.clone())));
         self.posts.push(format!("[{}]\n{}\n", clock.now(), text(&post["text"])));
     }
 
-    /// Each post's code, with the time until the post of its end.
-    fn standing(&self) -> impl Iterator<Item = (&str, Range<i64>)> {
-        self.alarms.iter().map(|(from, code)| {
-            let end = self.ends.iter().find(|(at, end)| at > from && end["alarm"] == *code);
-            (code.as_str(), *from..end.map_or(i64::MAX, |(at, _)| *at))
+    /// Each post of an alarm, with the time until the post of its end. So a repetition adds to what it concerns.
+    fn standing(&self) -> impl Iterator<Item = (&Alarm, Range<i64>)> {
+        self.alarms.iter().map(|alarm| {
+            let end = self
+                .ends
+                .iter()
+                .find(|(at, end)| *at > alarm.at && end["alarm"] == alarm.code);
+            (alarm, alarm.at..end.map_or(i64::MAX, |(at, _)| *at))
         })
     }
 
     pub fn standing_at(&self, at: i64) -> impl Iterator<Item = &str> {
         self.standing()
-            .filter_map(move |(code, time)| time.contains(&at).then_some(code))
+            .filter_map(move |(alarm, time)| time.contains(&at).then_some(alarm.code.as_str()))
     }
 
-    /// The longest part of this time in which no posted alarm stood. That a fallback stands in tells of no missing mail.
-    pub fn longest_silence_ms(&self, time: Range<i64>) -> i64 {
+    /// The longest part of this time in which no posted alarm stood that concerns this mail.
+    pub fn longest_silence_ms(&self, mail: &Missing, time: Range<i64>) -> i64 {
         let (mut silent_from, mut longest) = (time.start, 0);
-        for (_, stood) in self.standing().filter(|(code, _)| *code != "provider_down") {
+        for (_, stood) in self.standing().filter(|(alarm, _)| alarm.concerns(mail)) {
             longest = longest.max(stood.start.min(time.end) - silent_from);
             silent_from = silent_from.max(stood.end.min(time.end));
         }
@@ -71,7 +74,7 @@ impl Reports {
     }
 
     fn beginnings(&self) -> usize {
-        self.alarms.iter().filter(|(_, code)| code != UNKNOWN_MAILS).count()
+        self.alarms.iter().filter(|alarm| alarm.code != UNKNOWN_MAILS).count()
     }
 
     pub fn awaits_end(&self) -> bool {
@@ -79,7 +82,7 @@ impl Reports {
     }
 
     pub fn cell(&self) -> Option<String> {
-        let mut codes = Vec::from_iter(self.alarms.iter().map(|(_, code)| format!("`{code}`")));
+        let mut codes = Vec::from_iter(self.alarms.iter().map(|alarm| format!("`{}`", alarm.code)));
         codes.sort();
         codes.dedup();
         (!codes.is_empty()).then(|| codes.join(", "))
@@ -103,10 +106,11 @@ pub fn needless_alarm(record: &Record) -> Option<Breach> {
             day.mistake.is_none() && (day.fallback.is_none() || !day.limit.is_quota())
         }
     };
-    let (at, code) = reports.alarms.first().or(reports.troubles.first())?;
+    let posted = reports.alarms.first().map(|alarm| (alarm.at, alarm.code.clone()));
+    let (at, code) = posted.or(reports.troubles.first().cloned())?;
     // Even a mail to a mistyped address may end so.
     let has_unknown = record.endings.iter().any(|ending| ending.state == "unknown");
-    (is_in_time && needs_nobody && !has_unknown).then(|| Breach::counted(1, format!("{code} at {} s", seconds(*at))))
+    (is_in_time && needs_nobody && !has_unknown).then(|| Breach::counted(1, format!("{code} at {} s", seconds(at))))
 }
 
 pub fn missed_alarm(record: &Record) -> Option<Breach> {
@@ -120,11 +124,12 @@ pub fn missed_alarm(record: &Record) -> Option<Breach> {
         reports
             .alarms
             .iter()
-            .filter(|(_, code)| code != UNKNOWN_MAILS || !needs_decision),
+            .filter(|alarm| alarm.code != UNKNOWN_MAILS || !needs_decision)
+            .map(|alarm| (alarm.at, alarm.code.clone())),
     );
     let is_missing = |first: Option<&(i64, String)>| first.map_or(i64::MAX, |(at, _)| *at) > deadline;
     let flows_from = backlog_left_at(record, &fault).unwrap_or(i64::MAX);
-    if is_missing(alarms.first().copied()) || (day.fallback.is_none() && is_missing(reports.troubles.first())) {
+    if is_missing(alarms.first()) || (day.fallback.is_none() && is_missing(reports.troubles.first())) {
         Some(Breach::counted(
             1,
             format!("no alarm or no trouble by {} s", seconds(deadline)),

@@ -4,6 +4,7 @@
 use serde_json::json;
 
 use super::account::{Call, Outcome};
+use super::concern::Alarm;
 use super::day::{Day, Failure, Family, Fault, HOUR_MS, Limit, MINUTE_MS, Mistake, Provider, SECOND_MS};
 use super::outbox::Ending;
 use super::promises::PROMISES;
@@ -47,6 +48,10 @@ fn record(day: &Day, ours: Calls<'_>, rivals: Calls<'_>, state: &str) -> Record 
         reports: Reports::default(),
         trace: Vec::new(),
     }
+}
+
+fn as_troubles(alarms: &[Alarm]) -> Vec<(i64, String)> {
+    Vec::from_iter(alarms.iter().map(|alarm| (alarm.at, alarm.code.clone())))
 }
 
 #[track_caller]
@@ -126,13 +131,10 @@ pub fn check_bounds() {
     tells_apart("R9", [120, 121].map(at_fallback));
     let one_error = receipt.fault(Fault::FailsOnce(0, UNAVAILABLE));
     let reported = |day, left_at, times: &[i64]| {
-        let alarms = Vec::from_iter(
-            times
-                .iter()
-                .map(|second| (second * SECOND_MS, "provider_fails".to_owned())),
-        );
+        let times = times.iter().map(|second| second * SECOND_MS);
+        let alarms = Vec::from_iter(times.map(|at| Alarm::read(at, "provider_fails", "")));
         let reports = Reports {
-            troubles: alarms.clone(),
+            troubles: as_troubles(&alarms),
             alarms,
             ..Reports::default()
         };
@@ -226,8 +228,8 @@ pub fn check_posts() {
         let reports = &mut record.reports;
         reports
             .alarms
-            .extend(alarms.iter().map(|code| (MINUTE_MS, (*code).to_owned())));
-        reports.troubles.clone_from(&reports.alarms);
+            .extend(alarms.iter().map(|code| Alarm::read(MINUTE_MS, code, "")));
+        reports.troubles = as_troubles(&reports.alarms);
         reports
             .ends
             .extend(ends.iter().map(|second| (second * SECOND_MS, json!({ counted: 1 }))));
@@ -278,7 +280,10 @@ pub fn check_views() {
 
     let posted = |ours: Calls<'_>, state, from_s: i64, until_s: i64| {
         let mut record = record(&code, ours, &[], state);
-        record.reports.alarms.push((from_s * SECOND_MS, "rows_late".to_owned()));
+        record
+            .reports
+            .alarms
+            .push(Alarm::read(from_s * SECOND_MS, "rows_late", ""));
         record
             .reports
             .ends
@@ -294,11 +299,53 @@ pub fn check_views() {
     );
 }
 
+/// An alarm about something else does not tell the team of a missing code.
+pub fn check_concerns() {
+    let code = day(Provider::Ses, Family::Code).fallback(Provider::Resend);
+    let posted = |state, alarms: &[(&str, &str)]| {
+        let mut record = record(&code, &[], &[], state);
+        let alarms = alarms.iter().map(|(code, text)| Alarm::read(MINUTE_MS, code, text));
+        record.reports.alarms.extend(alarms);
+        record
+    };
+    for (state, about_it, about_others) in [
+        ("expired", "mails_expired", "outcomes_unknown"),
+        ("unknown", "outcomes_unknown", "mails_expired"),
+        ("failed", "mails_failing", "rows_late"),
+        ("failed", "mails_failing", "requests_refused"),
+        ("failed", "mails_failing", "sender_refused"),
+        ("retry", "rows_late", "dead_letters"),
+        ("retry", "provider_fails", "provider_down"),
+        ("retry", "sending_paused", "bounces_high"),
+    ] {
+        tells_apart("R23", [about_it, about_others].map(|code| posted(state, &[(code, "")])));
+    }
+    for texts in [
+        [
+            "This concerns: receipt, sign_in_code (paused).",
+            "This concerns: receipt.",
+        ],
+        ["Fix the account.", "It concerns the family account."],
+        ["It holds all mail, such as receipt.", "It holds mail, such as receipt."],
+        ["All mail through ses waits.", "All mail through resend waits."],
+        ["Since 09:00; provider: resend, ses.", "Since 09:00; provider: resend."],
+        ["Look at the Cloudflare dashboard.", "It goes through Cloudflare."],
+    ] {
+        tells_apart("R23", texts.map(|text| posted("retry", &[("rows_late", text)])));
+    }
+    let repeated = [
+        ("rows_late", "receipt"),
+        ("rows_late", "sign_in_code"),
+        ("rows_late", "notice"),
+    ];
+    tells_apart("R23", [3, 1].map(|posts| posted("retry", &repeated[..posts])));
+}
+
 pub fn check_weeks() {
     let [whole, shortened] = ["week-smtp-10-a-day", "week-smtp-1000-a-day"].map(|name| named(name).remove(0));
     let posted = |week: &Day, times: &[i64]| {
         let mut record = record(week, &[], &[], "sent");
-        let alarms = times.iter().map(|at| (*at, "rows_late".to_owned()));
+        let alarms = times.iter().map(|at| Alarm::read(*at, "rows_late", ""));
         record.reports.alarms.extend(alarms);
         record
     };

@@ -15,7 +15,7 @@ use super::invocation::Invocation;
 use super::outbox::Outbox;
 use super::record::Record;
 
-/// For how long a wanted mail may be missing while no posted alarm stands.
+/// For how long a wanted mail may be missing while no posted alarm that concerns it stands.
 pub const HEARD_WITHIN_MS: i64 = 15 * MINUTE_MS;
 /// Fewer lost mails within a day need no post, unless one is urgent.
 const LOST_PEOPLE_MIN: usize = 3;
@@ -147,11 +147,14 @@ pub fn silence(record: &Record) -> Option<Breach> {
             return None;
         }
         let missing = mail.asked_at..left_at.unwrap_or(mail.asked_at + HEARD_WITHIN_MS + 1);
-        Some((record.reports.longest_silence_ms(missing), number))
+        Some((
+            record.reports.longest_silence_ms(&record.missing(number), missing),
+            number,
+        ))
     });
     let (silence_ms, number) = silences.max().filter(|(ms, _)| *ms > HEARD_WITHIN_MS)?;
     let what = format!(
-        "{} was missing for {} s without an alarm",
+        "{} was missing for {} s without an alarm about it",
         record.day.label(number),
         seconds(silence_ms)
     );

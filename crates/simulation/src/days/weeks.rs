@@ -155,9 +155,13 @@ pub fn noisy_week(record: &Record) -> Option<Breach> {
         let is_weekly = (weekly_events.iter()).any(|from| (*from..from + AFTER_WEEKLY_EVENT_MS).contains(&at));
         if is_weekly { 1 } else { (WEEK_DAYS / week.days) as usize }
     };
-    let posts: usize = alarms.iter().map(|(at, _)| times_a_week(*at)).sum();
+    let posts: usize = alarms.iter().map(|alarm| times_a_week(alarm.at)).sum();
     (posts > ALARMS_A_WEEK_MAX).then(|| {
-        let list = Vec::from_iter(alarms.iter().map(|(at, code)| format!("{code} at {} s", seconds(*at))));
+        let list = Vec::from_iter(
+            alarms
+                .iter()
+                .map(|alarm| format!("{} at {} s", alarm.code, seconds(alarm.at))),
+        );
         Breach::counted(posts, format!("{posts} a week, from {}", list.join(", ")))
     })
 }

@@ -1,0 +1,116 @@
+//! Which missing mails a posted alarm tells the team of, judged by its code and its text alone.
+
+use super::day::{Day, Family, Mistake, Provider};
+use super::project::{family_names, rules_of};
+
+/// After these, a word such as `account` or `receipt` is plain English, and not a family's name.
+const DETERMINERS: [&str; 9] = ["a", "an", "the", "this", "that", "each", "its", "their", "your"];
+/// Only after these is `resend` or `cloudflare` a provider's name.
+const BEFORE_PROVIDER: [&str; 3] = ["through", "provider", "fallback"];
+/// These may stand within a list of providers.
+const AMONG_PROVIDERS: [&str; 3] = ["amazon", "and", "or"];
+
+/// An entry of a post's `alarms`.
+#[derive(Clone, Debug)]
+pub struct Alarm {
+    pub at: i64,
+    pub code: String,
+    /// Those that it names. Without any, it is about all.
+    families: Vec<&'static str>,
+    providers: Vec<Provider>,
+}
+
+/// A mail that no provider has got.
+pub struct Missing {
+    family: &'static str,
+    /// Its own, and the fallback if that was tried.
+    providers: Vec<Provider>,
+    fate: Fate,
+    has_bad_sender: bool,
+}
+
+/// How a mail's absence ends.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Fate {
+    /// It leaves in the end, or still waits.
+    Waits,
+    Expires,
+    Fails,
+    DeadLetter,
+    Unknown,
+    /// The app's request was refused.
+    Unrecorded,
+}
+
+impl Missing {
+    /// A mail of this day that has ended in this state, and was tried at these providers.
+    pub fn new(day: &Day, number: usize, state: &str, tried: impl IntoIterator<Item = Provider>) -> Self {
+        let mail = day.mails[number];
+        let mistake = day.mistake_at(mail.asked_at).filter(|_| mail.family == Family::Invoice);
+        Self {
+            family: rules_of(day, mail.family).name,
+            providers: Vec::from_iter(tried.into_iter().chain([day.provider])),
+            fate: match state {
+                _ if mistake == Some(Mistake::MissingFamily) => Fate::Unrecorded,
+                "expired" => Fate::Expires,
+                "failed" => Fate::Fails,
+                "dead_letter" => Fate::DeadLetter,
+                "unknown" => Fate::Unknown,
+                _ => Fate::Waits,
+            },
+            has_bad_sender: mistake == Some(Mistake::UnverifiedSender),
+        }
+    }
+
+    /// Whether an alarm with this code speaks of such a mail. Any other code, such as `provider_down` or
+    /// `bounces_high`, tells of no missing mail.
+    fn is_meant_by(&self, code: &str) -> bool {
+        match code {
+            "sending_paused" | "provider_fails" | "mails_failing" => self.fate != Fate::Unrecorded,
+            "rows_late" | "queue_refuses" | "queue_stuck" => !matches!(self.fate, Fate::Fails | Fate::Unrecorded),
+            "sender_refused" => self.has_bad_sender,
+            "mails_expired" => self.fate == Fate::Expires,
+            "dead_letters" => self.fate == Fate::DeadLetter,
+            "outcomes_unknown" => self.fate == Fate::Unknown,
+            "requests_refused" => self.fate == Fate::Unrecorded,
+            _ => false,
+        }
+    }
+}
+
+impl Alarm {
+    pub fn read(at: i64, code: &str, text: &str) -> Self {
+        let text = text.to_lowercase();
+        let words = text.split_whitespace();
+        let words = Vec::from_iter(words.map(|word| word.trim_matches(['.', ',', ':', ';', '(', ')', '`', '"'])));
+        let is_named = |name: &&str| {
+            let is_plain_english = |before: &str| DETERMINERS.contains(&before) || before.ends_with("'s");
+            let mut pairs = [""].iter().chain(&words).zip(&words);
+            pairs.any(|(before, word)| word == name && (name.contains('_') || !is_plain_english(before)))
+        };
+        let is_about_all = words.windows(2).any(|pair| pair == ["all", "mail"]);
+        Self {
+            at,
+            code: code.to_owned(),
+            families: Vec::from_iter(family_names().filter(|name| !is_about_all && is_named(name))),
+            providers: providers_in(&words),
+        }
+    }
+
+    pub fn concerns(&self, mail: &Missing) -> bool {
+        mail.is_meant_by(&self.code)
+            && (self.families.is_empty() || self.families.contains(&mail.family))
+            && (self.providers.is_empty() || self.providers.iter().any(|named| mail.providers.contains(named)))
+    }
+}
+
+fn providers_in(words: &[&str]) -> Vec<Provider> {
+    let (mut named, mut is_in_list) = (Vec::new(), false);
+    for word in words {
+        match Provider::ALL.into_iter().find(|provider| provider.name() == *word) {
+            Some(provider) => named.extend(is_in_list.then_some(provider)),
+            None => is_in_list = BEFORE_PROVIDER.contains(word) || (is_in_list && AMONG_PROVIDERS.contains(word)),
+        }
+    }
+    named
+}
