@@ -43,6 +43,7 @@ const CHECKS: &[Check] = &[
         "days::an_alarm_must_be_about_the_mail",
         super::days::self_check::check_concerns,
     ),
+    ("days::an_end_can_be_early", super::days::self_check::check_early_ends),
     ("days::a_week_can_be_noisy", super::days::self_check::check_weeks),
     ("losses::figures_only_fall", super::losses::check_recording),
     ("losses::only_news_is_recorded", super::losses::check_news),

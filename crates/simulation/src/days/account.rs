@@ -175,6 +175,14 @@ impl Account {
         time.contains(&self.now()).then_some(*failure)
     }
 
+    fn failure_of_notices(&self, mails: &[usize]) -> Option<Failure> {
+        let Fault::FailsSomeNotices(time, failure) = &self.fault else {
+            return None;
+        };
+        let fails = |mail: &usize| self.day.mails[*mail].family == Family::Notice && mail.is_multiple_of(3);
+        (time.contains(&self.now()) && mails.iter().any(fails)).then_some(*failure)
+    }
+
     pub fn refuses_login(&self) -> bool {
         matches!(&self.fault, Fault::RefusesLogin(time) if time.contains(&self.now()))
     }
@@ -232,7 +240,7 @@ impl Account {
         let failure = if mails.is_empty() {
             self.total_failure()
         } else {
-            self.outage()
+            self.outage().or_else(|| self.failure_of_notices(mails))
         };
         // A mail server has its hiccups at their own stages of the dialogue.
         let has_hiccups = !mails.is_empty() && self.provider != Provider::Smtp;
@@ -267,7 +275,9 @@ impl Account {
             Fault::ThrottlesOnce(from) if self.limit.is_quota() => (from, Outcome::OverQuota),
             Fault::ThrottlesOnce(from) => (from, Outcome::OverLimit),
             Fault::FailsOnce(from, failure) => (from, Outcome::Failed(failure)),
-            Fault::None | Fault::Slow(_) | Fault::Outage(..) | Fault::RefusesLogin(_) => return None,
+            Fault::None | Fault::Slow(_) | Fault::Outage(..) | Fault::FailsSomeNotices(..) | Fault::RefusesLogin(_) => {
+                return None;
+            }
         };
         (self.now() >= from && !self.is_single_fault_over.replace(true)).then_some(outcome)
     }

@@ -129,6 +129,8 @@ pub enum Fault {
     /// The first call with a mail from this time on fails.
     FailsOnce(i64, Failure),
     Outage(Range<i64>, Failure),
+    /// In this time, each call fails that has a notice whose number is a multiple of three.
+    FailsSomeNotices(Range<i64>, Failure),
     RefusesLogin(Range<i64>),
     /// It accepts each mail at once, and responds after this time.
     Slow(i64),
@@ -353,7 +355,11 @@ impl Day {
     pub fn downtime(&self) -> Option<Range<i64>> {
         match &self.fault {
             Fault::Outage(time, _) | Fault::RefusesLogin(time) => Some(time.clone()),
-            Fault::None | Fault::Slow(_) | Fault::ThrottlesOnce(_) | Fault::FailsOnce(..) => None,
+            Fault::None
+            | Fault::Slow(_)
+            | Fault::ThrottlesOnce(_)
+            | Fault::FailsOnce(..)
+            | Fault::FailsSomeNotices(..) => None,
         }
     }
 

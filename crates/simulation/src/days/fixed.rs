@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 use super::day::Family::{self, Account, BatchedNewsletter, Code, Mailing, Newsletter, Receipt, Reset, Welcome};
 use super::day::Provider::{Cloudflare, Resend, Ses, Smtp};
 use super::day::{DAY_MS, Day, Failure, Fault, HOUR_MS, Limit, MIDNIGHT_MS, MINUTE_MS, Provider, SECOND_MS};
-use super::{guesses, quiet, weeks};
+use super::{guesses, partial, quiet, weeks};
 
 /// When each family's first mail is asked for. None coincides with a tick.
 const FIRST_CODE_MS: i64 = 7 * SECOND_MS;
@@ -76,6 +76,7 @@ fn plays() -> Vec<Day> {
             plays.push(day.through_emails());
         }
     }
+    plays.extend(partial::all());
     plays.extend(guesses::all());
     // These are long, so only one other family comes first: one that neither expires nor may be sent twice.
     for day in quiet::all() {
@@ -109,7 +110,7 @@ pub fn is_quick(play: &Day) -> bool {
 /// Gives this family to the first mail that meets the day's fault, unless it has it already.
 fn with_first(day: &Day, family: Family) -> Option<Day> {
     let from = match &day.fault {
-        Fault::None => return None,
+        Fault::None | Fault::FailsSomeNotices(..) => return None,
         Fault::Slow(_) => 0,
         Fault::ThrottlesOnce(at) | Fault::FailsOnce(at, _) => *at,
         Fault::Outage(time, _) | Fault::RefusesLogin(time) => time.start,

@@ -17,6 +17,7 @@ mod guesses;
 mod http;
 mod invocation;
 mod outbox;
+mod partial;
 mod project;
 mod promises;
 mod queue;

@@ -6,7 +6,7 @@ use super::day::{Failure, Family, Fault, MINUTE_MS, Mail, SECOND_MS, seconds};
 use super::excuses::{copies_allowed, deadline, leaves_doubt, named_waits_ms, possible_copies, primary_calls};
 use super::project::rules_of;
 use super::record::Record;
-use super::reports::{missed_alarm, needless_alarm, wrong_counts, wrong_end};
+use super::reports::{early_end, missed_alarm, needless_alarm, wrong_counts, wrong_end};
 use super::trouble::{falsely_ok, falsely_troubled};
 use super::views::{disagreement, silence};
 use super::weeks::{noisy_week, unhealthy_week};
@@ -168,6 +168,12 @@ pub const PROMISES: &[Promise] = &[
         Check::Week(noisy_week),
     ),
     promise("R25", Lateness, "/health is ok all week", Check::Week(unhealthy_week)),
+    promise(
+        "R26",
+        Lateness,
+        "no end is posted while the fault lasts and mails wait",
+        Check::Day(early_end),
+    ),
 ];
 
 impl Promise {

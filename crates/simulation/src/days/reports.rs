@@ -1,5 +1,6 @@
 //! What the team is told on a day, and the promises about that.
 
+use std::collections::BTreeSet;
 use std::ops::Range;
 
 use sealpost::ports::Clock as _;
@@ -9,6 +10,7 @@ use super::breach::Breach;
 use super::clock::DayClock;
 use super::concern::{Alarm, Missing};
 use super::day::{Api, Failure, Family, Fault, MINUTE_MS, Mail, Provider, SECOND_MS, seconds};
+use super::excuses::primary_calls;
 use super::record::Record;
 use super::trouble::{LATE_AFTER_MS, LastingFault, REPORTED_WITHIN_MS};
 use super::views::Views;
@@ -99,7 +101,7 @@ pub fn needless_alarm(record: &Record) -> Option<Breach> {
     // Refusals of the login, or of everybody without a reason, are reported at once. A fallback hides a long outage or a
     // full quota from the recipients, but not from the team.
     let needs_nobody = match &day.fault {
-        Fault::RefusesLogin(_) => false,
+        Fault::RefusesLogin(_) | Fault::FailsSomeNotices(..) => false,
         Fault::Outage(_, Failure::MailsOnly) if day.provider == Provider::Smtp || day.fallback.is_some() => false,
         Fault::Outage(time, _) => day.fallback.is_none() || time.end - time.start < MINUTE_MS,
         Fault::None | Fault::Slow(_) | Fault::ThrottlesOnce(_) | Fault::FailsOnce(..) => {
@@ -181,6 +183,35 @@ pub fn wrong_end(record: &Record) -> Option<Breach> {
         [] if fault.proved_at.is_none() => None,
         _ => Some(miscounted()),
     }
+}
+
+/// Finds the alarms that were called over while some notices kept failing or the day's quota was still used up, and a
+/// mail that they concerned was late and went on waiting. `wrong_end` does that for outages.
+pub fn early_end(record: &Record) -> Option<Breach> {
+    let day = &record.day;
+    let fault_lasts = |since: i64, at: i64| {
+        if let Fault::FailsSomeNotices(time, _) = &day.fault {
+            return time.contains(&at);
+        }
+        // A quota that is used up anew is another fault.
+        let has_flowed = primary_calls(record).any(|call| call.delivers() && (since..=at).contains(&call.at));
+        let limit = day.limit_at(at);
+        limit.is_daily() && day.fallback.is_none() && !has_flowed && limit.is_reached(primary_calls(record), at, 1)
+    };
+    let waits = |number: usize, mail: Mail, at: i64| {
+        let left_at = record.sealpost.left_at(number);
+        at - mail.asked_at > LATE_AFTER_MS && left_at.map_or(record.endings[number].is_open(), |left_at| left_at > at)
+    };
+    let early = record.reports.standing().filter(|(alarm, time)| {
+        let is_left_waiting = |(number, mail)| waits(number, mail, time.end) && alarm.concerns(&record.missing(number));
+        time.end < i64::MAX && fault_lasts(time.start, time.end) && day.wanted().any(is_left_waiting)
+    });
+    let ends = BTreeSet::from_iter(early.map(|(alarm, time)| (time.end, &alarm.code)));
+    let (at, code) = ends.first()?;
+    Some(Breach::counted(
+        ends.len(),
+        format!("first that of {code}, at {} s", seconds(*at)),
+    ))
 }
 
 pub fn wrong_counts(record: &Record) -> Option<Breach> {

@@ -341,6 +341,31 @@ pub fn check_concerns() {
     tells_apart("R23", [3, 1].map(|posts| posted("retry", &repeated[..posts])));
 }
 
+pub fn check_early_ends() {
+    let ended = |day: &Day, code: &str, second: i64, left_at: i64| {
+        let mut record = record(day, &[(left_at, OK)], &[], "sent");
+        record.reports.alarms.push(Alarm::read(0, code, ""));
+        record.reports.ends.push((second * SECOND_MS, json!({ "alarm": code })));
+        record
+    };
+    let notice = day(Provider::Resend, Family::Notice);
+    let failing = notice.clone().fault(Fault::FailsSomeNotices(0..HOUR_MS, UNAVAILABLE));
+    tells_apart("R26", [3_600, 3_599].map(|at| ended(&failing, "rows_late", at, 4_000)));
+    tells_apart(
+        "R26",
+        [900, 901].map(|left_at| ended(&failing, "rows_late", 900, left_at)),
+    );
+    tells_apart(
+        "R26",
+        ["bounces_high", "rows_late"].map(|code| ended(&failing, code, 900, 4_000)),
+    );
+    let with_room = |room| notice.clone().limit(Limit::PerUtcDay(room));
+    tells_apart(
+        "R26",
+        [1, 0].map(|room| ended(&with_room(room), "sending_paused", 900, 4_000)),
+    );
+}
+
 pub fn check_weeks() {
     let [whole, shortened] = ["week-smtp-10-a-day", "week-smtp-1000-a-day"].map(|name| named(name).remove(0));
     let posted = |week: &Day, times: &[i64]| {

@@ -1,0 +1,56 @@
+//! The table's days on which only a part of the mail is in trouble, or only one address.
+
+use super::address::{Address, Server};
+use super::day::Family::{Code, Notice, Receipt};
+use super::day::Provider::{Resend, Smtp};
+use super::day::{Day, Failure, Fault, HOUR_MS, Hiccup, Limit, MIDNIGHT_MS, MINUTE_MS, SECOND_MS};
+use super::fixed::FAMILY_SEPARATOR;
+
+/// It does not coincide with a tick.
+const FIRST_MAIL_MS: i64 = 7 * SECOND_MS;
+
+/// Every third notice fails for an hour, while codes, receipts and the other notices flow.
+fn some_notices(name: &str, failure: Failure, from: i64) -> Day {
+    let time = from..from + HOUR_MS;
+    let end = time.end + 5 * MINUTE_MS;
+    Day::new(format!("some-notices-{name}"), Resend)
+        .each(MINUTE_MS, Notice, FIRST_MAIL_MS..end)
+        .each(MINUTE_MS, Code, FIRST_MAIL_MS + 14 * SECOND_MS..end)
+        .each(MINUTE_MS, Receipt, FIRST_MAIL_MS + 39 * SECOND_MS..end)
+        .fault(Fault::FailsSomeNotices(time, failure))
+}
+
+/// A quiet app's last mail goes to a mistyped domain.
+fn last_typos() -> Vec<Day> {
+    let mut days = Vec::new();
+    for (status, address) in [(451, Address::DeadDomain), (550, Address::NoDomain)] {
+        for (suffix, family) in [(String::new(), Code), (format!("{FAMILY_SEPARATOR}receipt"), Receipt)] {
+            let mut day = Day::new(format!("last-typo-web-host-{status}{suffix}"), Smtp)
+                .job(1, Code, FIRST_MAIL_MS)
+                .job(1, family, FIRST_MAIL_MS + 30 * MINUTE_MS);
+            (day.server, day.mails[1].address, day.watched_until) = (Server::WebHost, address, 3 * HOUR_MS);
+            days.push(day);
+        }
+    }
+    days
+}
+
+/// The quota is used up over seven hours before it is renewed, and one of the calls that test it gets a 500.
+fn error_in_quota_pause() -> Day {
+    let at = MIDNIGHT_MS - 8 * HOUR_MS + FIRST_MAIL_MS;
+    Day {
+        hiccups: vec![(at + HOUR_MS, Hiccup::Error)],
+        ..Day::new("one-500-in-quota-pause", Resend)
+            .limit(Limit::PerUtcDay(100))
+            .each(10 * SECOND_MS, Receipt, at..at + 110 * 10 * SECOND_MS)
+    }
+}
+
+pub fn all() -> Vec<Day> {
+    let days = vec![
+        some_notices("500", Failure::Status(500), 5 * MINUTE_MS),
+        some_notices("500-from-the-start", Failure::Status(500), 0),
+        error_in_quota_pause(),
+    ];
+    [days, last_typos()].concat()
+}
