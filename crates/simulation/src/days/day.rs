@@ -59,6 +59,8 @@ pub enum Family {
     Invoice,
     Newsletter,
     BatchedNewsletter,
+    /// A slow mailing with a deadline.
+    Offer,
 }
 
 impl Family {
@@ -75,6 +77,7 @@ impl Family {
             Self::Invoice => "invoice",
             Self::Newsletter => "newsletter",
             Self::BatchedNewsletter => "batched_newsletter",
+            Self::Offer => "offer",
         }
     }
 
@@ -84,7 +87,10 @@ impl Family {
     }
 
     pub const fn is_bulk(self) -> bool {
-        matches!(self, Self::Mailing | Self::Newsletter | Self::BatchedNewsletter)
+        matches!(
+            self,
+            Self::Mailing | Self::Newsletter | Self::BatchedNewsletter | Self::Offer
+        )
     }
 }
 

@@ -1,7 +1,7 @@
 //! The table's days on which only a part of the mail is in trouble, or only one address.
 
 use super::address::{Address, Server};
-use super::day::Family::{Code, Notice, Receipt};
+use super::day::Family::{Code, Notice, Offer, Receipt};
 use super::day::Provider::{Resend, Smtp};
 use super::day::{Day, Failure, Fault, HOUR_MS, Hiccup, Limit, MIDNIGHT_MS, MINUTE_MS, SECOND_MS};
 use super::fixed::FAMILY_SEPARATOR;
@@ -18,6 +18,11 @@ fn some_notices(name: &str, failure: Failure, from: i64) -> Day {
         .each(MINUTE_MS, Code, FIRST_MAIL_MS + 14 * SECOND_MS..end)
         .each(MINUTE_MS, Receipt, FIRST_MAIL_MS + 39 * SECOND_MS..end)
         .fault(Fault::FailsSomeNotices(time, failure))
+}
+
+/// The provider works, but the mailing's own pace lets only a third of it out before its deadline.
+fn cut_off_mailing() -> Day {
+    Day::new("mailing-cut-off", Resend).job(30, Offer, FIRST_MAIL_MS)
 }
 
 /// A quiet app's last mail goes to a mistyped domain.
@@ -50,6 +55,9 @@ pub fn all() -> Vec<Day> {
     let days = vec![
         some_notices("500", Failure::Status(500), 5 * MINUTE_MS),
         some_notices("500-from-the-start", Failure::Status(500), 0),
+        some_notices("silent", Failure::Silence, 5 * MINUTE_MS),
+        some_notices("silent-from-the-start", Failure::Silence, 0),
+        cut_off_mailing(),
         error_in_quota_pause(),
     ];
     [days, last_typos()].concat()

@@ -25,6 +25,12 @@ bulk = true
 key = ["reference"]
 bulk = true
 batch = true
+
+[family.offer]
+key = ["reference"]
+bulk = true
+pace_per_minute = 2
+expires_after = "330s"
 "#;
 const INVOICES: &str = r#"
 [family.invoice]
