@@ -142,7 +142,11 @@ pub fn result_of(reply: &Reply) -> Reply {
         _ => "E_INTERNAL_SERVER_ERROR",
     };
     let status = if code == "E_INTERNAL_SERVER_ERROR" { 500 } else { 400 };
-    Reply::json(status, json!({ "code": code }))
+    match code {
+        // Only the text says which field is wrong.
+        "E_VALIDATION_ERROR" => Reply::json(status, json!({ "code": code, "message": message })),
+        _ => Reply::json(status, json!({ "code": code })),
+    }
 }
 
 /// Converts a Resend event to the message that Cloudflare puts into its event queue.
