@@ -112,7 +112,9 @@ CREATE TABLE outbox (
   standalone_request TEXT,
   first_id TEXT,
   id_status TEXT,
-  held_by TEXT, quota_turn_at INTEGER,
+  held_by TEXT,
+  quota_turn_at INTEGER,
+  fault TEXT, failing_since INTEGER,
 
   CONSTRAINT claim_belongs_to_processing CHECK ((status = 'processing') = (claim_token IS NOT NULL)),
   CONSTRAINT claim_has_an_end CHECK ((claim_token IS NULL) = (claim_expires_at IS NULL)),
@@ -204,6 +206,9 @@ CREATE INDEX outbox_lines ON outbox (family || coalesce(held_by, ''), last_error
   WHERE status = 'retry' AND cause IN ('paused', 'provider_down', 'provider_refuses');
 
 CREATE INDEX outbox_look_up ON outbox (look_up_at, seq) WHERE status = 'unknown' AND resolved_at IS NULL;
+
+CREATE INDEX outbox_lost ON outbox (family, settled_at)
+  WHERE status IN ('failed', 'expired', 'dead_letter') AND (dead_class IS 'pipeline' OR (fault GLOB 'address*') IS NOT 1);
 
 CREATE UNIQUE INDEX outbox_message ON outbox (provider, provider_scope, provider_message_id)
   WHERE provider_message_id IS NOT NULL;
@@ -404,7 +409,8 @@ CREATE TABLE attempts (
   provider_message_id TEXT,
   ruled_out_at INTEGER,
   request_id TEXT,
-  reply TEXT, provider TEXT,
+  reply TEXT,
+  provider TEXT, fault TEXT,
   CONSTRAINT closed_attempts_have_an_outcome CHECK ((closed_at IS NULL) = (outcome IS NULL))
 ) STRICT, WITHOUT ROWID;
 
@@ -504,7 +510,8 @@ CREATE TABLE pauses (
   set_by TEXT NOT NULL DEFAULT 'system' CHECK (set_by IN ('system', 'operator')),
   outbox_id TEXT,
   mail_probes_at INTEGER,
-  mail_failed_at INTEGER, credentials_hash TEXT) STRICT, WITHOUT ROWID;
+  mail_failed_at INTEGER,
+  credentials_hash TEXT, earlier_reason TEXT) STRICT, WITHOUT ROWID;
 
 CREATE TABLE pace (
   name TEXT NOT NULL PRIMARY KEY,
@@ -549,7 +556,8 @@ CREATE TABLE relay_health (
 ,
   counts_after TEXT,
   counts_until TEXT,
-  counts_due_at INTEGER, judged_at INTEGER) STRICT;
+  counts_due_at INTEGER,
+  judged_at INTEGER, last_sent TEXT) STRICT;
 
 CREATE TABLE guards (
   broken TEXT NOT NULL CONSTRAINT guard CHECK (broken IS NULL)
@@ -580,7 +588,7 @@ CREATE TABLE receipts (
   processed_at INTEGER,
   is_exact INTEGER NOT NULL DEFAULT 0,
   details TEXT,
-  is_refusal INTEGER NOT NULL DEFAULT 0,
+  is_refusal INTEGER NOT NULL DEFAULT 0, fault TEXT,
   CONSTRAINT receipts_name_a_mail CHECK (message_id IS NOT NULL OR tagged_id IS NOT NULL),
   CONSTRAINT only_matched_receipts_are_processed CHECK (processed_at IS NULL OR outbox_id IS NOT NULL)
 ) STRICT, WITHOUT ROWID;
@@ -843,7 +851,8 @@ CREATE TABLE alarms (
   -- 1 where the other system did not take it, then the time of the tick that brings it there once more.
   unheard INTEGER NOT NULL DEFAULT 0
 ,
-  apps TEXT, began_at INTEGER) STRICT;
+  apps TEXT,
+  began_at INTEGER, stops TEXT) STRICT;
 
 CREATE TABLE reconciliations (
   day INTEGER NOT NULL PRIMARY KEY,
@@ -1147,8 +1156,11 @@ CREATE TABLE outbox_refused_mails (
   last_at INTEGER NOT NULL,
   field TEXT NOT NULL DEFAULT '',
   is_failure INTEGER NOT NULL DEFAULT 0,
+  fault TEXT NOT NULL DEFAULT 'unclear', first_at INTEGER,
   PRIMARY KEY (recipient_hash, app, family, code)
 ) STRICT;
+
+CREATE INDEX outbox_refused_failures ON outbox_refused_mails (is_failure, fault, last_at) WHERE is_failure > 0;
 
 CREATE INDEX outbox_refused_mails_by_age ON outbox_refused_mails (last_at);
 
@@ -1278,6 +1290,7 @@ CREATE TABLE outbox_stalls (
   proven_after INTEGER,
   ended_at INTEGER,
   ending TEXT,
+  has_returned INTEGER NOT NULL DEFAULT 0,
   PRIMARY KEY (scope, app, code)
 ) STRICT, WITHOUT ROWID;
 
@@ -1292,8 +1305,11 @@ CREATE TABLE outbox_ended_alarms (
   expired INTEGER NOT NULL,
   failed INTEGER NOT NULL,
   unknown INTEGER NOT NULL,
-  is_to_be_posted INTEGER NOT NULL,
+  is_to_be_posted INTEGER NOT NULL, stops TEXT,
   PRIMARY KEY (until, code)
 ) STRICT, WITHOUT ROWID;
 
 CREATE INDEX outbox_ends_to_post ON outbox_ended_alarms (until) WHERE is_to_be_posted = 1;
+
+CREATE VIEW outbox_given_up AS SELECT * FROM outbox
+  WHERE status IN ('failed', 'expired', 'dead_letter') AND (dead_class IS 'pipeline' OR (fault GLOB 'address*') IS NOT 1);

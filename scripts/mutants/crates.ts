@@ -63,7 +63,11 @@ function copyAndPatchSources(folder: string): void {
   for (const name of ['smtp', 'tests.rs']) copy(`src/provider/${name}`, `smtp/provider/${name}`);
   // Make items public that are used across the new crate boundaries. A macro's `use` cannot be public.
   replaceInFiles('src/**/*.rs', /pub\(crate\)(?! use )/g, 'pub');
-  replaceInFiles('src/provider/{keywords,mime/mod,smtp/server}.rs', /pub\(super\)/g, 'pub');
+  replaceInFiles(
+    'src/provider/{blame/*,keywords,mime/mod,smtp/server}.rs',
+    /pub\((super|in crate::provider)\)/g,
+    'pub',
+  );
   replaceInFiles('src/provider/mod.rs', /^(?=use |mod )/gm, 'pub ');
   // `Call` is defined in the base crate, so it needs that crate's `Server` and not the copy.
   replaceInFiles('smtp/provider/smtp/mod.rs', /(?<=Call::Smtp\(\s*)Server/, 'sealpost::provider::smtp::Server');

@@ -24,8 +24,6 @@ use crate::ports::database::DatabaseError;
 
 const ROWS_EXPECTED: Fault = Fault::new(FieldCode::IntentsExpected, "Send a list of at most 100 rows.");
 const TIME_EXPECTED: Fault = Fault::new(FieldCode::TimeInvalid, "Send a whole number of Unix milliseconds.");
-/// What an app's mistake leaves in place of an address. Any other text may be what a visitor has typed.
-const NO_ADDRESSES: [&str; 5] = ["", "undefined", "null", "[object Object]", "[object Promise]"];
 
 request! {
     /// Committed rows of an app's outbox, oldest first. An empty list only asks for `settings`.
@@ -67,7 +65,7 @@ pub(super) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
         let path = errors.first().map(|error| error.path.as_str());
         refused.add(&mail, family_of(&mail), code_of(code, errors), path);
         if let Some(refusal) = refused.list.last_mut() {
-            note_loss(refusal, row, verdict, mail.pointer(path.unwrap_or_default()), config);
+            note_loss(refusal, row, verdict, config);
         }
     }
     count_refusals(world, config, &refused.list).await;
@@ -80,10 +78,8 @@ pub(super) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
 }
 
 /// Nobody has seen an error, so a refused row is a lost mail, unless it repeats one or its address is mistyped.
-fn note_loss(refusal: &mut Refusal, row: &Row, verdict: &Verdict, wrong_value: Option<&Value>, config: &Config) {
-    let address = wrong_value.and_then(|value| value.get("email").unwrap_or(value).as_str());
-    let is_typo = refusal.field.split('.').next() == Some("to")
-        && address.is_some_and(|text| !NO_ADDRESSES.contains(&without_name(text)));
+fn note_loss(refusal: &mut Refusal, row: &Row, verdict: &Verdict, config: &Config) {
+    let is_typo = refusal.fault.is_address();
     let kind = match verdict {
         Verdict::RefusedBySettings(_) if !is_typo => RefusalKind::RowForNow,
         Verdict::Refused(_) if !is_typo => RefusalKind::RowForGood,
@@ -105,12 +101,6 @@ fn note_loss(refusal: &mut Refusal, row: &Row, verdict: &Verdict, wrong_value: O
             .hashes
             .push(format!("row:{}", recipient_hash(&config.recipient_secret, &whole)));
     }
-}
-
-/// The part of `Ada <ada@example.com>` in brackets, or else the whole text.
-fn without_name(address: &str) -> &str {
-    let in_brackets = address.trim().strip_suffix('>').and_then(|text| text.rsplit_once('<'));
-    in_brackets.map_or(address, |(_, email)| email).trim()
 }
 
 /// Leaves out the urgent rows, which the sweep offers again at once without the others.

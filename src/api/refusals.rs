@@ -12,10 +12,10 @@ use super::refused_field::{field_name, split_position};
 use crate::config::Config;
 use crate::db::monitoring::refusals::{self, Refusal};
 use crate::http::message::{Request, Response};
+use crate::mail::blame::Blame;
 use crate::mail::codes::{FieldCode, LogCode, RefusalCode};
 use crate::mail::family::is_name;
-use crate::mail::flow::is_refusal_a_failure;
-use crate::mail::intent::{INTENTS_MAX, read_document};
+use crate::mail::intent::{INTENTS_MAX, may_need_deployment, read_document};
 use crate::mail::problem::FieldError;
 use crate::mail::proof::keys::recipient_hash;
 use crate::mail::row_budget::OVER_BUDGET;
@@ -23,6 +23,7 @@ use crate::mail::trouble::RefusalKind;
 use crate::operate::handler::Failure;
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
+use crate::provider::blame::of_own_refusal;
 
 /// The longest time for which counting may delay the response. Other mails of the batch may be recorded, and an app
 /// that times out might send them again.
@@ -124,8 +125,12 @@ impl<'a> RefusedMails<'a> {
         let field = path.map(|path| field_name(path, family)).unwrap_or_default();
         let subject = mail.pointer("/content/subject").and_then(Value::as_str);
         let is_check = subject.is_some_and(|subject| subject.starts_with(CHECK_SUBJECT));
-        let is_failure = !is_check && is_refusal_a_failure(code, &field);
-        let kind = if is_failure {
+        let fault = of_own_refusal(code, &field, path.and_then(|path| mail.pointer(path)));
+        // A mail without a wrong field of its own was refused together with another, or for the request's form.
+        let is_wrong = fault == Blame::SetUp
+            || !field.is_empty()
+            || FieldCode::of(code).is_some_and(|code| may_need_deployment(code, &field));
+        let kind = if is_wrong && !is_check && !fault.is_address() {
             RefusalKind::Request
         } else {
             RefusalKind::Harmless
@@ -134,6 +139,7 @@ impl<'a> RefusedMails<'a> {
             code,
             family: if family.is_some() || is_undeployed { name } else { "" }.to_owned(),
             kind: kind as u8,
+            fault,
             field,
             hashes,
         });

@@ -116,47 +116,8 @@ pub(super) fn reports(visit: &Visit<'_>, message: &ShownMessage) -> Markup {
                     " · " small { (visit.when(report.at)) }
                 }
                 pre { (untrusted(&report.text)) }
-                @if let Some(explanation) = explanation(&report.text) { p { (explanation) } }
+                @if let Some(explanation) = report.explanation { p { (explanation) } }
             }
         }
-    }
-}
-
-/// Explains the enhanced status code (RFC 3463) in a bounce message. If there are several codes, as for several
-/// recipients, they must all have the same explanation.
-fn explanation(text: &str) -> Option<&'static str> {
-    let words = text.split(|character: char| !character.is_ascii_digit() && character != '.');
-    let mut common = None;
-    for word in words {
-        let explanation = match Vec::from_iter(word.trim_end_matches('.').split('.')).as_slice() {
-            ["5", "1", "1" | "2" | "6" | "10"] => "The recipient's address does not exist. Check its spelling.",
-            ["5", "2", "1"] => "The recipient's mailbox is disabled.",
-            ["4" | "5", "2", "2"] => "The recipient's mailbox is full.",
-            ["5", "2", "3"] | ["5", "3", "4"] => "The mail is too large for the recipient's mail server.",
-            ["4" | "5", "7", _] => {
-                "The server refused the sender or the content, so the address may be right. Tell whoever looks after your sending domain."
-            }
-            // An unknown code may contradict the others, so it prevents an explanation. The generic x.0.0 is skipped.
-            ["4" | "5", subject, _] if *subject != "0" => return None,
-            _ => continue,
-        };
-        if *common.get_or_insert(explanation) != explanation {
-            return None;
-        }
-    }
-    common
-}
-
-#[cfg(test)]
-mod tests {
-    use super::explanation;
-
-    #[test]
-    fn an_explanation_is_given_only_if_it_fits_every_code() {
-        assert!(explanation("5.0.0 smtp; 550 5.1.1 User unknown at 5.6.7.8").is_some());
-        assert_eq!(
-            explanation("a: 550 5.4.1 Access denied\nb: 550 5.1.1 User unknown"),
-            None
-        );
     }
 }

@@ -47,8 +47,8 @@ pub(super) async fn read(context: &PageContext<'_, impl World>) -> Troubles {
     let holdups = holdups.unwrap_or_default();
     // Only a holdup of stored mails has the id of one as its `example`.
     let stored = holdups.iter().filter(|holdup| holdup.example.is_some());
-    let losses = list.measured.iter().flat_map(|measured| &measured.figures.losses);
-    let held_mails_read = stored.map(|holdup| holdup.mails).chain(losses.map(|_| 1)).sum();
+    let unsent = list.measured.iter().flat_map(|measured| &measured.facts.mails);
+    let held_mails_read = stored.map(|holdup| holdup.mails).chain(unsent.map(|_| 1)).sum();
 
     // Holdups with the same title arrive next to each other, and share a card.
     let cards_of = |trouble| {

@@ -3,7 +3,7 @@
 //! waits or is stopped.
 
 use crate::db::query::json;
-use crate::db::row::{json_lists, row};
+use crate::db::row::{json_lists, parts, row};
 use crate::db::transaction::{Handle, Results, TransactionBuilder};
 use crate::mail::attempt::Refusals;
 use crate::mail::facts::{Conditions, Mail, Pause, Recipient, SendSettings, Suppression};
@@ -63,6 +63,7 @@ row!(Pause {
     probing,
     mail_probes_at
 });
+parts!(Pause);
 row!(Suppression {
     recipient_hash,
     family,

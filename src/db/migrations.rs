@@ -103,6 +103,8 @@ pub static MIGRATIONS: &[Migration] = migrations! {
         30: "0030_latest_events",
         31: "0031_cheaper_events",
         32: "0032_quotas",
+        33: "0033_blame",
+        34: "0034_stopped_mail",
     }
 };
 

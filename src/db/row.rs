@@ -6,6 +6,7 @@
 use libsql::Value;
 
 use crate::mail::attempt::Outcome;
+use crate::mail::blame::Blame;
 use crate::mail::delivery::{BounceType, EventKind};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
@@ -153,6 +154,7 @@ words!(Status);
 words!(Outcome);
 words!(EventKind);
 words!(BounceType);
+words!(Blame);
 
 /// A text, where the column holds one.
 pub(crate) fn text_of(value: &Value) -> Option<&str> {

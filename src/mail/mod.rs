@@ -2,6 +2,7 @@
 
 pub mod app_event;
 pub mod attempt;
+pub mod blame;
 pub mod codes;
 pub mod daily;
 pub mod delivery;
@@ -9,7 +10,6 @@ pub mod envelope;
 pub mod explain;
 pub mod facts;
 pub mod family;
-pub mod flow;
 pub mod id;
 pub mod intent;
 pub mod json;
@@ -19,6 +19,7 @@ pub mod next_step;
 pub(crate) mod numbers;
 pub mod pause_changes;
 pub mod pause_end;
+pub(crate) mod phrase;
 pub mod plan_limit;
 pub mod problem;
 pub mod proof;

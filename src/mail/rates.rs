@@ -104,6 +104,18 @@ pub struct RateRule {
 }
 
 impl Limit {
+    /// Returns the most affected mails of a period in which they raise the alarm. `sums` gives the sent and the
+    /// affected mails from a day on.
+    pub fn mails_over(self, sums: &dyn Fn(i64) -> (i64, i64), now: Millis) -> Option<i64> {
+        let periods = PERIODS_DAYS.into_iter().map(|days| sums(first_day(now, days)));
+        let is_over = |(sent, mails): &(i64, i64)| {
+            *sent >= SENT_MIN
+                && *mails >= self.mails_min
+                && mails.saturating_mul(10_000) >= sent.saturating_mul(self.alarm_per_10000)
+        };
+        periods.filter(is_over).map(|(_, mails)| mails).max()
+    }
+
     fn rule(self, since: i64, mails_min: i64) -> RateRule {
         RateRule {
             code: self.alarm,
@@ -120,11 +132,9 @@ fn period_starts(now: Millis) -> [i64; 2] {
     PERIODS_DAYS.map(|days| first_day(now, days).saturating_mul(DAY_MS))
 }
 
-/// The rules of all alarms about rates.
-pub fn alarm_rules(now: Millis) -> Vec<RateRule> {
-    [BOUNCES, COMPLAINTS]
-        .map(|limit| period_starts(now).map(|since| limit.rule(since, limit.mails_min)))
-        .concat()
+/// The first day of the longest period that alarms cover.
+pub fn first_alarm_day(now: Millis) -> i64 {
+    first_day(now, PERIODS_DAYS[1])
 }
 
 /// The rules of `pause_on_bounces`. A short period exceeds the rate by chance more often, so two days need twice as

@@ -167,6 +167,16 @@ impl Wait {
 }
 
 impl Entry {
+    /// Whether a person or a setting has ordered the wait. Of a pause, that is true only if it is an operator's.
+    pub fn is_intended(&self) -> bool {
+        !self.is_late || self.cause == Cause::QuotaBacklog
+    }
+
+    /// Whether the mail only waits for its turn among others.
+    pub fn is_a_turn(&self) -> bool {
+        [Cause::RateLimited, Cause::TurnTaken, Cause::QuotaRecounted].contains(&self.cause)
+    }
+
     /// Whether `try-now` skips such a mail, because an immediate attempt would only meet the same wait.
     pub const fn ignores_try_now(&self) -> bool {
         !matches!(self.ends, Ends::TryNow | Ends::Provider)

@@ -21,7 +21,7 @@ pub(crate) async fn list(context: Context<'_, impl World>) -> Result<Items<Raise
     let (has_alarm_url, public_url) = (config.alarm_url.is_some(), config.public_url.as_deref());
     let list = troubles::read(context.world, config, Reader::Operator).await;
     let mut items = Vec::new();
-    for alarm in list.measured?.figures.alarms {
+    for alarm in list.measured?.facts.alarms {
         let (entry, findings) = (alarm.code.entry(), posted_as(alarm.code, &list.findings));
         // An operator who has dismissed an alarm or lifted its pause need not wait for the tick that ends it.
         if findings.is_empty() && (entry.may_dismiss || entry.groups.contains(&"paused")) {
@@ -52,10 +52,10 @@ pub(crate) async fn dismiss(context: Context<'_, impl World>) -> Result<Dismisse
     let note = context.only_note()?;
     let attribution = context.attribution(note.as_deref())?;
     let list = troubles::read(context.world, context.config, Reader::Operator).await;
-    let figures = list.measured?.figures;
+    let facts = list.measured?.facts;
     let mut troubles = list.findings.iter().map(|finding| finding.trouble);
     if let Some(trouble) = troubles.find(|trouble| *trouble == context.path_parameter && trouble.entry().may_dismiss)
-        && figures.alarm(trouble).is_some()
+        && facts.alarm(trouble).is_some()
     {
         stalls::dismiss(context.world.database(), trouble.as_str(), &attribution).await?;
         return Ok(DismissedAlarm {

@@ -45,15 +45,11 @@ pub(crate) async fn respond(world: &impl World, config: &Config, request: &Reque
 }
 
 async fn details(world: &impl World, config: &Config, measured: Measured) -> Option<HealthDetails> {
-    let (now, Measured { service, figures, .. }) = (world.now(), measured);
+    let (now, service) = (world.now(), measured.service);
     let (stored, pauses) = health_data(world.database(), config.policy, now).await.ok()?;
     // Only a Durable Object reports its size; on Turso this is `None`.
     let space = world.database_object().map(DatabaseObject::space);
     let memory = world.memory().map(|memory| memory.usage(now)).unwrap_or_default();
-    let quarantined = figures
-        .counts
-        .iter()
-        .find(|count| count.trouble == Trouble::InputQuarantined);
     Some(HealthDetails {
         schema_version: service.schema_version,
         last_tick_at: service.last_tick_at.map(time),
@@ -89,7 +85,7 @@ async fn details(world: &impl World, config: &Config, measured: Measured) -> Opt
             }),
         }),
         queue_error: service.queue_error,
-        quarantined: quarantined.map_or(0, |count| count.figure),
+        quarantined: service.quarantined,
         unknown: stored.unknown,
         has_alarm_url: config.alarm_url.is_some(),
         project: templates().digests(),

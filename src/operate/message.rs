@@ -11,6 +11,7 @@ use super::timeline::{Timeline, timeline};
 use crate::db::operate::message::{FileRow, ReportRow, message};
 use crate::db::stored_mail::StoredMail;
 use crate::http::responses::{Time, responses};
+use crate::mail::blame::Blame;
 use crate::mail::delivery::Details;
 use crate::pipeline::view::{MailView, ShownHead, Wording, mailbox};
 use crate::ports::World;
@@ -145,6 +146,8 @@ fn report(row: ReportRow, view: &MailView<'_>) -> Option<Report> {
         about: row.kind,
         provider: row.provider,
         text: view.hide_in_report(&lines.join("\n")),
+        fault: row.fault.map(Blame::fault),
+        explanation: row.fault.and_then(Blame::explanation),
     })
 }
 
@@ -183,6 +186,13 @@ responses! {
         #[serde(skip_serializing_if = "Option::is_none")]
         provider: Option<String>,
         text: String,
+        /// For a refusal or a bounce, whom it blames: `address`, `set_up` or `unclear`. An outage, a limit, and a refusal
+        /// of the account or the sender have none.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        fault: Option<&'static str>,
+        /// What it objects to, for a person.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        explanation: Option<&'static str>,
     }
 
     /// Whether the mail can be sent again, if its recipient is not suppressed.

@@ -3,7 +3,7 @@
 use super::plan_limit::{UsedUpPlan, used_up_plan};
 use crate::config::Config;
 use crate::db::monitoring::troubles::{Measured, Reader, measure};
-use crate::mail::trouble::{Count, Figures, Finding, Trouble, find};
+use crate::mail::trouble::{Count, Facts, Finding, Trouble, judge};
 use crate::pipeline::troubles::{list, rules};
 use crate::ports::World;
 use crate::ports::database::DatabaseError;
@@ -23,10 +23,10 @@ pub(crate) async fn read(world: &impl World, config: &Config, reader: Reader) ->
     // While nothing can be recorded, other troubles, such as a stopped relay, would mislead.
     let only = |troubles: &[Trouble]| {
         let counts = troubles.iter().map(|trouble| Count::of(*trouble, true)).collect();
-        find(
-            &Figures {
+        judge(
+            &mut Facts {
                 counts,
-                ..Figures::default()
+                ..Facts::default()
             },
             &rules(config),
             now.get(),
@@ -34,7 +34,7 @@ pub(crate) async fn read(world: &impl World, config: &Config, reader: Reader) ->
     };
     let findings = match &mut measured {
         _ if plan_limit.is_some() => only(&[Trouble::DatabasePlanUsedUp]),
-        Ok(measured) => list(world, config, &mut measured.figures, now),
+        Ok(measured) => list(world, config, &mut measured.facts, now),
         Err(error) => only(troubles_of(error)),
     };
     Troubles {

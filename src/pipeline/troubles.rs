@@ -1,4 +1,4 @@
-//! Makes the list of troubles (`mail::trouble`) from the database's figures, the settings and the Worker's own state.
+//! Makes the list of troubles (`mail::trouble`) from the database's facts, the settings and the Worker's own state.
 
 use core::time::Duration;
 
@@ -7,7 +7,7 @@ use az::SaturatingAs as _;
 use crate::config::Config;
 use crate::mail::row_budget::{ONE_MAIL, Rank};
 use crate::mail::time::{Millis, whole_ms};
-use crate::mail::trouble::{Count, Figures, Finding, Rules, Trouble, find};
+use crate::mail::trouble::{Count, Facts, Finding, Rules, Trouble, judge};
 use crate::ports::World;
 use crate::ports::database::DatabaseObject;
 use crate::provider::webhook_secrets::WebhookSecrets;
@@ -18,13 +18,13 @@ const MEMORY_WAIT_MAX: Duration = Duration::from_secs(10);
 const REFUSAL_SHOWN_FOR: Duration = Duration::from_secs(60);
 
 /// Adds what the database cannot measure, and judges all of it.
-pub(crate) fn list(world: &impl World, config: &Config, figures: &mut Figures, now: Millis) -> Vec<Finding> {
-    figures.counts.extend(of_settings(config));
-    figures.counts.extend(of_worker(world, config, now));
-    find(figures, &rules(config), now.get())
+pub(crate) fn list(world: &impl World, config: &Config, facts: &mut Facts, now: Millis) -> Vec<Finding> {
+    facts.counts.extend(of_settings(config));
+    facts.counts.extend(of_worker(world, config, now));
+    judge(facts, &rules(config), now.get())
 }
 
-/// The settings by which figures are judged.
+/// The settings by which facts are judged.
 pub(crate) fn rules(config: &Config) -> Rules<'_> {
     Rules {
         providers: &config.providers,

@@ -34,6 +34,7 @@ const IDIOMS: [(&str, &str); 7] = [
 ];
 
 /// A text in lower case, with one space around each word. It has no `Debug`, because it may be personal data.
+#[derive(Clone)]
 pub(super) struct Words(String);
 
 impl Words {

@@ -4,6 +4,7 @@
 //! `pipeline` decides what happens to a mail. An encoded request is frozen before the first call. Only the provider
 //! that wrote a frozen body parses it.
 
+pub mod blame;
 pub mod cloudflare;
 mod file_types;
 mod json;
@@ -33,6 +34,7 @@ pub use self::settings::ProviderSettings;
 use self::settings::{BadSetting, Settings};
 use self::summary::MailSummary;
 use self::webhook::{EventChannels, ForeignEvent, Trust, Verified, Webhook, WebhookRefusal};
+use crate::mail::blame::Blame;
 use crate::mail::codes::RefusalCode;
 use crate::mail::delivery::{Details, EventKind, ParsedEvent, details_in};
 use crate::mail::message::head::Head;
@@ -175,6 +177,11 @@ pub trait Provider: Debug + Sync {
         };
         let either_spelling = [("message", "/message"), ("message", "/Message")];
         details_in(body, &either_spelling).remove("message")
+    }
+
+    /// Whom the words of that text blame.
+    fn blame_by_words(&self, response: &CallResult) -> Option<Blame> {
+        self.error_text(response).map(|text| blame::of_text(&text))
     }
 
     /// The recipients of a single mail who were rejected permanently, or were left out when the mail was sent.

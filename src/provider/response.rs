@@ -6,6 +6,7 @@
 
 use core::time::Duration;
 
+use crate::mail::blame::Blame;
 use crate::mail::codes::Cause;
 use crate::mail::codes::provider::ProviderCode;
 use crate::mail::id::is_provider_message_id;
@@ -165,6 +166,8 @@ pub struct RefusedRecipient {
     pub address: Address,
     /// Whether the provider says that the address does not exist.
     pub is_unknown: bool,
+    /// Whom the reply blames.
+    pub blame: Blame,
     /// Personal data: the reply that refused them.
     pub reply: String,
 }

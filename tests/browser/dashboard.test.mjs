@@ -285,9 +285,9 @@ test('a mail in its frame runs nothing, loads nothing and leads nowhere', async 
 test('the overview follows by itself', async () => {
   const page = await signedIn();
   const parked = page.getByRole('listitem').filter({ hasText: 'Check the set-up' }).locator('b');
-  assert.equal(await parked.innerText(), '0', 'the dead letter has a figure of its own');
+  assert.equal(await parked.innerText(), '1', 'the bounce for DMARC counts, and the dead letter has a figure of its own');
   await stack.sql("INSERT INTO parking (hash, source, reason, body, body_bytes, first_seen_at, last_seen_at) VALUES (?1, 'queue', 'envelope_unreadable', '', 0, 1, 1)", ['a'.repeat(64)]);
-  await until(async () => (await parked.innerText()) === '1', { what: 'the figure to follow' });
+  await until(async () => (await parked.innerText()) === '2', { what: 'the figure to follow' });
 });
 
 test('an overview that is left open refreshes only as often as its cost allows', async () => {

@@ -25,7 +25,9 @@ describe('limits', () => {
     assert.deepEqual(await settled(ids), ['sent', 'suppressed', 'sent']);
     const includesRecipient = (await arrived(ids)).map((accepted) => JSON.stringify(accepted).includes(to));
     assert.deepEqual(includesRecipient, [true, false, false]);
-    assert.ok((await alarmCodesAfterTick()).includes('recipient_limit'));
+    assert.ok(!(await alarmCodesAfterTick()).includes('recipient_limit'));
+    await recorded(Array.from({ length: 10 }, () => guardedMail(to)));
+    assert.ok((await alarmCodesAfterTick()).includes('recipient_limit'), 'twelve stopped mails are a loop');
   });
 
   test('bounces pause their family, and the same bounces do not pause it again once it is resumed', async () => {

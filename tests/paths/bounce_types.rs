@@ -15,13 +15,7 @@ use crate::smtp::SETTINGS;
 async fn types_found(world: &TestWorld) -> String {
     let mut types = String::new();
     for wanted in ["permanent", "mailbox_full", "transient", "undetermined"] {
-        let listed = json!(
-            list_items(
-                world,
-                &format!("/v1/mails?which=unreached&fault=address&bounceType={wanted}")
-            )
-            .await
-        );
+        let listed = json!(list_items(world, &format!("/v1/mails?which=unreached&bounceType={wanted}")).await);
         let found = search(world, json!({ "bounceType": wanted })).await;
         assert_eq!(listed[0]["id"], found[0]["id"]);
         assert_eq!(listed[0]["bounceType"], found[0]["bounceType"]);
@@ -65,10 +59,9 @@ async fn each_providers_stored_bounce_shows_a_full_mailbox() {
         ),
     ] {
         let provider = sealpost::provider::named(provider).unwrap();
-        let details = json!(provider.event_details(event.to_string().as_bytes(), EventKind::Bounced));
-        world
-            .sql("UPDATE receipts SET details = ?1", vec![details.to_string().into()])
-            .await;
+        let details = provider.event_details(event.to_string().as_bytes(), EventKind::Bounced);
+        let fault = sealpost::provider::blame::of_bounce(&details).as_str();
+        world.sql("UPDATE outbox SET fault = ?1", vec![fault.into()]).await;
         assert_eq!(types_found(&world).await, expected, "{event}");
     }
     post_provider_event(

@@ -107,7 +107,10 @@ async fn held_mails_are_reported(world: &TestWorld) {
     assert_eq!(list_items(world, "/v1/alarms").await[1]["alarm"], "app_limit");
     assert_eq!(world.logs.alarms().len(), 2);
     for alarm in list_items(world, "/v1/alarms").await {
-        assert!(alarm["text"].as_str().unwrap().ends_with(": shop."), "{alarm}");
+        assert!(
+            alarm["text"].as_str().unwrap().contains("This concerns: shop."),
+            "{alarm}"
+        );
     }
     // Ten mails were held at first, and the mail "late" has joined them.
     assert_eq!(list_items(world, "/v1/causes").await[0]["mails"], 11);

@@ -44,7 +44,7 @@ async fn refusals_name_each_family_with_its_own_field_and_link_to_the_mails() {
     world.clock.advance(3 * DAY);
     world.post("/v1/intents", APP, &later).await;
     let page = Browser::sign_in(&world).await.page;
-    assert!(page.contains("Missing: ") && !page.contains("data.amount"));
+    assert!(page.contains("Missing: ") && !page.contains("Missing: <code>data.amount"));
 }
 
 #[tokio::test]

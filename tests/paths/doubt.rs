@@ -109,7 +109,7 @@ async fn without_idempotency_keys_a_mail_in_doubt_is_not_retried() {
         crash_when(|| world.mailer.accepted_count() == 2, world.consume_all_once()).await,
         None
     );
-    world.run_without_redelivery_for(HOUR, 5 * MINUTE).await;
+    world.run_without_redelivery_for(HOUR, MINUTE).await;
     assert_eq!(world.state(&crashed).await, window_closed());
     let recipients = Vec::from_iter(world.mailer.send_requests().iter().map(|call| call.to.len()));
     // No mail is known to have succeeded since, so two ticks check whether the error was an outage.

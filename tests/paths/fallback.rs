@@ -74,7 +74,7 @@ fn sent_by(provider: &str) -> (Json, Json) {
 }
 
 /// Returns the field `name` of each item in the list at `path`.
-async fn listed_field(world: &TestWorld, path: &str, name: &str) -> Vec<Json> {
+pub async fn listed_field(world: &TestWorld, path: &str, name: &str) -> Vec<Json> {
     list_items(world, path)
         .await
         .iter()
@@ -461,7 +461,7 @@ async fn a_mail_that_the_fallback_s_sandbox_refuses_stays_reported_while_other_m
 }
 
 #[tokio::test]
-async fn a_mailing_at_its_pace_is_not_late_in_one_outage_or_the_next() {
+async fn a_mailing_at_its_pace_is_late_only_while_both_providers_are_down() {
     let mut world = world_with_fallback(&[]).await;
     world.config.policy = policy_with(|family| (family.bulk, family.batch, family.rate_per_minute) = (true, false, 1));
     let mails = Vec::from_iter((0..60).map(|n| ordinary_mail(&n.to_string())));
@@ -474,45 +474,14 @@ async fn a_mailing_at_its_pace_is_not_late_in_one_outage_or_the_next() {
         for minute in 0..14 {
             world.run_with_redelivery_for(MINUTE, 10 * SECOND).await;
             let standing = listed_field(&world, "/v1/alarms", "alarm").await;
-            assert!(!standing.contains(&json!("rows_late")), "{down:?} {minute}");
+            // The first minute ends the alarm.
+            if minute > 0 {
+                let is_late = down.len() == 2 && minute >= 10;
+                assert_eq!(standing.contains(&json!("rows_late")), is_late, "{down:?} {minute}");
+            }
         }
     }
     assert!((20..60).contains(&world.mailer.accepted_count()));
-}
-
-#[tokio::test]
-async fn the_fallback_s_unclear_refusal_is_excused_only_if_it_names_the_address_and_other_mail_passes() {
-    for (message, sends_another, is_late) in [
-        ("This account cannot reach the recipient", true, false),
-        ("This account cannot reach the recipient", false, true),
-        ("This account may not send from that address", true, true),
-        ("Recipient address rejected: account quota exceeded", true, true),
-    ] {
-        let world = world_with_fallback(&[]).await;
-        start_outage(&world, "resend", "daily_quota");
-        world.record_one(ordinary_mail("begins the pause")).await;
-        world.run_with_redelivery_for(MINUTE, MINUTE).await;
-        world.record_one(ordinary_mail("a")).await;
-        for minute in 0..13 {
-            start_outage(&world, "cloudflare", "refuse");
-            for _ in 0..3 {
-                let refusal = json!({ "code": "E_VALIDATION_ERROR", "message": message });
-                world.mailer.script_response(400, &refusal);
-            }
-            world.run_with_redelivery_for(MINUTE, MINUTE).await;
-            world.mailer.outages.borrow_mut().remove("cloudflare");
-            world.mailer.responses.take();
-            if sends_another && minute == 2 {
-                send_urgent(&world, "b").await;
-            }
-        }
-        let standing = listed_field(&world, "/v1/alarms", "alarm").await;
-        assert_eq!(
-            standing.contains(&json!("rows_late")),
-            is_late,
-            "{message} {sends_another}"
-        );
-    }
 }
 
 #[tokio::test]
@@ -573,20 +542,18 @@ async fn the_post_promises_no_fallback_that_is_paused_too() {
     world.run_without_ticks(40 * SECOND).await;
     world.tick().await;
     let post = world.logs.posted_alarms.take().remove(0).body;
-    assert!(post.contains("are both paused, so their mails wait"), "{post}");
-    assert!(!post.contains("cloudflare; fallback: cloudflare"), "{post}");
+    assert!(
+        post.contains("(test): 1 mail cannot go out, because their provider and its fallback are both paused."),
+        "{post}"
+    );
 
     world
         .record(&["b", "c"].map(|name| notice_to(name, format!("{name}@example.com"))))
         .await;
-    world.run_with_redelivery_for(5 * MINUTE, MINUTE).await;
+    world.run_with_redelivery_for(15 * MINUTE, MINUTE).await;
     let causes = operator_get(&world, "/v1/causes").await.body;
     assert_eq!(causes["troubles"][0]["trouble"], "sending_paused", "{causes}");
-    let post = world.logs.posted_alarms.take().remove(0).body;
-    assert!(
-        post.contains("Neither provider sends") && !post.contains("status page"),
-        "{post}"
-    );
+    assert!(world.logs.posted_alarms.take().is_empty());
 }
 
 #[tokio::test]

@@ -127,48 +127,21 @@ async fn twenty_failed_deliveries_in_a_row_are_an_outage() {
 }
 
 #[tokio::test]
-async fn a_refused_code_is_not_reported_as_overdue_just_after_its_deadline() {
-    struct Case {
-        wait: std::time::Duration,
-        health_status: u16,
-        late_alarms: usize,
-    }
+async fn a_code_is_lost_from_its_deadline_on_although_no_consumer_has_expired_it() {
     let world = world_with_urgent_notices(smtp::SETTINGS).await;
     let mut mail = notice_with_key("junk");
     mail["notAfter"] = json!(world.clock.now().plus(10 * MINUTE).to_string());
     script_unexplained_refusals(&world, 4);
     world.record(&[mail]).await;
-    // Just after its deadline the mail does not count as late. It does two minutes later, if no consumer has expired
-    // it.
-    let cases = [
-        Case {
-            wait: 11 * MINUTE,
-            health_status: 200,
-            late_alarms: 0,
-        },
-        Case {
-            wait: 2 * MINUTE,
-            health_status: 503,
-            late_alarms: 1,
-        },
-    ];
-    for Case {
-        wait,
-        health_status,
-        late_alarms,
-    } in cases
-    {
+    for (wait, expected) in [(11 * MINUTE, json!([])), (2 * MINUTE, json!(["mails_expired"]))] {
         world.clock.advance(wait);
         world.tick().await;
-        let late = list_items(&world, "/v1/alarms")
-            .await
-            .iter()
-            .filter(|alarm| alarm["alarm"] == "rows_late")
-            .count();
+        let alarms = list_items(&world, "/v1/alarms").await;
         assert_eq!(
-            (operator_get(&world, "/health").await.status, late),
-            (health_status, late_alarms)
+            Json::from_iter(alarms.iter().map(|alarm| alarm["alarm"].clone())),
+            expected
         );
+        assert_eq!(operator_get(&world, "/health").await.status, 200);
     }
 }
 

@@ -21,6 +21,7 @@ mod apps;
 mod attachments;
 mod backups;
 mod batches;
+mod blame;
 mod bounce_types;
 mod bound_apps;
 mod browser;

@@ -304,6 +304,7 @@ async fn the_script_for_a_return_leaves_the_schema_of_that_release() {
     let released = column(&database, definitions).await;
     migrate(&database, MIGRATIONS, clock.now()).await.expect("all");
     let script = concat!(
+        include_str!("../../docs/return-to-0.9.0.sql"),
         include_str!("../../docs/return-to-0.7.0.sql"),
         include_str!("../../docs/return-to-0.6.0.sql")
     );

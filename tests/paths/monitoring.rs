@@ -214,7 +214,7 @@ async fn a_queue_that_refuses_for_long_is_an_alarm_and_one_refusal_is_none() {
     assert_eq!(world.logs.count("alarm_raised"), 0, "one refusal may be temporary");
     world.clock.advance(HOUR);
     world.tick().await;
-    assert_eq!(alarms(&world).await, ["queue_refuses", "rows_late"]);
+    assert_eq!(alarms(&world).await, ["queue_refuses"]);
     world.broker.stop_refusing();
     world.run_without_redelivery_for(2 * HOUR, HOUR).await;
     assert_eq!((world.count_in_state("sent").await, alarms(&world).await.len()), (1, 0));

@@ -301,7 +301,7 @@ async fn the_limits_are_those_of_the_provider_in_use() {
         provider: &'static str,
         display_name: Option<&'static str>,
         bounce_percent: f64,
-        alarm_ending: &'static str,
+        alarm_part: &'static str,
     }
     let (mut world, _) = world_with_bounces().await;
     world.tick().await;
@@ -310,26 +310,26 @@ async fn the_limits_are_those_of_the_provider_in_use() {
             provider: "resend",
             display_name: Some("Resend"),
             bounce_percent: 4.0,
-            alarm_ending: "come from. Resend's limit is 4%.",
+            alarm_part: "mails. Resend's limit is 4%. Run",
         },
         Case {
             provider: "ses",
             display_name: Some("Amazon SES"),
             bounce_percent: 5.0,
-            alarm_ending: "come from. Amazon SES's limit is 5%.",
+            alarm_part: "mails. Amazon SES's limit is 5%. Run",
         },
         Case {
             provider: "smtp",
             display_name: None,
             bounce_percent: 4.0,
-            alarm_ending: "come from.",
+            alarm_part: "mails. Run",
         },
     ];
     for Case {
         provider,
         display_name,
         bounce_percent,
-        alarm_ending,
+        alarm_part,
     } in cases
     {
         world.config.providers.usual = provider;
@@ -339,6 +339,6 @@ async fn the_limits_are_those_of_the_provider_in_use() {
             (display_name, Some(bounce_percent))
         );
         let alarm = list_items(&world, "/v1/alarms").await.remove(0);
-        assert!(alarm["text"].as_str().unwrap().ends_with(alarm_ending), "{alarm}");
+        assert!(alarm["text"].as_str().unwrap().contains(alarm_part), "{alarm}");
     }
 }

@@ -253,7 +253,10 @@ async fn pause_by_wrong_key(world: &TestWorld, mails: usize) -> Vec<String> {
 
 /// Whether the causes, the alarms or `/health` mention the API key or report `sending_paused`.
 async fn reports_api_key_problem(world: &TestWorld) -> bool {
-    let causes = operator_get(world, "/v1/causes").await.body;
+    let mut causes = operator_get(world, "/v1/causes").await.body;
+    // The list goes on saying what has made its mails late.
+    let troubles = causes["troubles"].as_array_mut().unwrap();
+    troubles.retain(|entry| entry["trouble"] != "rows_late" || entry["isPosted"] == true);
     let alarms = operator_get(world, "/v1/alarms").await.body;
     let health = operator_get(world, "/health").await.body;
     let text = json!([causes, alarms, health["troubles"], health["pause"]]).to_string();

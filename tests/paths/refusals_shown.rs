@@ -116,15 +116,13 @@ async fn a_single_mail_that_is_refused_without_a_reason_has_advice() {
 }
 
 #[tokio::test]
-async fn health_shows_an_outage_that_has_held_all_mail_for_ten_minutes() {
+async fn health_shows_an_outage_that_holds_a_single_mail() {
     let world = TestWorld::with(config_with(SETTINGS)).await;
-    let id = world.record_notice().await;
-    for troubles in [json!([]), json!(["sending_paused"])] {
-        world.tick().await;
-        script_dialogue(&world, "Greeting", NO_REPLY, &[]);
-        world.deliver_ids(&[&id]).await;
+    world.record_notice().await;
+    (0..40).for_each(|_| script_dialogue(&world, "Greeting", NO_REPLY, &[]));
+    for (wait, troubles) in [(MINUTE, json!([])), (2 * MINUTE, json!(["provider_fails"]))] {
+        world.run_with_redelivery_for(wait, MINUTE).await;
         assert_eq!(operator_get(&world, "/health").await.body["troubles"], troubles);
-        world.clock.advance(11 * MINUTE);
     }
 }
 

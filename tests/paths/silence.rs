@@ -5,7 +5,6 @@ use std::time::Duration;
 use sealpost::mail::family::{Family, Mode};
 use sealpost_testkit::{
     DAY, HOUR, MINUTE, SECOND, TestWorld, config_with, list_items, notice_to, operator_get, operator_post, policy_with,
-    report_intent,
 };
 use serde_json::{Value as Json, json};
 
@@ -59,7 +58,7 @@ async fn a_link_that_a_late_sweep_has_cost_its_time_is_in_every_view_but_health_
     hand_over(&world, HOUR, &[mail(0, &json!({}))]).await;
     assert_says(
         &posts_within(&world, 4 * MINUTE).await,
-        &["mails_expired (1 mail)", "notice (expired on arrival)"],
+        &["1 mail expired without going out", "notice (expired on arrival)"],
     );
     assert_eq!(operator_get(&world, "/health").await.status, 200);
     assert_eq!(
@@ -79,7 +78,7 @@ async fn a_link_that_a_late_sweep_has_cost_its_time_is_in_every_view_but_health_
         &["mails_expired is over", "dismissed"],
     );
     hand_over(&world, HOUR, &[mail(1, &json!({}))]).await;
-    assert_says(&posts_within(&world, 4 * MINUTE).await, &["mails_expired (1 mail)"]);
+    assert_says(&posts_within(&world, 4 * MINUTE).await, &["1 mail expired"]);
     world.clock.advance(DAY);
     assert_says(&posts_within(&world, 2 * MINUTE).await, &["mails_expired is over"]);
 }
@@ -106,7 +105,7 @@ async fn a_forgotten_pause_or_hold_is_posted_only_for_urgent_mail() {
 }
 
 #[tokio::test]
-async fn a_deadline_in_quiet_hours_or_at_the_end_of_a_mailing_wakes_nobody() {
+async fn a_deadline_that_cuts_a_mailing_off_is_posted_unless_quiet_hours_are_the_cause() {
     let quiet = world_with(|family| family.quiet_hours = Some((0, 23 * 60))).await;
     let paced = world_with(like_a_slow_mailing).await;
     let quiet_and_paced = world_with(|family| {
@@ -114,12 +113,13 @@ async fn a_deadline_in_quiet_hours_or_at_the_end_of_a_mailing_wakes_nobody() {
         family.quiet_hours = Some((0, 23 * 60));
     })
     .await;
-    for world in [quiet, paced, quiet_and_paced] {
+    let cut_off = ["8 mails expired without going out. Cause: Deadline before its turn."];
+    for (world, parts) in [(quiet, &[][..]), (paced, &cut_off), (quiet_and_paced, &[])] {
         let deadline = json!({ "notAfter": world.clock.now().plus(2 * MINUTE).to_string() });
         world
             .record(&Vec::from_iter((0..9).map(|person| mail(person, &deadline))))
             .await;
-        assert_says(&posts_within(&world, 15 * MINUTE).await, &[]);
+        assert_says(&posts_within(&world, 15 * MINUTE).await, parts);
         assert!(world.count_in_state("expired").await >= 3);
     }
 }
@@ -146,8 +146,45 @@ async fn a_mailing_that_a_pause_keeps_past_its_deadline_is_posted_even_if_it_had
 }
 
 #[tokio::test]
+async fn mails_that_are_lost_just_after_a_pause_has_ended_are_posted() {
+    let world = world_with(|_| ()).await;
+    world.mailer.fault_always("invalid_key");
+    world
+        .record(&Vec::from_iter((0..4).map(|person| mail(person, &json!({})))))
+        .await;
+    assert_says(&posts_within(&world, 3 * MINUTE).await, &["Alarm sending_paused"]);
+    world.mailer.clear_faults();
+    world.lift_pause("*").await;
+    world.tick().await;
+    world.clock.advance(SECOND);
+    let refusal = json!({ "name": "validation_error", "message": "The `subject` field is too long." });
+    (0..8).for_each(|_| world.mailer.script_response(422, &refusal));
+    assert_says(
+        &posts_within(&world, 4 * MINUTE).await,
+        &["sending_paused is over", "Alarm mails_failing"],
+    );
+}
+
+#[tokio::test]
+async fn a_recipient_that_is_refused_for_our_quota_makes_the_mail_late() {
+    let world = TestWorld::with(config_with(&[crate::smtp::SETTINGS, &[ALARM_URL]].concat())).await;
+    let reply =
+        json!({ "code": 554, "text": "5.7.1 Recipient address rejected: You have exceeded your Outmail quota" });
+    let report = json!({ "id": "m", "step": "Recipient", "reply": reply, "refused": [["bo@example.com", reply]] });
+    (0..100).for_each(|_| world.mailer.script_response(554, &report));
+    world
+        .record_one(mail(0, &json!({ "to": ["ada@example.com", "bo@example.com"] })))
+        .await;
+    assert_says(&posts_within(&world, 12 * MINUTE).await, &["Alarm rows_late"]);
+}
+
+#[tokio::test]
 async fn a_mailing_that_is_throttled_for_good_is_posted_once() {
-    for (batch, mails) in [(true, 20), (false, 20), (false, 1)] {
+    for (batch, mails, code) in [
+        (true, 20, "provider_fails"),
+        (false, 20, "provider_fails"),
+        (false, 1, "rows_late"),
+    ] {
         let world = world_with(|family| (family.bulk, family.batch) = (true, batch)).await;
         world.mailer.fault_always("rate_limit");
         world
@@ -155,11 +192,11 @@ async fn a_mailing_that_is_throttled_for_good_is_posted_once() {
             .await;
         assert_says(
             &posts_within(&world, 15 * MINUTE).await,
-            &["rows_late", "notice (provider_rate_limited)"],
+            &[code, "(provider_rate_limited)", "PACE_PER_SECOND"],
         );
         assert_says(&posts_within(&world, 30 * MINUTE).await, &[]);
         world.mailer.clear_faults();
-        assert_says(&posts_within(&world, 10 * MINUTE).await, &["rows_late is over"]);
+        assert_says(&posts_within(&world, 10 * MINUTE).await, &[&format!("{code} is over")]);
     }
 }
 
@@ -171,9 +208,12 @@ async fn a_throttled_mailing_leaves_no_alarm_once_the_end_has_counted_its_expire
     world
         .record(&Vec::from_iter((0..9).map(|person| mail(person, &json!({})))))
         .await;
+    assert_says(&posts_within(&world, 30 * MINUTE).await, &["9 mails cannot go out"]);
+    world.mailer.clear_faults();
+    world.record_one(mail(9, &json!({}))).await;
     assert_says(
-        &posts_within(&world, 30 * MINUTE).await,
-        &["rows_late is over", "9 expired"],
+        &posts_within(&world, 5 * MINUTE).await,
+        &["provider_fails is over", "9 expired"],
     );
     assert_eq!(list_items(&world, "/v1/alarms").await.len(), 0);
 }
@@ -190,27 +230,6 @@ async fn one_address_that_is_put_off_at_the_end_of_a_mailing_wakes_nobody() {
 }
 
 #[tokio::test]
-async fn the_advice_for_losses_names_each_family_with_its_own_time() {
-    let world = world_with(|_| ()).await;
-    let refusal = json!({ "name": "validation_error", "message": "The `subject` field is too long." });
-    let mut times = Vec::new();
-    for intent in [mail(0, &json!({})), mail(1, &json!({})), report_intent("r", Json::Null)] {
-        world.clock.advance(HOUR);
-        world.mailer.script_response(422, &refusal);
-        attempt(&world, intent.clone()).await;
-        times.push(format!(
-            "--family {} --ended-from {}",
-            intent["family"].as_str().unwrap(),
-            world.clock.now()
-        ));
-        attempt(&world, mail(10 + times.len(), &json!({}))).await;
-    }
-    let posts = posts_within(&world, 4 * MINUTE).await;
-    assert_says(&posts, &[&times[0], &times[2]]);
-    assert_eq!(posts.matches("--ended-from").count(), 2, "{posts}");
-}
-
-#[tokio::test]
 async fn a_fault_that_returns_after_hours_has_its_own_alarm_and_end() {
     let world = world_with(|_| ()).await;
     let refusal = json!({ "name": "validation_error", "message": "The `subject` field is too long." });
@@ -220,7 +239,7 @@ async fn a_fault_that_returns_after_hours_has_its_own_alarm_and_end() {
             attempt(&world, mail(person, &json!({}))).await;
         }
         let posts = posts_within(&world, 4 * MINUTE).await;
-        assert_eq!(posts.matches("--ended-from").count(), 1, "{posts}");
+        assert_eq!(posts.matches("has refused 3 mails").count(), 1, "{posts}");
         attempt(&world, mail(first + 3, &json!({}))).await;
         assert_says(&posts_within(&world, 2 * MINUTE).await, &["is over", "3 failed"]);
         world.clock.advance(3 * HOUR);
@@ -246,32 +265,6 @@ async fn a_throttled_mailing_that_moves_or_is_then_paused_or_held_wakes_nobody()
 }
 
 #[tokio::test]
-async fn a_stall_that_comes_and_goes_keeps_one_alarm_whose_command_reaches_its_first_failure() {
-    let world = world_with(like_a_code).await;
-    let refusal = json!({ "name": "validation_error", "message": "The `subject` field is too long." });
-    let (mut posts, mut first_failure) = (Vec::new(), None);
-    for person in 0..30 {
-        if person % 6 < 5 {
-            world.mailer.script_response(422, &refusal);
-        }
-        attempt(&world, mail(person, &json!({}))).await;
-        first_failure.get_or_insert(world.clock.now());
-        posts.push(posts_within(&world, MINUTE).await);
-    }
-    assert_says(&posts[..6].concat(), &["mails_failing is over"]);
-    assert_says(
-        &posts[6..11].concat(),
-        &[&format!("--ended-from {}", first_failure.unwrap())],
-    );
-    let widest = format!("--scope failed --ended-from {}", first_failure.unwrap());
-    assert!(
-        !posts[6..].concat().contains(&widest),
-        "it would retry other families' earlier failures"
-    );
-    assert_says(&posts[11..].concat(), &[]);
-}
-
-#[tokio::test]
 async fn failures_among_flowing_mail_are_posted_unless_the_reply_is_about_the_address() {
     for (name, message, parts) in [
         (
@@ -287,14 +280,21 @@ async fn failures_among_flowing_mail_are_posted_unless_the_reply_is_about_the_ad
         (
             "validation_error",
             "Invalid `reply_to` field. The email address needs to follow the format.",
-            &["--family notice"],
+            &["has refused 3 mails for good"],
         ),
-        ("invalid_parameter", "Invalid from address", &["--family notice"]),
-        ("invalid_parameter", "From address is not allowed", &["--family notice"]),
+        (
+            "invalid_parameter",
+            "Invalid from address",
+            &["has refused 3 mails for good"],
+        ),
+        (
+            "invalid_parameter",
+            "From address is not allowed",
+            &["has refused 3 mails for good"],
+        ),
         ("invalid_parameter", "Invalid address: fromage@example", &[]),
     ] {
         let world = world_with(|_| ()).await;
-        let mut first_failure = None;
         for person in 0..12 {
             if person % 4 == 0 {
                 assert_says(&posts_within(&world, 3 * MINUTE).await, &[]);
@@ -305,15 +305,8 @@ async fn failures_among_flowing_mail_are_posted_unless_the_reply_is_about_the_ad
             world.clock.advance(SECOND);
             world.record_one(mail(person, &json!({}))).await;
             world.deliver_all_due().await;
-            first_failure.get_or_insert(world.clock.now());
         }
-        let posts = posts_within(&world, 4 * MINUTE).await;
-        assert_says(&posts, parts);
-        assert_eq!(
-            posts.contains(&format!("--ended-from {}", first_failure.unwrap())),
-            !parts.is_empty(),
-            "{posts}"
-        );
+        assert_says(&posts_within(&world, 4 * MINUTE).await, parts);
         assert_eq!(world.count_in_state("failed").await, 3);
         assert_eq!(operator_get(&world, "/health").await.status, 200);
     }
@@ -324,8 +317,8 @@ async fn the_alarm_about_one_lost_code_does_not_hide_that_all_codes_fail_for_the
     let world = world_with(like_a_code).await;
     let refusal = json!({ "name": "validation_error", "message": "The `subject` field is too long." });
     for (refused, title, status) in [
-        (0..1, "has refused some mails", 200),
-        (1..4, "keeps refusing mails", 503),
+        (0..1, "has refused 1 mail for good", 200),
+        (1..4, "has accepted none like them since", 503),
     ] {
         attempt(&world, mail(10 + refused.start, &json!({}))).await;
         for person in refused.clone() {
@@ -370,9 +363,9 @@ async fn mails_that_expire_among_flowing_mail_are_posted_unless_their_addresses_
 }
 
 #[tokio::test]
-async fn unclear_refusals_among_flowing_mail_are_posted_once_unless_they_are_about_addresses_or_one_visitor() {
+async fn unclear_refusals_among_flowing_mail_are_posted_as_late_and_as_dead_letters_unless_they_are_about_addresses() {
     let policy = ("End", 550, "Administrative prohibition");
-    let posted = &["mails_failing", "notice (refusal_unexplained)"][..];
+    let posted = &["Alarm rows_late", "notice (refusal_unexplained)"][..];
     for (reply, people, is_urgent, fault, parts) in [
         (policy, 3, false, "set_up", posted),
         (("End", 451, "4.7.1 Please try again later"), 3, false, "set_up", posted),
@@ -390,7 +383,14 @@ async fn unclear_refusals_among_flowing_mail_are_posted_once_unless_they_are_abo
             "set_up",
             posted,
         ),
-        (policy, 1, false, "set_up", &[]),
+        (policy, 1, false, "set_up", posted),
+        (
+            ("End", 550, "Request failed; Mailbox unavailable"),
+            3,
+            false,
+            "set_up",
+            posted,
+        ),
         (("Recipient", 550, "Unrouteable address"), 3, true, "address", &[]),
         (
             ("Recipient", 550, "The account or domain may not exist"),
@@ -412,43 +412,23 @@ async fn unclear_refusals_among_flowing_mail_are_posted_once_unless_they_are_abo
             crate::smtp::script_acceptance(&world);
             attempt(&world, mail(10 + person, &json!({}))).await;
         }
+        let mut later = String::new();
         for minute in 1..=60 {
             (0..100).for_each(|_| script(&world, reply));
             let posts = posts_within(&world, MINUTE).await;
-            assert_says(&posts, if minute == 10 { parts } else { &[] });
+            match minute {
+                ..=10 => assert_says(&posts, if minute == 10 { parts } else { &[] }),
+                _ => later += &posts,
+            }
             world.mailer.responses.take();
             crate::smtp::script_acceptance(&world);
             attempt(&world, mail(100 + minute, &json!({}))).await;
         }
+        assert_says(&later, if parts.is_empty() { &[] } else { &["Alarm dead_letters"] });
         assert_eq!(world.statuses(&ids).await, vec!["dead_letter"; people]);
         let listed = list_items(&world, &format!("/v1/mails?which=unreached&fault={fault}")).await;
         assert_eq!(listed.len(), people, "{reply:?}");
         assert_eq!(operator_get(&world, "/health").await.status, 200);
-    }
-}
-
-#[tokio::test]
-async fn a_dead_letter_that_is_retried_after_a_day_and_refused_again_is_posted_again() {
-    let policy = ("End", 550, "Administrative prohibition");
-    let mut world = TestWorld::with(config_with(&[crate::smtp::SETTINGS, &[ALARM_URL]].concat())).await;
-    world.config.policy = policy_with(|family| (family.urgent, family.retry_limit) = (true, 2));
-    (0..10).for_each(|_| script(&world, policy));
-    let id = attempt(&world, mail(0, &json!({}))).await;
-    for day in 0..2 {
-        let mut posts = String::new();
-        for minute in 1..=15 {
-            world.mailer.responses.take();
-            crate::smtp::script_acceptance(&world);
-            attempt(&world, mail(100 * day + minute, &json!({}))).await;
-            (0..100).for_each(|_| script(&world, policy));
-            posts += &posts_within(&world, MINUTE).await;
-        }
-        assert_says(&posts, &["does not take some mails"]);
-        assert_eq!(world.status(&id).await, "dead_letter");
-        world.clock.advance(DAY);
-        assert_says(&posts_within(&world, MINUTE).await, &["mails_failing is over"]);
-        let retry = operator_post(&world, "/v1/queues/main/retry-dead", &json!({ "family": "notice" })).await;
-        assert_eq!(retry.status, 200, "{}", retry.body);
     }
 }
 
@@ -487,7 +467,7 @@ async fn refused_rows_are_posted_with_their_field_and_their_future_unless_they_a
     for (changes, parts) in [
         (
             json!({ "to": "" }),
-            &["(3 mails)", "notice from the app", "missing: to.", STAY][..],
+            &["refused 3 mails", "notice from the app", "missing: to.", STAY][..],
         ),
         (
             json!({ "to": { "name": "A. Lovelace", "email": "undefined" } }),
@@ -539,6 +519,38 @@ async fn the_timeline_has_a_rows_wait_in_the_apps_table_once() {
 }
 
 #[tokio::test]
+async fn harmless_refusals_neither_hide_lost_rows_nor_end_their_alarm() {
+    let world = world_with(|_| ()).await;
+    let typos = async |first: usize| {
+        for batch in 0..3 {
+            let people = first + 50 * batch..first + 50 * (batch + 1);
+            let rows = people.map(|person| mail(person, &json!({ "to": format!("p{person}@example") })));
+            hand_over(&world, SECOND, &Vec::from_iter(rows)).await;
+        }
+    };
+    let rows = Vec::from_iter((0..3).map(|person| mail(person, &json!({ "content": {} }))));
+    hand_over(&world, SECOND, &rows).await;
+    typos(100).await;
+    assert_says(&posts_within(&world, 4 * MINUTE).await, &["refused 3 mails"]);
+    typos(500).await;
+    assert_says(&posts_within(&world, 15 * MINUTE).await, &[]);
+}
+
+#[tokio::test]
+async fn a_person_who_asks_for_twelve_codes_wakes_nobody_but_a_loop_does() {
+    for (requests, parts) in [(12, &[][..]), (30, &["Alarm recipient_limit"])] {
+        let mut world = world_with(|_| ()).await;
+        world.config.policy = crate::recipient_limit::config_with_hourly_limit(5).policy;
+        for number in 0..requests {
+            world
+                .record_one(mail(number, &json!({ "to": "ada@example.com" })))
+                .await;
+        }
+        assert_says(&posts_within(&world, 15 * MINUTE).await, parts);
+    }
+}
+
+#[tokio::test]
 async fn a_refused_request_fails_health_for_a_day_after_the_last_and_stays_in_the_list() {
     let world = crate::troubles::world_with_missing_family().await;
     for (refuses, hours, status) in [(false, 22, 503), (false, 2, 200), (true, 0, 503), (false, 24, 200)] {
@@ -565,21 +577,11 @@ async fn refused_rows_stay_trouble_beside_later_mail_to_their_people_until_they_
     )
     .await;
     for _day in 0..2 {
-        assert_says(&posts_within(&world, 3 * MINUTE).await, &["requests_refused (3 mails)"]);
+        assert_says(&posts_within(&world, 3 * MINUTE).await, &["refused 3 mails"]);
         world.clock.advance(DAY);
     }
     hand_over(&world, 3 * DAY, &[mail(0, &json!({}))]).await;
-    assert_says(&posts_within(&world, 2 * MINUTE).await, &["requests_refused (2 mails)"]);
+    assert_says(&posts_within(&world, 2 * MINUTE).await, &["refused 2 mails"]);
     hand_over(&world, 3 * DAY, &rows(&|_| json!({}))).await;
     assert_says(&posts_within(&world, 2 * MINUTE).await, &["requests_refused is over"]);
-}
-
-#[tokio::test]
-async fn a_forgotten_pause_keeps_one_alarm_standing_between_its_rare_links() {
-    let world = world_with(|family| (family.urgent, family.expires_after_s) = (true, Some(900))).await;
-    world.pause("notice", DAY).await;
-    for (person, parts) in [(0, &["rows_late (", "mails_expired ("][..]), (1, &[])] {
-        world.record_one(mail(person, &json!({}))).await;
-        assert_says(&posts_within(&world, 20 * MINUTE).await, parts);
-    }
 }

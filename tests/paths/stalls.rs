@@ -36,8 +36,13 @@ pub async fn reported(world: &TestWorld) -> Vec<String> {
     let codes = Vec::from_iter(alarms.iter().map(|alarm| alarm["alarm"].as_str().unwrap().to_owned()));
     assert_eq!(operator_get(world, "/health").await.body["troubles"], json!(codes));
     let listed = operator_get(world, "/v1/causes").await.body["troubles"].clone();
+    let posted = listed
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter(|entry| entry["isPosted"] == true);
     assert_eq!(
-        Json::from_iter(listed.as_array().unwrap().iter().map(|entry| entry["trouble"].clone())),
+        Json::from_iter(posted.map(|entry| entry["trouble"].clone())),
         json!(codes)
     );
     codes
@@ -68,7 +73,12 @@ async fn a_family_that_is_refused_as_spam_is_trouble_until_it_is_accepted_again(
     world.clock.advance(10 * SECOND);
     assert_eq!(judgement(&world).await, ["mails_failing"]);
     let alarm = list_items(&world, "/v1/alarms").await.remove(0);
-    assert!(alarm["text"].as_str().unwrap().ends_with("notice (refused_by_server)."));
+    assert!(
+        alarm["text"]
+            .as_str()
+            .unwrap()
+            .contains("This concerns: notice (refused_by_server).")
+    );
 
     script_acceptance(&world);
     attempt(&world, notice(3, 3)).await;
@@ -85,7 +95,8 @@ async fn a_stall_takes_more_people_where_their_addresses_may_be_to_blame() {
         (NO_DOMAIN, 6, true),
     ] {
         let world = TestWorld::with(config_with(SETTINGS)).await;
-        for number in 0..12 {
+        // Ten failed mails would be posted as lost.
+        for number in 0..9 {
             script(&world, reply);
             attempt(&world, notice(number, number % people)).await;
         }
@@ -223,7 +234,7 @@ async fn a_mistyped_domain_is_listed_for_support_and_wakes_nobody() {
 
 #[tokio::test]
 async fn an_old_queue_message_is_an_alarm_only_if_a_mail_waits_for_a_consumer() {
-    for (is_consumed, expected) in [(true, json!([])), (false, json!(["queue_stuck", "rows_late"]))] {
+    for (is_consumed, expected) in [(true, json!([])), (false, json!(["queue_stuck"]))] {
         let world = TestWorld::with(config_with(SETTINGS)).await;
         world.broker.oldest_at.set(Some(world.clock.now()));
         world.record_notice().await;
@@ -242,20 +253,14 @@ async fn an_old_queue_message_is_an_alarm_only_if_a_mail_waits_for_a_consumer() 
 }
 
 #[tokio::test]
-async fn the_alarm_about_a_daily_quota_gives_the_line_that_keeps_room() {
+async fn under_a_used_up_quota_the_late_mail_is_listed_and_not_posted() {
     let world = TestWorld::new().await;
     world.mailer.fault_always("daily_quota");
     attempt(&world, notice(0, 0)).await;
     world.clock.advance(20 * MINUTE);
     assert_eq!(judgement(&world).await, ["sending_paused"]);
-    let alarm = list_items(&world, "/v1/alarms").await.remove(0);
-    assert!(
-        alarm["text"]
-            .as_str()
-            .unwrap()
-            .contains(r#"PRODUCER_RULES "app: per_day=N""#),
-        "{alarm}"
-    );
+    let late = &operator_get(&world, "/v1/causes").await.body["troubles"][1];
+    assert_eq!(json!([late["trouble"], late["isPosted"]]), json!(["rows_late", false]));
 }
 
 #[tokio::test]
@@ -288,11 +293,8 @@ async fn mail_of_another_family_refutes_a_pause_for_the_key_but_not_one_for_the_
 }
 
 #[tokio::test]
-async fn a_stall_stands_for_the_late_mails_and_the_pauses_of_its_own_provider_only() {
-    for (provider, codes) in [
-        ("smtp", "provider_fails"),
-        ("resend", "provider_fails rows_late sending_paused"),
-    ] {
+async fn a_stall_stands_for_the_late_mails_of_its_own_provider_only() {
+    for (provider, codes) in [("smtp", "provider_fails"), ("resend", "provider_fails rows_late")] {
         let mut world = TestWorld::with(config_with(SETTINGS)).await;
         world.config.providers.of_families.insert("emails".to_owned(), "resend");
         world.record_one(notice(0, 0)).await;
@@ -300,9 +302,6 @@ async fn a_stall_stands_for_the_late_mails_and_the_pauses_of_its_own_provider_on
         let stall = "INSERT INTO outbox_stalls (scope, app, code, family, reason, since, found_at, mails)
                      VALUES ('provider:' || ?1, '', 'provider_fails', 'emails', 'timed_out', ?2, ?2, 1)";
         world.sql(stall, vec![provider.into(), now.into()]).await;
-        let pause = "INSERT INTO pauses (scope, reason, until, created_at)
-                     VALUES ('*', 'provider_rate_limited', ?1 + 900000, ?1)";
-        world.sql(pause, vec![now.into()]).await;
         world.clock.advance(11 * MINUTE);
         world.tick().await;
         let alarms = list_items(&world, "/v1/alarms").await;

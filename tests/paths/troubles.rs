@@ -8,6 +8,7 @@ use serde_json::{Value as Json, json};
 
 use crate::browser::Browser;
 use crate::emails::email;
+use crate::fallback::listed_field;
 use crate::stalls::reported;
 
 const SETTINGS: &[(&str, &str)] = &[
@@ -76,7 +77,7 @@ async fn a_missing_family_is_trouble_until_it_is_deployed() {
     assert_says(
         &the_post(&world),
         &[
-            "requests_refused (2 mails)",
+            "Sealpost has refused 2 mails",
             "notice from the app",
             "`npx sealpost deploy staging`",
             "https://mail.example/dashboard",
@@ -178,9 +179,8 @@ async fn a_refused_sender_is_trouble_while_its_family_flows_from_another() {
     assert_says(
         &post,
         &[
-            "provider: resend",
+            "has refused the sender (from) of 1 mail",
             "Verify that domain",
-            "`npx sealpost dismiss sender_refused --env staging`",
             "https://mail.example/dashboard/mail/",
         ],
     );
@@ -209,7 +209,7 @@ async fn a_wrong_key_stays_trouble_after_its_mails_have_expired() {
     assert_says(
         &the_post(&world),
         &[
-            "(1 pause)",
+            "1 mail cannot go out, because sending is paused. Cause: Invalid API key.",
             "Set RESEND_API_KEY",
             r#"`npx sealpost lift-pause "*" --env staging`"#,
         ],
@@ -242,7 +242,7 @@ async fn refused_requests_count_by_their_field_and_once_for_all_their_recipients
             Some(2),
         ),
         (json!({ "content": { "text": "No subject" } }), Some(6)),
-        (json!({ "cc": ["typo@example"] }), None),
+        (json!({ "cc": ["typo@example"] }), Some(6)),
         (json!({ "family": "missing", "content": check }), None),
     ] {
         let world = quiet_world().await;
@@ -288,19 +288,19 @@ async fn each_further_pause_is_posted_with_its_own_cure() {
             intent(notice_to("a", "ada@example.com")),
             &unverified,
             [
-                "paused for the family notice.",
+                "concerns: notice (domain_not_verified).",
                 "the from of notice in families.toml, at billing.example.net.",
             ],
         ),
         (
             intent(report_intent("b", Json::Null)),
             &unverified,
-            ["the families notice, report.", r#"lift-pause "report""#],
+            ["report (domain_not_verified)", r#"lift-pause "report""#],
         ),
         (
             ("/emails", email("cy")),
             &wrong_key,
-            ["paused for all mail.", "Set RESEND_API_KEY"],
+            ["all mail (invalid_api_key)", "Set RESEND_API_KEY"],
         ),
     ] {
         world.clock.advance(SECOND);
@@ -318,10 +318,8 @@ async fn a_sandbox_is_one_trouble_from_the_first_mail_on() {
     world.mailer.fault_always("testing_address");
     for name in ["ada", "bo", "cy", "di"] {
         send_notice(&world, name).await;
-        assert_eq!(
-            operator_get(&world, "/health").await.body["troubles"][0],
-            "mails_failing"
-        );
+        assert_eq!(operator_get(&world, "/health").await.status, 503);
+        assert_eq!(listed_field(&world, "/v1/alarms", "alarm").await, ["mails_failing"]);
     }
     assert_says(&the_post(&world), &["Verify a domain at Resend"]);
     world.mailer.clear_faults();

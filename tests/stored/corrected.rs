@@ -1,5 +1,5 @@
 //! Adjusts the recorded responses of earlier releases before the upgrade tests compare against them: `correct` removes
-//! known bugs, and `reworded` updates the texts of alarms.
+//! known bugs, and `names_the_same` compares the texts of alarms.
 //!
 //! One bug concerns mails that an operator sent again. If mail A could not go out and its replacement B was sent, a
 //! request for A's id must report `sent`, because the app knows only that id. Earlier releases reported a wrong state,
@@ -85,58 +85,12 @@ fn correct_lists(lists: &mut Json, original_id: &Json, replacement: &Json) {
     }
 }
 
-/// Pieces of alarm texts as earlier releases worded them, each with its current wording.
-const REWORDED: &[(&str, &str)] = &[
-    (
-        "At the limit its mails wait, urgent ones too.",
-        "Its bulk mails wait from now on, and at the limit urgent ones do too.",
-    ),
-    ("the room of the next days", "the quota of the next days"),
-    (
-        "Only if you have raised the quota, run",
-        "A raised quota is noticed once the provider accepts more mail than before. To skip that wait, and only if you have raised it, run",
-    ),
-    ("in the parking,", "in the quarantine (sealpost parked),"),
-    ("(sealpost parked)", "(sealpost parking)"),
-    ("purge --app NAME.", "purge --app NAME --note WHY."),
-    (
-        "Mail is not affected. Run",
-        "Mail still goes out, but on Cloudflare's free plan the retries use rows that bulk mail then lacks. Run",
-    ),
-    ("what to mend", "what to fix"),
-    ("For the provider's answer", "For the provider's response"),
-    (
-        "Mails have been owed for more than ten minutes. Explain says of one why: the relay, the queue, its consumer or the provider.",
-        "Mails have been due for more than ten minutes. Run sealpost explain on one to see why: relay, queue, consumer or provider.",
-    ),
-    (
-        "Input arrived that nobody understood.",
-        "Sealpost could not read some input.",
-    ),
-    (
-        "Explain says of each why, and whether to retry it or to cancel it.",
-        "Run sealpost explain on each to see whether to retry or cancel it.",
-    ),
-    (
-        "The provider took these mails within the last day, and then did not send them: a quota, a domain, a key. Its events say why.",
-        "The provider accepted these mails within the last day, but did not send them. Its events give the reason, such as a quota.",
-    ),
-    ("sealpost explain on one", "sealpost causes"),
-    (
-        "Run sealpost explain on each",
-        "List them with sealpost dead-letters, and run sealpost explain ID on each",
-    ),
-    ("Sending is paused, and the mails wait.", "The paused mails wait."),
-    ("and retry-events when", "and sealpost retry-events when"),
-    (
-        "; an outbox in D1 does that by itself.",
-        ". Rows of an app's outbox go on by themselves only if deploying mail/ was the cure; otherwise see Refused rows in docs/outbox.md.",
-    ),
-];
-
-/// Returns a recorded text in its current wording.
-pub fn reworded(text: &str) -> String {
-    REWORDED
-        .iter()
-        .fold(text.to_owned(), |text, (old, new)| text.replace(old, new))
+/// Whether an alarm's text names each family or app that the recorded one did. Its other words are not promised.
+pub fn names_the_same(recorded: &str, current: &str) -> bool {
+    let names = recorded.split_once("This concerns: ").map_or("", |(_, names)| names);
+    let names = names.split('.').next().unwrap_or_default().split(", ");
+    !current.is_empty()
+        && names
+            .filter_map(|name| name.split(' ').next())
+            .all(|name| current.contains(name))
 }

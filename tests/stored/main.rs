@@ -154,12 +154,15 @@ fn compare(path: &str, recorded: &Json, current: &Json, faults: &mut Vec<String>
         // 0.3.0 gave these mails a `Message-ID`, but returned null for it.
         (Json::Null, Json::String(current))
             if path.ends_with("/message_id") && current.ends_with(".stored@example.org>") => {}
-        (Json::String(recorded), Json::String(current)) if corrected::reworded(recorded) == *current => {}
-        // Since 0.9.0, an alarm's text may go on with further families and fields.
         (Json::String(recorded), Json::String(current))
             if path.starts_with("/v1/alarms/")
                 && path.ends_with("/text")
-                && current.starts_with(corrected::reworded(recorded).trim_end_matches('.')) => {}
+                && corrected::names_the_same(recorded, current) => {}
+        // An alarm links to any one of its mails.
+        (Json::String(recorded), Json::String(current))
+            if path.starts_with("/v1/alarms/")
+                && [recorded, current].iter().all(|link| link.contains("/dashboard/mail/"))
+                && path.ends_with("/link") => {}
         // The record has `0` where the Worker wrote `0.0`.
         (Json::Number(recorded), Json::Number(current)) if recorded.as_f64() == current.as_f64() => {}
         _ if recorded == current => {}

@@ -12,9 +12,10 @@ use crate::db::provider_events::events::{match_early_events, record_smtp_bounces
 use crate::db::query::json;
 use crate::db::transaction::{Handle, TransactionBuilder};
 use crate::mail::attempt::{DiscardReason, Outcome, Refusals};
+use crate::mail::blame::Blame;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::mail::wait::Wait;
+use crate::mail::wait::{Entry, Wait};
 
 /// The next state of a claimed mail, and the outcome of its attempt.
 #[derive(Clone, Serialize)]
@@ -31,6 +32,9 @@ pub struct Change {
     /// The provider's error text, if it refused the mail or some of its recipients.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reply: Option<Reply>,
+    /// Who is to blame for that, if the response was about this mail.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub fault: Option<Blame>,
     /// The provider's id for the mail, which proves that it was accepted.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub message_id: Option<String>,
@@ -91,6 +95,8 @@ pub struct Bounce {
     pub hash: String,
     /// Whether the server reports that the address does not exist.
     pub is_unknown: bool,
+    /// Whom its reply blames.
+    pub fault: Blame,
     /// The server's error text.
     pub reply: Reply,
 }
@@ -170,6 +176,8 @@ pub(in crate::db) fn add(
             "consume/change",
             changes = not_accepted,
             without_backoff = json(&Wait::causes(|entry| !entry.backs_off)),
+            intended = json(&Wait::causes(Entry::is_intended)),
+            turns = json(&Wait::causes(Entry::is_a_turn)),
             token,
             now
         ));

@@ -1,6 +1,5 @@
--- Expression for statistics: when the longest wait of an unsent mail began, or NULL. Unlike
--- overdue_mails.sql, which is for alarms, it includes the mails that Sealpost's own pauses hold, and
--- those that are about to be marked as expired.
+-- Expression for statistics: when the longest wait of an unsent mail began, or NULL. It includes the mails that
+-- Sealpost's own pauses hold.
 (
   -- The families with paused mails. Each step jumps to the next in an index.
   WITH RECURSIVE paused_families (name) AS (
@@ -11,15 +10,7 @@
   SELECT min((SELECT {wait_began_at} FROM open_mails o WHERE o.id = longest.id))
   FROM (
     SELECT id
-    FROM (
-      -- The view `owed_mails` has the unsent mails that are neither paused nor held back on purpose.
-      SELECT id, owed_since
-      FROM owed_mails
-      WHERE owed_since <= :now
-        AND NOT EXISTS (SELECT 1 FROM outbox o WHERE o.id = owed_mails.id AND {is_refused_alone})
-      ORDER BY owed_since
-      LIMIT 1
-    )
+    FROM ({overdue_mails} LIMIT 1)
     UNION ALL
     -- Every tick runs this, so only each family's 20 oldest paused mails are read.
     SELECT oldest.id

@@ -1,12 +1,10 @@
--- Expression: where to look for the cure of the mail `o`, which has not arrived. It is 'set_up' if another address
--- would not have helped, and otherwise 'address'. This is the only list of the faults that are about an address.
+-- Expression: the list in which the mail `o` stands, which has not arrived: 'address' or 'set_up'. A person must look
+-- at an unclear refusal, so that counts as 'set_up'. A bounce does only if it blames the set-up.
 iif(
-  iif(o.status IN ('sent', 'suppressed'), o.delivery = 'failed', (
-    SELECT CASE
-      WHEN o.status = 'failed' OR {is_refused_alone} THEN {is_refusal_of_set_up}
-      ELSE 1 NOT IN (code IS 'unclear_delivery', {says_mailbox_full} IS TRUE, {fallback_refusal} IS '')
-    END
-    FROM (SELECT iif(o.status = 'failed', o.cause, {last_error}) AS code, {last_reply} AS said)
-  )),
+  CASE
+    WHEN o.delivery = 'bounced' THEN o.fault GLOB 'set_up*'
+    WHEN o.status IN ('sent', 'suppressed') THEN o.delivery = 'failed'
+    ELSE NOT {blames_address}
+  END,
   'set_up', 'address'
 )

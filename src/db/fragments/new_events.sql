@@ -19,6 +19,7 @@ event AS MATERIALIZED (
     value ->> 'recipient_hash' AS recipient_hash,
     value ->> 'of_the_row' AS of_the_row,
     value ->> 'is_exact' AS is_exact,
-    value ->> 'is_refusal' AS is_refusal
+    value ->> 'is_refusal' AS is_refusal,
+    value ->> 'fault' AS fault
   FROM json_each(:listed)
 )

@@ -1,3 +1,3 @@
--- Expression: failures and acceptances up to this time have been judged. The five minutes before the last judgement are
--- looked at again, since a stall takes 100 seconds, and a write may arrive late.
-(coalesce((SELECT coalesce(judged_at, last_tick_at) FROM relay_health WHERE id = 1), 0) - 300000)
+-- Expression: the mails that were accepted up to this time have been noted. The two minutes before the last judgement
+-- are looked at again, since a write may arrive late. The first judgement looks back a week.
+coalesce((SELECT judged_at - 120000 FROM relay_health WHERE id = 1 AND last_sent IS NOT NULL), :now - 604800000)

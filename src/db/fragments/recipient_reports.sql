@@ -6,7 +6,7 @@
 
 -- The reports that are still stored, in `receipts`. Of repeated reports, only the latest is returned.
 SELECT r.recipient_hash AS hash, r.news, r.detail, r.is_refusal, max(r.at) AS at,
-  iif(r.detail IS NULL, 0, (SELECT {says_mailbox_full} IS 1 FROM (SELECT r.details AS said))) AS is_full
+  r.fault IS 'address.full' AS is_full
 FROM outbox_recipients addressee
 -- A mail may have gone out twice. {counts_for_delivery} leaves out the reports that then do not affect its result, such
 -- as the failure of one copy when the other was delivered.

@@ -1,7 +1,7 @@
 -- Expression for statistics: since when the unfinished mail `o` has been waiting against everybody's will. It is NULL
--- if the mail is not due, waits on purpose, or is refused while its provider works.
+-- if the mail is not due, waits on purpose, or has its address blamed.
 CASE
-  WHEN o.owed_since > :now OR o.cause IN ('held', 'outside_hours', 'app_limit') OR {is_refused_alone} THEN NULL
+  WHEN o.owed_since > :now OR o.cause IN ('held', 'outside_hours', 'app_limit') OR {blames_address} THEN NULL
   WHEN o.bulk = 1 AND o.doubts = 0 THEN iif(o.status = 'enqueued', o.owed_since, NULL)
   WHEN o.cause <> 'paused' AND o.kept_until = 0 THEN o.owed_since
   ELSE (

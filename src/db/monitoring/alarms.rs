@@ -1,15 +1,17 @@
 //! Stores the alarms (`mail::trouble::alarm`), and the results of their posts.
 
+use serde_json::Value;
+
 use super::ended_alarms::{self, EndedAlarm};
 use super::stalls;
 use crate::config::Config;
 use crate::db::query::json;
 use crate::db::row::{Column, FromRow, Row, text_of};
 use crate::db::transaction::TransactionBuilder;
-use crate::mail::flow::Stall;
 use crate::mail::time::Millis;
-use crate::mail::trouble::Trouble;
 use crate::mail::trouble::alarm::{Alarm, Plan, PostState};
+use crate::mail::trouble::stall::Stall;
+use crate::mail::trouble::{Level, Stop, Subject, Trouble};
 use crate::ports::database::{Database, DatabaseError};
 
 impl Column for Trouble {
@@ -20,6 +22,7 @@ impl Column for Trouble {
 
 impl FromRow for Alarm {
     fn from_row(row: Row<'_>) -> Result<Self, DatabaseError> {
+        let causes = row.get::<Option<String>>("apps")?;
         Ok(Self {
             code: row.get("code")?,
             figure: row.get("figure")?,
@@ -32,22 +35,46 @@ impl FromRow for Alarm {
                 2 => PostState::Pending,
                 _ => PostState::Done,
             },
-            causes: list_of(row.get("apps")?),
+            causes: Vec::from_iter(causes.iter().flat_map(|list| list.split(", ")).map(str::to_owned)),
+            stops: Stops::from_row(row)?.0,
         })
     }
 }
 
-/// Reads a column that has commas between its items.
-pub(super) fn list_of(column: Option<String>) -> Vec<String> {
-    let items = column.iter().flat_map(|text| text.split(','));
-    items.map(|item| item.trim().to_owned()).collect()
+/// The column `stops`: a JSON list, whose items are `[scope, app, level, since, until]`.
+pub(super) struct Stops(pub(super) Vec<Stop>);
+
+impl FromRow for Stops {
+    fn from_row(row: Row<'_>) -> Result<Self, DatabaseError> {
+        let list: Value =
+            serde_json::from_str(&row.get::<Option<String>>("stops")?.unwrap_or_default()).unwrap_or_default();
+        let stop = |item: &Value| {
+            let text = |position| item.get(position).and_then(Value::as_str);
+            Some(Stop {
+                subject: Subject::of(text(0)?, text(1)?),
+                level: Level::of(text(2)?)?,
+                since: item.get(3)?.as_i64()?,
+                until: item.get(4)?.as_i64(),
+            })
+        };
+        Ok(Self(list.as_array().into_iter().flatten().filter_map(stop).collect()))
+    }
+}
+
+/// The value for the column `stops`.
+pub(super) fn stops_of(alarm: &Alarm) -> Option<String> {
+    let item = |stop: &Stop| {
+        let (scope, app) = stop.subject.stored();
+        serde_json::json!([scope, app, stop.level.as_str(), stop.since, stop.until])
+    };
+    (!alarm.stops.is_empty()).then(|| Value::from_iter(alarm.stops.iter().map(item)).to_string())
 }
 
 /// Stores the stalls and the alarms that have changed, and returns the ends to be posted. Safe to retry.
 pub async fn store(
     database: &impl Database,
     config: &Config,
-    changed_stalls: &[Stall],
+    changed_stalls: &[&Stall],
     changed_alarms: &[&Alarm],
     plan: &Plan,
     now: Millis,
@@ -56,7 +83,7 @@ pub async fn store(
     stalls::store(&mut transaction, changed_stalls, now);
     for alarm in changed_alarms {
         transaction.add(query!(
-            "monitoring/store_alarm",
+            "troubles/store_alarm",
             now,
             code = alarm.code.as_str(),
             figure = alarm.figure,
@@ -66,13 +93,13 @@ pub async fn store(
             told_figure = alarm.told_figure,
             unheard = alarm.post_state as i64,
             causes = &Some(alarm.causes.join(", ")).filter(|causes| !causes.is_empty()),
+            stops = &stops_of(alarm),
             is_reported = plan.reported.contains(&alarm.code)
         ));
     }
-    if !plan.ended.is_empty() {
-        let codes = &json(&Vec::from_iter(plan.ended.iter().map(|alarm| alarm.code)));
-        transaction.add(ended_alarms::keep(codes, config, now));
-        transaction.add(query!("monitoring/end_alarms", codes, now));
+    for (alarm, ending) in &plan.ended {
+        transaction.add(ended_alarms::keep(alarm, *ending, config, now));
+        transaction.add(query!("troubles/end_alarm", code = alarm.code.as_str(), now));
     }
     transaction.query(database, ended_alarms::to_post(now)).await?.decode()
 }
@@ -102,7 +129,7 @@ pub async fn record_post(
     let mut transaction = TransactionBuilder::repeatable_write();
     for alarm in ended.iter().filter(|_| posted == Posted::Taken) {
         transaction.add(query!(
-            "monitoring/post_end",
+            "troubles/post_end",
             until = alarm.until,
             code = alarm.code.as_str()
         ));
@@ -111,7 +138,7 @@ pub async fn record_post(
         .execute(
             database,
             query!(
-                "monitoring/post_alarms",
+                "troubles/post_alarms",
                 codes = json(&codes),
                 is_taken = posted == Posted::Taken,
                 now

@@ -2,13 +2,17 @@
 
 use core::time::Duration;
 
+use libsql::Value;
+
+use super::alarms::stops_of;
 use crate::config::Config;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::read_all;
-use crate::mail::flow::{Ending, SENDER_CODES};
 use crate::mail::time::Millis;
-use crate::mail::trouble::{Effect, Trouble};
+use crate::mail::trouble::alarm::Alarm;
+use crate::mail::trouble::stall::{Ending, SENDER_CODES};
+use crate::mail::trouble::{Level, Subject, Trouble};
 use crate::ports::database::{Database, DatabaseError, Statement};
 
 /// How long an alarm or a stall is kept after its end.
@@ -45,17 +49,35 @@ pub struct EndedAlarm {
     pub unknown: i64,
 }
 
-/// Keeps those of the alarms `codes` that were reported, before they are deleted.
-pub(super) fn keep(codes: &libsql::Value, config: &Config, now: Millis) -> Statement {
-    let counted = Trouble::ALL
-        .into_iter()
-        .filter(|trouble| trouble.entry().effect != Effect::None);
+/// Keeps an alarm that was reported, before it is deleted.
+pub(super) fn keep(alarm: &Alarm, ending: Ending, config: &Config, now: Millis) -> Statement {
+    // Its counts are those of its families, if it has stopped nothing else.
+    let families = alarm.stops.iter().map(|stop| match &stop.subject {
+        Subject::Family(family) => Some(family),
+        Subject::AllMail
+        | Subject::Provider(_)
+        | Subject::InDoubtAt(_)
+        | Subject::Sender(_)
+        | Subject::App(_)
+        | Subject::Requests { .. } => None,
+    });
+    let families = families
+        .collect::<Option<Vec<_>>>()
+        .filter(|families| !families.is_empty());
     query!(
-        "monitoring/keep_ended_alarms",
+        "troubles/keep_ended_alarm",
         now,
-        codes,
-        counted = json(&Vec::from_iter(counted)),
-        sender_codes = json(&SENDER_CODES),
+        code = alarm.code.as_str(),
+        began_at = alarm.began_at,
+        ending = ending.as_str(),
+        stops = &stops_of(alarm),
+        counts = alarm.code.entry().level > Level::Apart && alarm.code != Trouble::RequestsRefused,
+        families = families.map_or(Value::Null, |families| json(&families)),
+        reasons = if alarm.code == Trouble::SenderRefused {
+            json(&SENDER_CODES)
+        } else {
+            Value::Null
+        },
         late_ms = LATE_MS,
         has_alarm_url = config.alarm_url.is_some()
     )
@@ -65,22 +87,22 @@ pub(super) fn keep(codes: &libsql::Value, config: &Config, now: Millis) -> State
 pub(in crate::db) fn prune(now: Millis) -> [Statement; 2] {
     let kept_since = now.minus(KEPT_FOR);
     [
-        query!("monitoring/prune_ended_alarms", kept_since),
-        query!("monitoring/prune_stalls", kept_since),
+        query!("troubles/prune_ended_alarms", kept_since),
+        query!("troubles/prune_stalls", kept_since),
     ]
 }
 
 /// Reads the ends that `ALARM_URL` has yet to accept.
 pub(in crate::db) fn to_post(now: Millis) -> Statement {
-    query!("monitoring/ends_to_post", posted_since = now.minus(POSTED_FOR))
+    query!("troubles/ends_to_post", posted_since = now.minus(POSTED_FOR))
 }
 
-/// Reads those that have ended since this time, the newest first.
-pub(super) fn since(kept_since: Millis) -> Statement {
-    query!("monitoring/ended_alarms", kept_since, rows_max = LISTED_ALARMS_MAX)
-}
-
-/// Lists those of the last week.
+/// Lists those of the last week, the newest first.
 pub async fn list(database: &impl Database, now: Millis) -> Result<Vec<EndedAlarm>, DatabaseError> {
-    read_all(database, since(now.minus(KEPT_FOR))).await
+    let kept_since = now.minus(KEPT_FOR);
+    read_all(
+        database,
+        query!("troubles/ended_alarms", kept_since, rows_max = LISTED_ALARMS_MAX),
+    )
+    .await
 }

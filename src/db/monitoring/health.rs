@@ -33,12 +33,7 @@ pub async fn health_data(
     now: Millis,
 ) -> Result<(HealthData, Vec<Pause>), DatabaseError> {
     let mut transaction = TransactionBuilder::read();
-    let health = transaction.fetch(query!(
-        "operate/health",
-        now,
-        due_by = now,
-        urgent_families = policy.urgent_names()
-    ));
+    let health = transaction.fetch(query!("operate/health", now, urgent_families = policy.urgent_names()));
     let pauses = transaction.fetch(pauses::all());
     let results = transaction.run(database).await?;
     Ok((results.one(&health)?, results.all(&pauses)?))

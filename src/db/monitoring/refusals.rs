@@ -10,6 +10,7 @@ use serde::Serialize;
 use crate::db::query::json;
 use crate::db::row::{derive_with, parts, row};
 use crate::db::transaction::{TransactionBuilder, read_all};
+use crate::mail::blame::Blame;
 use crate::mail::row_budget::{DAY_REFUSAL_NOTES_MAX, OVER_BUDGET};
 use crate::mail::time::{DAY_MS, Millis};
 use crate::ports::database::{Database, DatabaseError};
@@ -82,6 +83,8 @@ pub struct Refusal {
     pub field: String,
     /// A `RefusalKind`. It counts once, under its first recipient.
     pub kind: u8,
+    /// Who is to blame.
+    pub fault: Blame,
     /// The hashes of its valid recipients. An outbox's row without one has its own hash, after `row:`.
     pub hashes: Vec<String>,
 }

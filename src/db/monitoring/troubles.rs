@@ -1,8 +1,7 @@
-//! Measures what `mail::trouble` judges. The statements are part of the caller's transaction.
+//! Reads the facts that `mail::trouble` judges. The statements are part of the caller's transaction.
 
-use super::alarms::list_of;
-use super::ended_alarms::{self, EndedAlarm};
-use super::stalls::{Flow, FlowRead, provider_scopes};
+use super::alarms::Stops;
+use super::stalls::{StoredStall, sender_hash};
 use crate::config::Config;
 use crate::db::backup::CLOSED;
 use crate::db::guard::{SCHEMA_VERSION, SchemaFit};
@@ -10,58 +9,49 @@ use crate::db::query::json;
 use crate::db::row::{FromRow, Row, derive_with, row, words};
 use crate::db::transaction::{Handle, Results, TransactionBuilder};
 use crate::mail::app_event::FAILING_FOR;
-use crate::mail::codes::Cause;
+use crate::mail::blame::Blame;
 use crate::mail::daily::day_of;
-use crate::mail::rates::alarm_rules;
-use crate::mail::time::{DAY_MS, Millis, whole_ms};
+use crate::mail::rates::first_alarm_day;
+use crate::mail::time::{DAY_MS, HOUR_MS, Millis};
 use crate::mail::trouble::alarm::Alarm;
+use crate::mail::trouble::stall::SENDER_CODES;
 use crate::mail::trouble::{
-    Count, Figures, LATE_MAX, LOSSES_MAX, LOST_AFTER_MS, Loss, LossKind, MeasuredPause, Report, Trouble,
-    URGENT_HELD_MS_MAX, WaitKind, WaitingMails,
+    Acceptance, AppLimit, BRIEF_MS, Count, DayRates, Facts, Fate, LATE_MAX, RecipientLimit, RefusalKind, SAMPLE_MAILS,
+    STALL_MS, StoredPause, Subject, Trouble, Unsent,
 };
-use crate::mail::wait::{Ends, Wait};
+use crate::mail::wait::Wait;
 use crate::ports::BrokerError;
 use crate::ports::database::{Database, DatabaseError};
 
-/// How long `recipient_limit` lasts after the last mail that was stopped.
-const LIMITED_FOR_MS: i64 = 3_600_000;
-/// An unknown urgent mail that expires within this time needs no decision, since its recipient asks for a new one.
-const BRIEF_MS: i64 = 1_800_000;
+/// For how long a mail that has ended or was refused is read.
+const READ_FOR_MS: i64 = 7 * DAY_MS;
 
-words!(WaitKind);
-words!(LossKind);
-row!(WaitingMails {
-    kind,
-    family,
-    reason,
-    due_at,
-    mails
+words!(Fate);
+#[rustfmt::skip]
+row!(Unsent {
+    id, family, app, person, is_bulk, fate, cause, error, fault, field, sender, doubted_at, times, due_at, owed_since,
+    failing_since, next_attempt_at, not_after, updated_at, ended_at, is_replayed, is_repeated
 });
-row!(MeasuredPause {
-    scope,
-    reason,
-    is_by_operator,
-    strikes,
-    created_at,
-    until,
-    has_provider_accepted_since,
-    outbox_id,
-    family,
-    app
-});
-row!(Loss {
-    kind,
-    outbox_id,
-    family,
-    app,
-    person,
-    reason,
-    field,
-    due_at,
-    lost_at,
-    refusals,
-    family_sent
-});
+#[rustfmt::skip]
+row!(StoredPause { pause, is_by_operator, strikes, earlier_reason, outbox_id, family });
+#[rustfmt::skip]
+row!(Acceptance { family, app, sender, at });
+#[rustfmt::skip]
+row!(DayRates { day, family, sent, bounced, complained });
+row!(AppLimit { app, per_day, used });
+row!(RecipientLimit { family, mails, people });
+
+impl FromRow for Count {
+    fn from_row(row: Row<'_>) -> Result<Self, DatabaseError> {
+        let text = |name, default: &str| Ok(row.get::<Option<String>>(name)?.unwrap_or_else(|| default.to_owned()));
+        Ok(Self {
+            trouble: row.get("code")?,
+            figure: row.get("figure")?,
+            subject: Subject::of(&text("family", "*")?, &text("app", "")?),
+            reason: text("reason", "")?,
+        })
+    }
+}
 
 /// Who asks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -84,6 +74,10 @@ pub struct Service {
     pub last_tick_at: Option<i64>,
     /// The code of the queue's last error, if a due mail is still waiting to be queued.
     pub queue_error: Option<String>,
+    /// When the oldest row that waits in the letterbox was written (Unix ms).
+    letterbox_since: Option<i64>,
+    /// The number of unreadable inputs.
+    pub quarantined: i64,
     /// The schema's version.
     pub schema_version: Option<i64>,
     /// The lowest schema version that a Worker may be built for and still use this database.
@@ -91,162 +85,176 @@ pub struct Service {
 }
 
 impl Service {
-    fn counts(&self, config: &Config) -> [Count; 4] {
+    fn counts(&self, config: &Config, now: Millis) -> [Count; 8] {
         let is_closed = self.schema_serves_from == Some(CLOSED) || config.awaited_backup.is_some();
         let schema = self.schema_version.zip(self.schema_serves_from);
         let fit = schema.map(|(version, serves_from)| SchemaFit::of(version, serves_from, SCHEMA_VERSION));
         let is_queue_missing = self.queue_error.as_deref() == Some(BrokerError::NotConfigured.code());
+        let age_ms = |at: Option<i64>| at.map_or(0, |at| now.get().saturating_sub(at));
         [
             Count::of(Trouble::DatabaseClosed, is_closed),
             Count::of(Trouble::SchemaMismatch, !is_closed && fit != Some(SchemaFit::Fits)),
             Count::of(Trouble::QueueMissing, is_queue_missing),
             Count::of(Trouble::QueueRefuses, self.queue_error.is_some() && !is_queue_missing),
+            Count::of(Trouble::RelayNeverRan, self.last_tick_at.is_none()),
+            Count::of(Trouble::RelayStopped, age_ms(self.last_tick_at)),
+            Count::of(Trouble::LetterboxLate, age_ms(self.letterbox_since)),
+            Count::of(Trouble::InputQuarantined, self.quarantined),
         ]
-    }
-}
-
-/// The columns of a row that are named like a trouble's code.
-struct Counts(Vec<Count>);
-
-impl FromRow for Counts {
-    fn from_row(row: Row<'_>) -> Result<Self, DatabaseError> {
-        let mut counts = Vec::new();
-        for (code, trouble) in row.names().filter_map(|name| Some((name, Trouble::of(name)?))) {
-            if let Some(figure @ 1..) = row.get::<Option<i64>>(code)? {
-                let causes = list_of(row.get(&format!("{code}_causes"))?);
-                counts.push(Count {
-                    trouble,
-                    figure,
-                    causes,
-                });
-            }
-        }
-        Ok(Self(counts))
-    }
-}
-
-impl FromRow for (Counts, Service) {
-    fn from_row(row: Row<'_>) -> Result<Self, DatabaseError> {
-        Ok((Counts::from_row(row)?, Service::from_row(row)?))
     }
 }
 
 /// What the database has measured.
 pub struct Measured {
     /// Its stalls are the stored ones.
-    pub figures: Figures,
-    /// Whether those have to be judged again.
-    pub flow: Flow,
+    pub facts: Facts,
     /// What `/health` shows an operator beside the troubles.
     pub service: Service,
 }
 
+/// The statements that read the last acceptances. A tick runs them before it notes that it has judged.
+pub(in crate::db) struct Acceptances([Handle<Acceptance>; 2]);
+
+impl Acceptances {
+    pub(in crate::db) fn add(transaction: &mut TransactionBuilder, now: Millis) -> Self {
+        let reads = [
+            query!("troubles/acceptances", now),
+            query!("troubles/accepted_senders", now),
+        ];
+        Self(reads.map(|read| transaction.fetch(read)))
+    }
+}
+
 /// The statements that measure.
 pub(in crate::db) struct Measuring {
-    health_counts: Handle<(Counts, Service)>,
-    pauses: Handle<MeasuredPause>,
-    waiting: Handle<WaitingMails>,
+    acceptances: Acceptances,
+    service: Handle<Service>,
+    pauses: Handle<StoredPause>,
+    mails: [Handle<Unsent>; 3],
+    stalls: Handle<StoredStall>,
     alarms: Handle<Alarm>,
-    counts: Option<Handle<Counts>>,
-    losses: Option<Handle<Loss>>,
-    ended: Option<Handle<EndedAlarm>>,
+    past_stops: Handle<Stops>,
+    counts: Option<Handle<Count>>,
+    rates: Option<Handle<DayRates>>,
+    app_limits: Option<Handle<AppLimit>>,
+    recipient_limits: Option<Handle<RecipientLimit>>,
+    reader: Reader,
+    now: Millis,
 }
 
 impl Measuring {
     pub(in crate::db) fn add(
         transaction: &mut TransactionBuilder,
+        acceptances: Acceptances,
         config: &Config,
         reader: Reader,
         now: Millis,
     ) -> Self {
-        let (day, day_ago) = (day_of(now), Millis::new(now.get().saturating_sub(DAY_MS)));
-        let (late_since, brief_until) = (now.minus(LATE_MAX), now.get().saturating_add(BRIEF_MS));
-        let urgent_families = config.policy.urgent_names();
+        let ago = |ms: i64| now.get().saturating_sub(ms);
+        let (day, day_ago, rows_max, sender_codes) = (day_of(now), ago(DAY_MS), SAMPLE_MAILS, &json(&SENDER_CODES));
+        let spans = [(ago(READ_FOR_MS), ago(STALL_MS)), (ago(STALL_MS), i64::MAX)];
+        let mut lists = Vec::new();
+        for kind in [RefusalKind::Request, RefusalKind::RowForNow, RefusalKind::RowForGood] {
+            for fault in [Blame::SetUp, Blame::Unclear] {
+                lists.extend(spans.map(|(from, until)| (kind as u8, fault, from, until)));
+            }
+        }
+        let causes = json(&Wait::causes(|_| true));
+        let mails = [
+            query!("troubles/waiting", now, rows_max, sender_codes),
+            query!(
+                "troubles/ended",
+                day,
+                day_ago,
+                rows_max,
+                sender_codes,
+                causes,
+                spans = json(&spans)
+            ),
+            query!("troubles/refused", rows_max, lists = json(&lists)),
+        ];
+        let counts = query!(
+            "troubles/counts",
+            now,
+            day_ago,
+            late_since = now.minus(LATE_MAX),
+            failing_since = now.minus(FAILING_FOR),
+            brief_until = now.get().saturating_add(BRIEF_MS),
+            urgent_families = config.policy.urgent_names()
+        );
         let is_whole = reader != Reader::Monitor;
-        let stuck_messages = match reader {
-            Reader::Tick { stuck_messages } => Some(stuck_messages),
-            Reader::Monitor | Reader::Operator => None,
-        };
         Self {
-            health_counts: transaction.fetch(query!("troubles/health_counts", now)),
-            pauses: transaction.fetch(query!("troubles/pauses", providers = provider_scopes(config))),
-            waiting: transaction.fetch(query!(
-                "troubles/waiting",
-                now,
-                urgent_families,
-                due_by = late_since,
-                causes = json(&Wait::causes(|entry| entry.cause != Cause::OutsideHours)),
-                turn_causes = json(&[Cause::RateLimited, Cause::TurnTaken, Cause::QuotaRecounted]),
-                holding_causes = json(&Wait::causes(|entry| {
-                    !entry.is_late || entry.ends == Ends::Provider || entry.cause == Cause::QuotaBacklog
-                })),
-                held_ms_max = URGENT_HELD_MS_MAX
-            )),
-            alarms: transaction.fetch(query!("monitoring/alarms")),
-            counts: is_whole.then(|| {
+            acceptances,
+            service: transaction.fetch(query!("troubles/service", now)),
+            pauses: transaction.fetch(query!("troubles/pauses")),
+            mails: mails.map(|read| transaction.fetch(read)),
+            stalls: transaction.fetch(query!("troubles/stalls")),
+            alarms: transaction.fetch(query!("troubles/alarms")),
+            past_stops: transaction.fetch(query!("troubles/past_stops", kept_since = ago(READ_FOR_MS))),
+            counts: is_whole.then(|| transaction.fetch(counts)),
+            rates: is_whole.then(|| transaction.fetch(query!("troubles/rates", first_day = first_alarm_day(now)))),
+            app_limits: (is_whole && !config.daily_limits.is_empty())
+                .then(|| transaction.fetch(query!("troubles/app_limits", day, limits = json(&config.daily_limits)))),
+            recipient_limits: is_whole.then(|| {
                 transaction.fetch(query!(
-                    "troubles/counts",
-                    now,
-                    day,
-                    day_ago,
-                    late_since,
-                    brief_until,
-                    urgent_families,
-                    stuck_messages,
-                    failing_since = now.minus(FAILING_FOR),
-                    limited_since = now.get().saturating_sub(LIMITED_FOR_MS),
-                    limits = json(&config.daily_limits),
-                    rate_rules = json(&alarm_rules(now))
+                    "troubles/recipient_limits",
+                    rows_max,
+                    limited_since = ago(HOUR_MS)
                 ))
             }),
-            losses: is_whole.then(|| {
-                transaction.fetch(query!(
-                    "troubles/losses",
-                    day,
-                    day_ago,
-                    late_since,
-                    brief_until,
-                    urgent_families,
-                    late_ms = whole_ms(LATE_MAX),
-                    ended_by = now.get().saturating_sub(LOST_AFTER_MS),
-                    causes = json(&Wait::causes(|_| true)),
-                    rows_max = LOSSES_MAX
-                ))
-            }),
-            ended: is_whole.then(|| transaction.fetch(ended_alarms::since(day_ago))),
+            reader,
+            now,
         }
     }
 
-    pub(in crate::db) fn read(
-        self,
-        results: &Results,
-        flow: &FlowRead,
-        config: &Config,
-    ) -> Result<Measured, DatabaseError> {
-        let flow = flow.read(results)?;
-        let (Counts(mut counts), service) = results.one(&self.health_counts)?;
-        counts.extend(service.counts(config));
-        counts.extend(results.all_or_empty(self.counts)?.into_iter().flat_map(|row| row.0));
-        let reports = results.all_or_empty(self.ended)?.into_iter().map(|ended| Report {
-            code: ended.code,
-            since: ended.since,
-            until: ended.until,
-            causes: list_of(ended.concerned),
-        });
-        let figures = Figures {
-            counts,
+    pub(in crate::db) fn read(self, results: &Results, config: &Config) -> Result<Measured, DatabaseError> {
+        let service = results.one(&self.service)?;
+        let mut facts = Facts {
+            counts: results.all_or_empty(self.counts)?,
+            rates: results.all_or_empty(self.rates)?,
+            app_limits: results.all_or_empty(self.app_limits)?,
+            recipient_limits: results.all_or_empty(self.recipient_limits)?,
             pauses: results.all(&self.pauses)?,
-            stalls: flow.stalls.clone(),
-            waiting: results.all(&self.waiting)?,
-            losses: results.all_or_empty(self.losses)?,
             alarms: results.all(&self.alarms)?,
-            reports: reports.collect(),
+            past_stops: results
+                .all(&self.past_stops)?
+                .into_iter()
+                .flat_map(|stops| stops.0)
+                .collect(),
+            ..Facts::default()
         };
-        Ok(Measured { figures, flow, service })
+        facts.counts.extend(service.counts(config, self.now));
+        // Only a tick asks the queue, so the others go by what the last one has found.
+        facts.overdue_messages = match self.reader {
+            Reader::Tick { stuck_messages } => stuck_messages,
+            Reader::Monitor | Reader::Operator => facts.alarm(Trouble::QueueStuck).map_or(0, |alarm| alarm.figure),
+        };
+        for stored in results.all(&self.stalls)? {
+            match stored {
+                StoredStall::Stall(stall) => facts.stalls.push(stall),
+                StoredStall::Dismissal(code, at) => facts.dismissals.push((code, at)),
+            }
+        }
+        for handle in &self.mails {
+            facts.mails.extend(results.all(handle)?);
+        }
+        for handle in &self.acceptances.0 {
+            facts.acceptances.extend(results.all(handle)?);
+        }
+        let senders = facts.mails.iter_mut().map(|mail| (&mail.family, &mut mail.sender));
+        for (family, sender) in senders.chain(
+            facts
+                .acceptances
+                .iter_mut()
+                .map(|last| (&last.family, &mut last.sender)),
+        ) {
+            *sender = sender.as_deref().map(|sender| sender_hash(config, family, sender));
+        }
+        Ok(Measured { facts, service })
     }
 }
 
-/// Measures between two ticks, with the stalls as they are now. It stores nothing.
+/// Measures between two ticks.
 pub async fn measure(
     database: &impl Database,
     config: &Config,
@@ -254,12 +262,9 @@ pub async fn measure(
     now: Millis,
 ) -> Result<Measured, DatabaseError> {
     let mut transaction = TransactionBuilder::read();
-    // It comes first, because it reads the newest table, and a failure of the first statement means a wrong schema.
-    let flow = FlowRead::add(&mut transaction, config, now);
-    let measuring = Measuring::add(&mut transaction, config, reader, now);
-    let mut measured = measuring.read(&transaction.run(database).await?, &flow, config)?;
-    if !measured.flow.is_calm() {
-        measured.figures.stalls = measured.flow.judge(database, config, now).await?.stalls;
-    }
-    Ok(measured)
+    // They come first, because they read a column of the newest migration, and a failure of the first statement means a
+    // wrong schema.
+    let acceptances = Acceptances::add(&mut transaction, now);
+    let measuring = Measuring::add(&mut transaction, acceptances, config, reader, now);
+    measuring.read(&transaction.run(database).await?, config)
 }

@@ -7,6 +7,7 @@ use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::stored_mail::StoredMail;
 use crate::db::transaction::{Handle, Results, TransactionBuilder};
+use crate::mail::blame::Blame;
 use crate::mail::recipient_results::RecipientResults;
 use crate::mail::status::Status;
 use crate::ports::database::{Database, DatabaseError, Statement};
@@ -96,6 +97,8 @@ pub struct ReportRow {
     pub reply: Option<String>,
     /// The details as JSON, for a provider event.
     pub details: Option<String>,
+    /// Whom it blames, if it is a refusal or a bounce.
+    pub fault: Option<Blame>,
 }
 
 /// The most reports that are shown of one mail: one for each of its recipients.

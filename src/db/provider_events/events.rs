@@ -20,6 +20,7 @@ use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::shared::{Item, run_batched};
 use crate::db::transaction::TransactionBuilder;
+use crate::mail::blame::Blame;
 use crate::mail::delivery::{Details, EventKind};
 use crate::mail::sorting::Gather;
 use crate::mail::time::Millis;
@@ -62,6 +63,8 @@ pub struct NewProviderEvent {
     pub is_exact: bool,
     /// For a bounce: true if it is certainly a rejection, and not an out-of-office reply.
     pub is_refusal: bool,
+    /// For a bounce: whom it blames.
+    pub fault: Option<Blame>,
     /// Further fields of the event, which are passed on to the app.
     #[serde(skip)]
     pub details: Details,

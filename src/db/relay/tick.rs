@@ -6,8 +6,7 @@ use super::{counts, delete, prune};
 use crate::config::Config;
 use crate::db::backup;
 use crate::db::monitoring::ended_alarms::{self, EndedAlarm};
-use crate::db::monitoring::stalls::FlowRead;
-use crate::db::monitoring::troubles::{Measured, Measuring, Reader};
+use crate::db::monitoring::troubles::{Acceptances, Measured, Measuring, Reader};
 use crate::db::monitoring::{rates, samples};
 use crate::db::operate::operator_log::{self, Linked};
 use crate::db::operate::pauses;
@@ -89,7 +88,7 @@ pub async fn record_tick(
 
     // This read needs the time of the last judgement, which the next statement renews.
     let checks_alarms = tick.allowance.checks_alarms(now);
-    let flow = checks_alarms.then(|| FlowRead::add(&mut transaction, config, now));
+    let acceptances = checks_alarms.then(|| Acceptances::add(&mut transaction, now));
 
     // Record this run for `/health`, and count the mails that are still due.
     let remaining = transaction.fetch(query!(
@@ -154,7 +153,7 @@ pub async fn record_tick(
     let reader = Reader::Tick {
         stuck_messages: tick.stuck_messages,
     };
-    let measuring = flow.map(|flow| (Measuring::add(&mut transaction, config, reader, now), flow));
+    let measuring = acceptances.map(|read| Measuring::add(&mut transaction, read, config, reader, now));
     transaction.add_all(ended_alarms::prune(now));
     let ends_to_post = transaction.fetch(ended_alarms::to_post(now));
     let unlinked = transaction.fetch(operator_log::unlinked());
@@ -171,7 +170,7 @@ pub async fn record_tick(
             .first(&reconciliation_due)?
             .is_some_and(|rows| allowance.may_read(rows)),
         measured: measuring
-            .map(|(measuring, flow)| measuring.read(&results, &flow, config))
+            .map(|measuring| measuring.read(&results, config))
             .transpose()?,
         ends_to_post: results.all(&ends_to_post)?,
         unlinked: results.all(&unlinked)?,

@@ -15,7 +15,7 @@ use az::SaturatingAs;
 /// One minute in milliseconds.
 const MINUTE_MS: i64 = 60_000;
 /// One hour in milliseconds.
-pub(super) const HOUR_MS: i64 = 3_600_000;
+pub const HOUR_MS: i64 = 3_600_000;
 /// One day in milliseconds, without leap seconds or a change of the clock.
 pub const DAY_MS: i64 = 86_400_000;
 

@@ -5,20 +5,15 @@
 
 use az::SaturatingAs as _;
 
-use super::{Finding, LATE_MAX, LOSSES_MAX, Post, Trouble, Unit};
+use super::stall::{Ending, RETURN_MS};
+use super::{Entry, Facts, Finding, LATE_MS, Level, Post, Stop, Trouble, Unit};
 use crate::mail::sorting::distinct;
-use crate::mail::time::{DAY_MS, whole_ms};
+use crate::mail::time::DAY_MS;
 
-/// An alarm remembers this many causes. Further ones are no news, since an app may invent families.
+/// An alarm remembers this many causes, and as many stops. Further causes are no news, since an app may invent families.
 const CAUSES_MAX: usize = 50;
 /// Fewer lost mails count as this many, so that the second and the fourth get no posts of their own.
-const FEW_MAILS: usize = 5;
-/// What `LOSSES_MAX` lost mails count as, since there may be any number more.
-const MANY_MAILS: usize = 2 * LOSSES_MAX;
-/// What a stall counts as. Its own mails add up by themselves, but its beginning is news after any number of losses.
-const STALL_MAILS: usize = 2 * MANY_MAILS;
-/// A stall may come and go among lasting losses. What returns is reported no sooner than this after the last report.
-pub(super) const RETURN_AFTER_MS: i64 = 3_600_000;
+const FEW_MAILS: i64 = 4;
 
 /// The state of an alarm's post. The column `unheard` has its number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -50,6 +45,8 @@ pub struct Alarm {
     pub post_state: PostState,
     /// The causes that have been reported, the newest first.
     pub causes: Vec<String>,
+    /// The mail that it has reported as stopped, the newest first.
+    pub stops: Vec<Stop>,
 }
 
 impl Alarm {
@@ -66,132 +63,157 @@ pub struct Plan {
     pub standing: Vec<Alarm>,
     /// The codes of those that are reported now.
     pub reported: Vec<Trouble>,
-    /// The alarms whose findings are gone.
-    pub ended: Vec<Alarm>,
+    /// The alarms whose findings are gone, and what has ended each.
+    pub ended: Vec<(Alarm, Ending)>,
 }
 
-/// The findings that are posted under this trouble's code.
+/// The findings that are posted under this trouble's code: those that are news, or else those that keep it standing.
 pub fn posted_as(code: Trouble, findings: &[Finding]) -> Vec<&Finding> {
-    Vec::from_iter(
+    let mut own = Vec::from_iter(
         findings
             .iter()
-            .filter(|finding| finding.trouble == code.as_str() && finding.trouble.is_posted()),
-    )
+            .filter(|finding| finding.is_posted && finding.trouble == code.as_str()),
+    );
+    if own.iter().any(|finding| finding.is_news) {
+        own.retain(|finding| finding.is_news);
+    }
+    own
 }
 
 /// The causes of these findings.
-pub fn causes_of<'a>(findings: &[&'a Finding]) -> Vec<&'a str> {
-    distinct(findings.iter().flat_map(|finding| &finding.causes).map(String::as_str))
+pub fn causes_of(findings: &[&Finding]) -> Vec<String> {
+    let causes = Vec::from_iter(findings.iter().filter_map(|finding| finding.cause()));
+    distinct(causes.iter().map(String::as_str))
+        .into_iter()
+        .map(str::to_owned)
+        .collect()
 }
 
 /// The figure of these findings together.
 pub fn figure_of(unit: Unit, findings: &[&Finding]) -> i64 {
-    let figures = findings.iter().map(|finding| finding.figure);
-    let without_scope = findings.iter().filter(|finding| finding.scope.is_empty());
-    let scopes = distinct(findings.iter().map(|finding| finding.scope.as_str()));
     match unit {
-        Unit::Count(_) | Unit::Megabytes => figures.fold(0, i64::saturating_add),
-        Unit::None | Unit::Time => figures.fold(0, i64::max),
-        Unit::Families => without_scope
-            .map(|count| count.figure)
-            .fold(scopes.len().saturating_as(), i64::max),
-        Unit::Pauses => causes_of(findings).len().saturating_as(),
+        Unit::Families | Unit::Pauses => distinct(findings.iter().map(|finding| &*finding.name))
+            .len()
+            .saturating_as(),
+        Unit::None | Unit::Count(_) | Unit::Time | Unit::Megabytes => {
+            findings.iter().fold(0, |sum, finding| unit.add(sum, finding.figure))
+        }
     }
 }
 
-fn are_stalls_or_losses(findings: &[&Finding]) -> bool {
-    findings.iter().all(|finding| finding.trouble.entry().may_dismiss)
-}
-
-const fn is_stall(finding: &Finding) -> bool {
-    finding.fails_health && finding.trouble.entry().may_dismiss
-}
-
-/// The size whose doubling is reported. That is the alarm's figure, unless this grows by itself.
-fn alarm_size(unit: Unit, findings: &[&Finding]) -> i64 {
-    if are_stalls_or_losses(findings) {
-        let stalls = findings.iter().filter(|finding| is_stall(finding)).count();
-        let losses = match figure_of(Unit::Count("mail"), findings).saturating_as() {
-            LOSSES_MAX.. => MANY_MAILS,
-            mails => FEW_MAILS.max(mails),
-        };
-        losses.max(stalls.saturating_mul(STALL_MAILS)).saturating_as()
-    } else if unit == Unit::Time {
+/// The size whose doubling is reported. That is the alarm's figure, unless this grows by itself, as a delay and the
+/// mails of a stall do. Losses grow in fixed steps, the last of which is a full sample.
+fn alarm_size(entry: &Entry, findings: &[&Finding]) -> i64 {
+    if entry.may_dismiss {
+        let losses = findings.iter().filter(|finding| finding.level == Level::Symptom);
+        1 << losses.map(|finding| finding.mails).sum::<i64>().max(FEW_MAILS).ilog2()
+    } else if entry.unit == Unit::Time {
         1
     } else {
-        figure_of(unit, findings).max(1)
+        figure_of(entry.unit, findings).max(1)
     }
 }
 
 /// Compares the findings with the stored alarms.
-pub fn plan(stored: &[Alarm], findings: &[Finding], now: i64) -> Plan {
+pub fn plan(facts: &Facts, findings: &[Finding], now: i64) -> Plan {
     let mut plan = Plan::default();
-    let posted = findings
-        .iter()
-        .map(|finding| finding.trouble)
-        .filter(|trouble| trouble.is_posted());
-    let codes = distinct(posted.map(Trouble::as_str));
+    let posted = findings.iter().filter(|finding| finding.is_posted);
+    let codes = distinct(posted.map(|finding| finding.trouble.as_str()));
     for code in codes.iter().copied().filter_map(Trouble::of_alarm) {
         let own = posted_as(code, findings);
-        let mut alarm = stored
-            .iter()
-            .find(|alarm| alarm.code == code)
-            .cloned()
-            .unwrap_or_else(|| Alarm {
-                code,
-                figure: 0,
-                since: now,
-                began_at: own.iter().map(|finding| finding.since).fold(now, i64::min),
-                told_at: None,
-                told_figure: 0,
-                post_state: PostState::Done,
-                causes: Vec::new(),
-            });
+        let mut alarm = facts.alarm(code).cloned().unwrap_or_else(|| Alarm {
+            code,
+            figure: 0,
+            since: now,
+            began_at: own.iter().map(|finding| finding.since).fold(now, i64::min),
+            told_at: None,
+            told_figure: 0,
+            post_state: PostState::Done,
+            causes: Vec::new(),
+            stops: Vec::new(),
+        });
         if update(&mut alarm, &own, now) {
             plan.reported.push(code);
         }
         plan.standing.push(alarm);
     }
-    plan.ended.extend(
-        stored
-            .iter()
-            .filter(|alarm| !codes.contains(&alarm.code.as_str()))
-            .cloned(),
-    );
+    for alarm in facts
+        .alarms
+        .iter()
+        .filter(|alarm| !codes.contains(&alarm.code.as_str()))
+    {
+        let mut ended = alarm.clone();
+        note_stops(&mut ended, &[], now);
+        plan.ended.push((ended, ending_of(alarm, facts)));
+    }
     plan
+}
+
+fn ending_of(alarm: &Alarm, facts: &Facts) -> Ending {
+    let stalls = facts.stalls.iter().filter(|stall| stall.code == alarm.code);
+    let dismissals = facts.dismissals.iter().filter(|(code, _)| *code == alarm.code);
+    let lifted = facts
+        .pauses
+        .iter()
+        .filter(|stored| alarm.code == Trouble::SendingPaused && stored.strikes == 0);
+    let endings = stalls
+        .filter_map(|stall| stall.ended_at.zip(stall.ending))
+        .chain(dismissals.map(|(_, at)| (*at, Ending::Operator)))
+        .chain(lifted.map(|stored| (stored.pause.until, Ending::Lift)));
+    let last = endings.filter(|(at, _)| *at >= alarm.since).max_by_key(|(at, _)| *at);
+    last.map_or(Ending::Cleared, |(_, ending)| ending)
+}
+
+/// Ends the stops whose findings are gone, and adds the new ones. Returns whether one is the first of its subject.
+fn note_stops(alarm: &mut Alarm, findings: &[&Finding], now: i64) -> bool {
+    let current = Vec::from_iter(findings.iter().copied().filter_map(Stop::of));
+    Stop::end_all_but(&mut alarm.stops, &current, now);
+    let mut is_first = false;
+    for new in current {
+        is_first |= alarm.stops.len() < CAUSES_MAX && alarm.stops.iter().all(|stop| stop.subject != new.subject);
+        if !alarm.stops.iter().any(|stop| stop.lasts_as(&new)) {
+            alarm.stops.insert(0, new);
+        }
+    }
+    let mut ended = 0;
+    alarm.stops.retain(|stop| {
+        ended += usize::from(stop.until.is_some());
+        stop.until.is_none() || ended <= CAUSES_MAX
+    });
+    is_first
 }
 
 /// Returns whether the alarm is reported now.
 fn update(alarm: &mut Alarm, findings: &[&Finding], now: i64) -> bool {
-    let entry = alarm.code.entry();
-    let causes = causes_of(findings);
-    let told_at = alarm.told_at;
-    let is_older_than = |ms: i64| told_at.is_none_or(|at| now.saturating_sub(at) >= ms);
-    let has_new_stall = findings
-        .iter()
-        .any(|finding| is_stall(finding) && Some(finding.since) > told_at);
-    let is_stale = is_older_than(if has_new_stall { RETURN_AFTER_MS } else { DAY_MS });
-    // Only a sample of the late mails is read, so their causes come and go.
-    if entry.unit != Unit::Time || (is_stale && !causes.is_empty()) {
-        alarm.causes.retain(|known| causes.contains(&known.as_str()));
-    }
-    let new = causes
-        .into_iter()
-        .map(str::to_owned)
-        .filter(|cause| !alarm.causes.contains(cause));
-    let new = Vec::from_iter(new.take(CAUSES_MAX.saturating_sub(alarm.causes.len())));
+    let (entry, told_at) = (alarm.code.entry(), alarm.told_at);
     alarm.figure = figure_of(entry.unit, findings);
-
-    let size = alarm_size(entry.unit, findings);
-    if !are_stalls_or_losses(findings) || is_older_than(RETURN_AFTER_MS) {
-        alarm.told_figure = alarm.told_figure.min(size);
+    let has_first_stop = note_stops(alarm, findings, now);
+    if !findings.iter().any(|finding| finding.is_news) {
+        return false;
     }
+    // A stop that returns is reported no sooner than an hour after the last report.
+    let has_returned = alarm
+        .stops
+        .iter()
+        .any(|stop| stop.until.is_none() && Some(stop.since) > told_at);
+    let is_stale = told_at.is_none_or(|at| now.saturating_sub(at) >= if has_returned { RETURN_MS } else { DAY_MS });
+
+    // Only a sample of the mails is read, so causes come and go. They are forgotten only when all are reported anew.
+    let mut new = causes_of(findings);
+    if is_stale {
+        alarm.causes.clear();
+    }
+    new.retain(|cause| !alarm.causes.contains(cause));
+    new.truncate(CAUSES_MAX.saturating_sub(alarm.causes.len()));
+
+    let size = alarm_size(entry, findings);
+    alarm.told_figure = alarm.told_figure.min(size);
     let has_doubled = size >= alarm.told_figure.saturating_mul(2);
-    let may_report = now.saturating_sub(alarm.since) >= whole_ms(LATE_MAX)
+    let may_report = now.saturating_sub(alarm.since) >= LATE_MS
         || findings
             .iter()
             .any(|finding| finding.trouble.entry().post == Post::AtOnce);
-    let is_reported = may_report && (is_stale || has_doubled || !new.is_empty());
+    let is_reported = may_report && (is_stale || has_doubled || has_first_stop || !new.is_empty());
 
     alarm.causes = [new, core::mem::take(&mut alarm.causes)].concat();
     if is_reported {

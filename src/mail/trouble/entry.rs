@@ -1,6 +1,7 @@
 //! What the catalogue says about a trouble.
 
 use super::Trouble;
+use crate::mail::string_enum::string_enum;
 
 /// Whether a trouble makes `/health` return 503.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,17 +42,34 @@ pub enum Unit {
     Megabytes,
 }
 
-/// What a trouble does to recorded mails. If it does anything, the post of its end counts them.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Effect {
-    /// Nothing further.
-    None,
-    /// They wait, so it explains those that expire meanwhile.
-    Delays,
-    /// They go to the fallback, so it explains none that expire.
-    Diverts,
-    /// The provider refuses them.
-    Refuses,
+impl Unit {
+    /// The figure of two findings together.
+    pub(super) fn add(self, one: i64, other: i64) -> i64 {
+        match self {
+            Self::None | Self::Time => one.max(other),
+            Self::Count(_) | Self::Families | Self::Pauses | Self::Megabytes => one.saturating_add(other),
+        }
+    }
+}
+
+string_enum! {
+    /// A finding's rank within an incident. From `Queue` on, it is a stop. From `Symptom` on, the post of its end counts
+    /// the mails.
+    #[derive(PartialOrd, Ord)]
+    pub enum Level {
+        /// It is no part of another trouble, and stands for none.
+        Apart = "apart",
+        /// What is left of a stall. It keeps its alarm standing, and raises none.
+        Remainder = "remainder",
+        /// Mails are late or lost.
+        Symptom = "symptom",
+        /// The queue fails.
+        Queue = "queue",
+        /// A stall, or a partial pause.
+        Stall = "stall",
+        /// A full pause.
+        Pause = "pause",
+    }
 }
 
 /// An entry of the catalogue. The first five fields are required.
@@ -65,14 +83,16 @@ pub struct Entry {
     pub post: Post,
     /// What its figure measures.
     pub unit: Unit,
-    /// What it means, and what to do. Commands stand in backticks.
+    /// What to do: for a posted trouble, one thing. Commands stand in backticks, and none may send a mail again.
     pub advice: &'static str,
+    /// How its post begins, with `{}` for the number of mails. Without it, the post begins with the title and the size.
+    pub news: &'static str,
     /// The dashboard's page with its details.
     pub page: &'static str,
     /// The page and the label of another button.
     pub action: Option<(&'static str, &'static str)>,
-    /// What it does to recorded mails.
-    pub effect: Effect,
+    /// The level of its findings.
+    pub level: Level,
     /// Whether it is a stall or a past loss, which an operator can end.
     pub may_dismiss: bool,
     /// The categories of `causes.sql` whose mails show it in more detail, and stand in its place on the overview.
@@ -86,9 +106,10 @@ impl Entry {
         post: Post::Never,
         unit: Unit::None,
         advice: "",
+        news: "",
         page: "",
         action: None,
-        effect: Effect::None,
+        level: Level::Apart,
         may_dismiss: false,
         groups: &[],
     };
@@ -123,7 +144,7 @@ macro_rules! troubles {
 pub(super) use troubles;
 
 impl Trouble {
-    /// Whether it raises an alarm.
+    /// Whether it can raise an alarm.
     pub fn is_posted(self) -> bool {
         self.entry().post != Post::Never
     }

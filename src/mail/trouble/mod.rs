@@ -1,274 +1,90 @@
 //! The one list of what needs a person. `/health`, the alarms, `causes` and the overview all show it. It does no IO.
 //!
-//! SQL measures, and [`find`] turns the figures into *findings*, each an occurrence of a trouble of the catalogue.
+//! Trouble is found in three steps.
+//!
+//! **1. Blame.** `provider::blame` has stored whom each refusal blames: the address, the set-up, or it is unclear. An
+//! outage or a limit blames nobody. Greylisting, a full mailbox and a mistyped domain are the address's fault.
+//!
+//! **2. Rules.** SQL reads plain [`Facts`], and each rule turns them into *findings*. No rule knows of another.
+//!
+//! - A *pause* (`pauses.rs`) that needs a person is `sending_paused` at once: a wrong key, an unverified `MAIL_FROM`, a
+//!   used-up quota, or refusals in a row for three people that are unclear or blame the set-up. It lasts until that
+//!   provider accepts a mail, or it is lifted. With a fallback, such a pause and an outage of 100 seconds are
+//!   `provider_down` instead. An operator's pause is not posted, and is no stop.
+//! - A *stall* (`stall.rs`) begins when mails have failed for 100 seconds, and none like them was accepted. It takes
+//!   more people the more likely they are to blame. It ends with such an accepted mail, and never by silence. Its alarm
+//!   then goes on while any of its mails still waits, and stands for those.
+//!
+//!   | What the mails met | People | Mails like them | Code |
+//!   |---|---|---|---|
+//!   | An error or no response, and they still wait | 1 | the provider's | `provider_fails` |
+//!   | An error that has ended them, or a rate limit | 2 | the provider's | `provider_fails` |
+//!   | A sandbox's refusal | 1 | the provider's | `mails_failing` |
+//!   | A refusal that blames the address | 6 | the provider's | `mails_failing` |
+//!   | Any other refusal for now | 3 | the provider's | `mails_failing` |
+//!   | Any other refusal for good | 3 | the family's | `mails_failing` |
+//!   | The refusal of their own `from` | 1 | that sender's | `sender_refused` |
+//!   | Sealpost's refusal for the set-up, such as a missing family | 2, or one twice | the app's in that family | `requests_refused` |
+//!   | Sealpost's refusal of anything else but a mistyped `to` | 6 | the app's in that family | `requests_refused` |
+//!
+//! - One *late* mail (`late.rs`) is `rows_late`: it has not left ten minutes after it was due, even while others flow.
+//!   A bulk mail is late only if its *mailing has stopped*: the mail was put off in its turn, and its family has sent
+//!   nothing for ten minutes.
+//! - *Lost* mails (`lost.rs`) have expired (`mails_expired`) or failed (`mails_failing`), or Sealpost has refused them
+//!   as rows of an outbox or for the set-up (`requests_refused`). An urgent mail that is still unknown when it is late is
+//!   lost too (`outcomes_unknown`). Within a day, it takes one urgent mail, mails to three people, or ten mails. A
+//!   family that sends 500 mails a day may lose 1 % of them. A loss is posted 100 seconds after it. Its alarm lasts for a
+//!   day, that of rows for a week, or until all the mails have been sent again.
+//! - `counts.rs` has the rest, such as one dead letter, one unknown mail that needs a decision, or a stuck queue.
+//!   `recipient_limit` takes twelve stopped mails or three people within an hour.
+//!
+//! A late or lost mail has only these excuses: its address is to blame; another mail has taken its place; quiet hours;
+//! a bulk mail's turn; a dismissal; and a person's own act. An operator's pause, a hold or an app's daily limit is such
+//! an act, and lets a mail wait. But an urgent mail under a pause or a hold is late, and a mail that expires under any
+//! of them is lost, like the rest of a mailing that its deadline cuts off.
+//!
+//! **3. Posts.** A pause, a stall and a failing queue are *stops*. While one is posted, the lesser troubles of its mails
+//! are listed and not posted (`incident.rs`): their lateness, their loss, and a stall under a pause. The post of its
+//! end counts what was lost, and those losses are not posted afterwards. The mails that it has delayed get ten more
+//! minutes. Dead letters and unknown mails that need a decision are always posted. `alarm.rs` posts each code when it
+//! begins and ends, for each new family or cause, when a count has doubled (for losses at 8, 16 and 32), and once a
+//! day. An operator can dismiss the alarm of a stall or a loss, which ends it.
 
 pub mod alarm;
 mod catalogue;
+mod counts;
 mod entry;
+mod facts;
+mod finding;
+mod incident;
 mod late;
 mod lost;
 mod pauses;
+pub mod stall;
 #[cfg(test)]
 mod tests;
 
 use core::time::Duration;
 
 pub use catalogue::Trouble;
-pub use entry::{Effect, Entry, Health, Post, Unit};
-pub use late::{URGENT_HELD_MS_MAX, WaitKind, WaitingMails};
-pub use lost::{LOSSES_MAX, LOST_AFTER_MS, Loss, LossKind, RefusalKind, Report};
-pub use pauses::MeasuredPause;
-
-use self::alarm::{Alarm, PostState};
-use super::codes::Cause;
-use super::family::Family;
-use super::flow::{Ending, Stall};
-use super::providers::{PAUSE_PREFIX, Providers};
-use super::sorting::StableSort;
-use super::time::{DAY_MS, whole_ms};
+pub use entry::{Entry, Health, Level, Post, Unit};
+pub use facts::{
+    Acceptance, AppLimit, Count, DayRates, Facts, Fate, RecipientLimit, RefusalKind, Rules, SAMPLE_MAILS, StoredPause,
+    Unsent,
+};
+pub use finding::{Finding, Subject};
+pub use incident::{Stop, judge};
+pub use lost::BRIEF_MS;
 
 /// A mail is *late* this long after it was due.
 pub const LATE_MAX: Duration = Duration::from_secs(600);
-/// How many ticks may be missed before the relay counts as stopped.
-const TICKS_MISSED_MAX: i64 = 5;
-/// How a cause that is no single family's begins.
-const ALL_MAIL: &str = "all mail";
-
-fn all_mail_through(provider: &str) -> String {
-    format!("{ALL_MAIL} through {provider}")
-}
+const LATE_MS: i64 = LATE_MAX.as_secs().cast_signed() * 1_000;
+/// For how long mails must fail before that is posted. With a tick each minute, the alarm comes within three, even if
+/// the first call and the tick's probe hang.
+pub const STALL_MS: i64 = 100_000;
 
 /// Returns the link to a mail in the dashboard, or only its path without `PUBLIC_URL`. Alarms link there instead of
 /// including the provider's response, which may quote the mail.
 pub fn mail_page(public_url: Option<&str>, id: &str) -> String {
     format!("{}/dashboard/mail/{id}", public_url.unwrap_or_default())
-}
-
-/// A trouble that needs no more than one figure.
-#[derive(Clone, Debug)]
-pub struct Count {
-    /// What was measured.
-    pub trouble: Trouble,
-    /// It is 0 if all is well.
-    pub figure: i64,
-    /// As in a finding.
-    pub causes: Vec<String>,
-}
-
-impl Count {
-    /// A figure without names, or whether something is the case.
-    pub fn of(trouble: Trouble, figure: impl Into<i64>) -> Self {
-        Self {
-            trouble,
-            figure: figure.into(),
-            causes: Vec::new(),
-        }
-    }
-}
-
-/// All that was measured.
-#[derive(Default)]
-pub struct Figures {
-    /// The simple figures.
-    pub counts: Vec<Count>,
-    /// The pauses that nobody has lifted.
-    pub pauses: Vec<MeasuredPause>,
-    /// The open stalls, and those that have ended.
-    pub stalls: Vec<Stall>,
-    /// The mails that have waited too long.
-    pub waiting: Vec<WaitingMails>,
-    /// The last day's newest losses that no address explains.
-    pub losses: Vec<Loss>,
-    /// The alarms that stand.
-    pub alarms: Vec<Alarm>,
-    /// Those that have ended within a day.
-    pub reports: Vec<Report>,
-}
-
-/// The settings by which figures are judged.
-pub struct Rules<'a> {
-    /// The providers.
-    pub providers: &'a Providers,
-    /// The deployed families.
-    pub families: Vec<&'a Family>,
-    /// The time between two ticks.
-    pub tick_ms: i64,
-    /// How many unreadable inputs are trouble; 0 if no number is.
-    pub quarantined_alarm_at: i64,
-    /// Whether alarms are posted, and not only logged.
-    pub has_alarm_url: bool,
-}
-
-impl Rules<'_> {
-    fn family(&self, name: &str) -> Option<&Family> {
-        self.families.iter().copied().find(|family| family.name == name)
-    }
-
-    /// Whether a stall stands for the recorded mails of this family.
-    fn covers(&self, stall: &Stall, family: &str) -> bool {
-        let scope = &stall.subject.scope;
-        stall.subject.app.is_empty()
-            && (scope == family || scope.strip_prefix(PAUSE_PREFIX) == Some(self.providers.of_family(family)))
-    }
-}
-
-/// An entry of the list.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Finding {
-    /// Its kind.
-    pub trouble: Trouble,
-    /// Its size, in the trouble's unit. If that is families, a finding with a scope counts its mails instead.
-    pub figure: i64,
-    /// When it began (Unix ms).
-    pub since: i64,
-    /// Whether `/health` reports it now.
-    pub fails_health: bool,
-    /// What it concerns, such as `receipt (refused_by_server)`. A new one is posted although its alarm stands.
-    pub causes: Vec<String>,
-    /// The scope of its pause or stall, or else its family. Empty if it has none.
-    pub scope: String,
-    /// The family of its mails, or of one of them.
-    pub family: Option<String>,
-    /// Their app.
-    pub app: Option<String>,
-    /// The code of their error or their wait.
-    pub reason: String,
-    /// The wrong fields of refused mails.
-    pub fields: Vec<String>,
-    /// A mail whose page shows what has happened.
-    pub outbox_id: Option<String>,
-}
-
-impl Finding {
-    pub(crate) fn new(trouble: Trouble, figure: i64, since: i64) -> Self {
-        Self {
-            trouble,
-            figure,
-            since,
-            fails_health: trouble.entry().health == Health::Fails,
-            causes: Vec::new(),
-            scope: String::new(),
-            family: None,
-            app: None,
-            reason: String::new(),
-            fields: Vec::new(),
-            outbox_id: None,
-        }
-    }
-
-    /// The same finding, for the mails of one family. `app` and `reason` may be empty.
-    fn about(self, family: &str, app: &str, reason: &str) -> Self {
-        let mut cause = if family.is_empty() {
-            "an invalid family name"
-        } else {
-            family
-        }
-        .to_owned();
-        if !app.is_empty() {
-            cause.extend([" from the app ", app]);
-        }
-        if !reason.is_empty() {
-            cause.extend([" (", reason, ")"]);
-        }
-        Self {
-            causes: vec![cause],
-            scope: family.to_owned(),
-            family: Some(family.to_owned()).filter(|family| !family.is_empty()),
-            app: Some(app.to_owned()).filter(|app| !app.is_empty()),
-            reason: reason.to_owned(),
-            ..self
-        }
-    }
-
-    /// Its place in the list: what fails `/health` comes first, and otherwise the catalogue's order holds.
-    pub const fn rank(&self) -> (bool, Trouble) {
-        (!self.fails_health, self.trouble)
-    }
-}
-
-/// Lists the troubles, the gravest first.
-pub fn find(figures: &Figures, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
-    let has_failed_post = figures.alarms.iter().any(|alarm| alarm.post_state == PostState::Failed);
-    let unheard = Count::of(Trouble::AlarmsNotDelivered, rules.has_alarm_url && has_failed_post);
-    let counts = figures.counts.iter().chain([&unheard]);
-    let mut found = Vec::from_iter(counts.filter_map(|count| of_count(count, figures, rules, now)));
-    found.extend(
-        figures
-            .open_stalls()
-            .filter_map(|stall| of_stall(stall, figures, rules, now)),
-    );
-    found.extend(pauses::find(figures, rules, now));
-    // Late and lost mails come last, since they raise nothing if another trouble explains them.
-    late::add(&mut found, figures, rules, now);
-    lost::add(&mut found, figures, rules, now);
-    found.order_by_key(Finding::rank);
-    found
-}
-
-impl Figures {
-    fn open_stalls(&self) -> impl Iterator<Item = &Stall> {
-        self.stalls.iter().filter(|stall| stall.is_open())
-    }
-
-    /// Whether an operator has dismissed the alarm with this trouble's code since this time.
-    fn is_dismissed(&self, trouble: Trouble, since: i64) -> bool {
-        let mut dismissed = self
-            .stalls
-            .iter()
-            .filter(|stall| stall.ending == Some(Ending::Operator));
-        dismissed.any(|stall| stall.code == trouble.as_str() && Some(since) <= stall.ended_at)
-    }
-
-    /// The standing alarm with this trouble's code.
-    pub fn alarm(&self, trouble: Trouble) -> Option<&Alarm> {
-        self.alarms.iter().find(|alarm| alarm.code == trouble.as_str())
-    }
-}
-
-fn of_count(count: &Count, figures: &Figures, rules: &Rules<'_>, now: i64) -> Option<Finding> {
-    let Count { trouble, figure, .. } = *count;
-    let is_delay = trouble.entry().unit == Unit::Time;
-    let is_trouble = if trouble == Trouble::RelayStopped {
-        figure > rules.tick_ms.saturating_mul(TICKS_MISSED_MAX)
-    } else if trouble == Trouble::InputQuarantined {
-        (1..=figure).contains(&rules.quarantined_alarm_at)
-    } else {
-        figure > if is_delay { whole_ms(LATE_MAX) } else { 0 }
-    };
-    let since = match is_delay {
-        true => now.saturating_sub(figure),
-        false => figures.alarm(trouble).map_or(now, |alarm| alarm.began_at),
-    };
-    is_trouble.then(|| Finding {
-        causes: count.causes.clone(),
-        ..Finding::new(trouble, figure, since)
-    })
-}
-
-fn of_stall(stall: &Stall, figures: &Figures, rules: &Rules<'_>, now: i64) -> Option<Finding> {
-    let provider = stall.subject.scope.strip_prefix(PAUSE_PREFIX);
-    // Refusals of only one family also stall its provider, until other mail shows that this works.
-    let is_of_its_family = |other: &Stall| other.code == stall.code && other.subject.scope == stall.family;
-    if provider.is_some() && stall.code == Trouble::MailsFailing && figures.open_stalls().any(is_of_its_family) {
-        return None;
-    }
-    let mails = match provider {
-        Some(provider) if rules.providers.in_use().any(|other| other != provider) => all_mail_through(provider),
-        Some(_) => ALL_MAIL.to_owned(),
-        None => stall.family.clone(),
-    };
-    let is_of_both = stall.code == Trouble::ProviderFails && Cause::ProviderDown == stall.reason.as_str();
-    let trouble = if is_of_both {
-        Trouble::BothProvidersFail
-    } else {
-        stall.code
-    };
-    let finding = Finding::new(trouble, stall.mails, stall.since).about(&mails, &stall.subject.app, &stall.reason);
-    Some(Finding {
-        fails_health: finding.fails_health || now < stall.recent_until.unwrap_or(stall.since.saturating_add(DAY_MS)),
-        scope: provider.map_or(&stall.family, |_| &stall.subject.scope).clone(),
-        family: finding.family.clone().filter(|_| provider.is_none()),
-        outbox_id: stall.outbox_id.clone(),
-        ..finding
-    })
 }

@@ -18,17 +18,16 @@ fn entry(findings: &[&Finding], config: &Config) -> Option<ListedTrouble> {
     let main = main_finding(findings)?;
     let trouble = main.trouble;
     let fields = distinct(findings.iter().flat_map(|finding| &finding.fields).map(String::as_str));
-    let owned = |names: Vec<&str>| names.into_iter().map(str::to_owned).collect();
     Some(ListedTrouble {
         trouble,
         title: trouble.entry().title,
         text: aimed(trouble.entry().advice, config),
         size: size(trouble, findings),
         since: time(findings.iter().map(|finding| finding.since).min()?),
-        concerns: owned(causes_of(findings)),
-        fields: owned(fields),
+        concerns: causes_of(findings),
+        fields: fields.into_iter().map(str::to_owned).collect(),
         fails_health: main.fails_health,
-        is_posted: trouble.is_posted(),
+        is_posted: findings.iter().any(|finding| finding.is_posted),
         link: main
             .outbox_id
             .as_ref()
@@ -52,7 +51,7 @@ responses! {
         fields: Vec<String>,
         /// Whether `/health` reports it now.
         fails_health: bool,
-        /// Whether it raises an alarm.
+        /// Whether it is an alarm. It is not while a graver one stands for its mails.
         is_posted: bool,
         /// The page of one of its mails; only its path without `PUBLIC_URL`.
         link: Option<String>,

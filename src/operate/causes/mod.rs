@@ -60,7 +60,7 @@ const DEAD_CATEGORIES: [&str; 2] = ["pipeline", "recipient"];
 pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Causes, Failure> {
     let Context { world, config, .. } = context;
     let list = troubles::read(world, config, Reader::Operator).await;
-    let alarms = list.measured?.figures.alarms;
+    let alarms = list.measured?.facts.alarms;
     let mut items = holdups(world, config, &list.findings).await?;
     // Programs that know only `items` look for this trouble there.
     let unheard = Trouble::AlarmsNotDelivered;
@@ -89,7 +89,7 @@ pub(crate) async fn holdups(
     let pauses = findings
         .iter()
         .filter(|finding| finding.trouble == Trouble::SendingPaused);
-    let scopes = Vec::from_iter(pauses.map(|pause| pause.scope.as_str()));
+    let scopes = Vec::from_iter(pauses.filter_map(|finding| finding.pause.as_deref()));
     let (groups, refused) = try_join(
         causes(database, config.policy, &scopes, now),
         refusals::list_recent(database, now),
@@ -113,7 +113,7 @@ pub(crate) async fn holdups(
 fn shows(group: &HeldGroup, finding: &Finding) -> bool {
     let is_its_pause = match &group.reason {
         Some(reason) if Trouble::ProviderFails == finding.trouble.as_str() => group.mails > 0 && ends_by_itself(reason),
-        Some(_) => group.scope.as_ref() == Some(&finding.scope),
+        Some(_) => group.scope == finding.pause,
         None => true,
     };
     finding.trouble.entry().groups.contains(&group.category.as_str()) && is_its_pause && !group.is_address_trouble

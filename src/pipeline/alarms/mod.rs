@@ -29,7 +29,7 @@ const MESSAGE_CHARS_MAX: usize = 2_000;
 /// Logs the alarms that are over, and those that are reported now.
 pub(crate) fn log(world: &impl World, plan: &Plan, findings: &[Finding]) {
     let code = |alarm: &Alarm| ("alarm", Field::Code(alarm.code.as_str()));
-    for alarm in plan.ended.iter().filter(|alarm| alarm.told_at.is_some()) {
+    for (alarm, _) in plan.ended.iter().filter(|(alarm, _)| alarm.told_at.is_some()) {
         world.log().write(Level::Info, LogCode::AlarmOver, &[code(alarm)]);
     }
     for alarm in plan.standing.iter().filter(|alarm| plan.reported.contains(&alarm.code)) {
@@ -87,15 +87,6 @@ fn body(
         _ => text.to_owned(),
     };
     let (mut parts, mut listed, mut listed_ends) = (Vec::new(), Vec::new(), Vec::new());
-    for alarm in ended {
-        let (text, link) = (texts::end_text(alarm), texts::dashboard_page(config, ""));
-        parts.push((format!("{} is over", alarm.code.as_str()), with_link(&text, &link)));
-        listed_ends.push(json!({
-            "alarm": alarm.code, "since": time(alarm.since), "until": time(alarm.until), "how": alarm.ending.as_str(),
-            "late": alarm.late, "waiting": alarm.waiting, "expired": alarm.expired, "failed": alarm.failed,
-            "unknown": alarm.unknown, "text": text, "link": link,
-        }));
-    }
     for alarm in alarms {
         let mut own = posted_as(alarm.code, findings);
         own.order_by_key(|finding| finding.trouble);
@@ -105,15 +96,12 @@ fn body(
             !alarm
                 .causes
                 .first()
-                .is_some_and(|newest| causes_of(kind).contains(&newest.as_str()))
+                .is_some_and(|newest| causes_of(kind).contains(newest))
         });
         let (mut paragraphs, mut link) = (Vec::new(), None);
         for (kind, main) in kinds.into_iter().filter_map(|kind| Some((kind, main_finding(kind)?))) {
             let (text, own_link) = (texts::posted_text(main, kind, config), texts::link(main, config));
-            // A chat message is short, so it has a line that an alarm's troubles share only once.
-            let is_new = |line: &&str| !paragraphs.iter().any(|earlier: &String| earlier.contains(line));
-            let short = Vec::from_iter(text.lines().filter(is_new)).join("\n");
-            parts.push((texts::heading(main.trouble, kind), with_link(&short, &own_link)));
+            parts.push((format!("Alarm {}", alarm.code), with_link(&text, &own_link)));
             paragraphs.push(text);
             link.get_or_insert(own_link);
         }
@@ -122,17 +110,23 @@ fn body(
             "alarm": alarm.code, "figure": alarm.figure, "since": time(alarm.since), "text": text, "link": link,
         }));
     }
+    for alarm in ended {
+        let (text, link) = (texts::end_text(alarm), texts::dashboard_page(config, ""));
+        let heading = format!("{} is over", alarm.code);
+        parts.push((heading.clone(), with_link(&format!("{heading}: {text}"), &link)));
+        listed_ends.push(json!({
+            "alarm": alarm.code, "since": time(alarm.since), "until": time(alarm.until), "how": alarm.ending.as_str(),
+            "late": alarm.late, "waiting": alarm.waiting, "expired": alarm.expired, "failed": alarm.failed,
+            "unknown": alarm.unknown, "text": text, "link": link,
+        }));
+    }
     if !ended.is_empty() && !known.is_empty() {
         let codes = Vec::from_iter(known.iter().map(|alarm| alarm.code.as_str()));
-        parts.push(("Other alarms go on".to_owned(), codes.join(", ")));
+        let others = "Other alarms go on".to_owned();
+        parts.push((others.clone(), format!("{others}: {}", codes.join(", "))));
     }
     let environment = &config.sender.environment;
-    let news = if alarms.is_empty() {
-        "has ended an alarm"
-    } else {
-        "needs a person"
-    };
-    let text = message(format!("Sealpost ({environment}) {news}."), &parts);
+    let text = message(format!("Sealpost ({environment}): "), &parts);
     addressed_to(url, environment, &text, &listed, &listed_ends)
 }
 
@@ -180,19 +174,21 @@ fn addressed_to(url: &str, environment: &str, text: &str, alarms: &[Value], ende
     body
 }
 
-/// Adds a paragraph for each heading and text to a chat message. Every heading is there, and each text that fits.
-fn message(mut message: String, parts: &[(String, String)]) -> String {
+/// Adds a paragraph for each part to a chat message: its text if that fits, and otherwise its heading.
+fn message(start: String, parts: &[(String, String)]) -> String {
     // The limit is in characters, so counting bytes errs on the safe side.
     let headings: usize = parts.iter().map(|(heading, _)| heading.len() + "\n\n".len()).sum();
-    let mut space = MESSAGE_CHARS_MAX.saturating_sub(message.len() + headings);
-    for (heading, text) in parts {
-        message.extend(["\n\n", heading]);
-        if let Some(left) = space.checked_sub(text.len() + ": ".len()) {
-            message.extend([": ", text]);
-            space = left;
-        }
-    }
-    message
+    let mut space = MESSAGE_CHARS_MAX.saturating_sub(start.len() + headings);
+    let paragraphs = parts.iter().map(
+        |(heading, text)| match (space + heading.len()).checked_sub(text.len()) {
+            Some(left) => {
+                space = left;
+                text.as_str()
+            }
+            None => heading,
+        },
+    );
+    start + &Vec::from_iter(paragraphs).join("\n\n")
 }
 
 #[cfg(test)]
@@ -215,8 +211,8 @@ mod tests {
     fn all_alarms_at_once_fit_into_one_chat_message() {
         let posted = || Trouble::ALL.into_iter().filter(|trouble| trouble.is_posted());
         let parts = Vec::from_iter(posted().map(|trouble| {
-            let largest = Finding::new(trouble, i32::MAX.into(), 0);
-            (texts::heading(trouble, &[&largest]), trouble.entry().advice.to_owned())
+            let heading = format!("Alarm {trouble}");
+            (heading.clone(), format!("{heading}. {}", trouble.entry().advice))
         }));
         let message = message("e".repeat(100), &parts);
         assert!(message.chars().count() <= 2_000, "{message}");

@@ -6,45 +6,36 @@
 use crate::config::Config;
 use crate::db::monitoring::ended_alarms::EndedAlarm;
 use crate::mail::codes::Cause;
-use crate::mail::codes::provider::{ProviderCode, alarms_at_once, ends_by_itself};
-use crate::mail::flow::Ending;
+use crate::mail::codes::provider::{ProviderCode, ends_by_itself};
 use crate::mail::message::address;
 use crate::mail::numbers::{counted, duration, exact_duration, grouped};
+use crate::mail::phrase::phrase;
 use crate::mail::providers::PAUSE_PREFIX;
-use crate::mail::rates::{PAUSED_FOR_RATE, is_bounce_or_complaint_reason};
-use crate::mail::sorting::{StableSort, distinct};
+use crate::mail::rates::is_bounce_or_complaint_reason;
+use crate::mail::sorting::distinct;
 use crate::mail::time::Millis;
 use crate::mail::trouble::alarm::{causes_of, figure_of};
-use crate::mail::trouble::{Effect, Finding, LOSSES_MAX, Trouble, Unit, mail_page};
+use crate::mail::trouble::stall::Ending;
+use crate::mail::trouble::{Finding, Level, SAMPLE_MAILS, Trouble, Unit, mail_page};
 use crate::provider::{self, lowest_tolerance};
 
-/// A count this high may have met its bound.
+/// A count of an alarm's end that is this high may have met its bound.
 const MANY_MAILS: i64 = 500;
-/// More causes, fields or paused families than these are only counted.
+/// More causes or fields than these are only counted.
 const NAMES_MAX: usize = 8;
 
-/// The one of a trouble's findings that its text advises on. Among equals that is the newest, since the earlier ones
-/// have had their posts.
+/// The one of a trouble's findings that its text advises on. A pause that needs a person comes first. Among equals it
+/// is the newest, since the earlier ones have had their posts.
 pub fn main_finding<'a>(findings: &[&'a Finding]) -> Option<&'a Finding> {
     findings.iter().copied().max_by_key(|finding| {
-        // A full pause that needs a person comes first, then a partial one, then one that ends by itself.
-        let reason = if is_for_pauses(finding.trouble) {
-            &finding.reason
-        } else {
-            ""
-        };
-        let is_partial = ProviderCode::is_partial_pause(reason);
+        let needs_cure = finding.pause.is_some() && !finding.reason.is_empty();
         (
-            !is_bounce_or_complaint_reason(reason),
-            alarms_at_once(reason) && !is_partial,
-            is_partial,
+            !is_bounce_or_complaint_reason(&finding.reason),
+            finding.level,
+            needs_cure,
             finding.since,
         )
     })
-}
-
-const fn is_for_pauses(trouble: Trouble) -> bool {
-    matches!(trouble, Trouble::SendingPaused | Trouble::ProviderDown)
 }
 
 /// Such as ` This concerns: a, b.`, or nothing if there are no names.
@@ -56,49 +47,86 @@ fn naming(start: &str, names: &[&str]) -> String {
     }
 }
 
-/// A trouble's advice and details, with its commands in backticks.
-fn advice(main: &Finding, findings: &[&Finding], config: &Config) -> String {
-    let mut text = main.trouble.entry().advice.to_owned();
-    let mut findings = findings.to_vec();
-    findings.order_by_key(|finding| core::cmp::Reverse(finding.since));
-    if !is_for_pauses(main.trouble) {
-        // Alarms about bounces and complaints quote the limits of the strictest provider.
-        text.extend(lowest_tolerance(config.providers.in_use()).and_then(|tolerance| tolerance.warning(main.trouble)));
-        let fields = distinct(findings.iter().flat_map(|finding| &finding.fields).map(String::as_str));
-        return text + &naming("This concerns", &causes_of(&findings)) + &naming("Wrong or missing", &fields);
-    }
-    let full = || {
-        findings
-            .iter()
-            .filter(|pause| !ProviderCode::is_partial_pause(&pause.reason))
+/// What has happened to how many mails, and the cause that was seen.
+fn news(main: &Finding, findings: &[&Finding], config: &Config) -> String {
+    let entry = main.trouble.entry();
+    let mails = match findings.iter().map(|finding| finding.mails).sum() {
+        0 if main.level >= Level::Queue => Some("New mails".to_owned()),
+        0 => size(main.trouble, findings),
+        mails => Some(sampled(mails)),
     };
-    let is_of_fallback = |pause: &&Finding| pause.scope.strip_prefix(PAUSE_PREFIX) == config.providers.fallback;
-    if main.trouble == Trouble::ProviderDown && full().count() > 1 && full().any(is_of_fallback) {
-        Trouble::NoProviderLeft.entry().advice.clone_into(&mut text);
-        text += &naming("This concerns", &causes_of(&findings));
+    let mut text = match (entry.news, mails) {
+        ("", None) => format!("{}.", entry.title),
+        ("", Some(size)) => format!("{}: {size}.", entry.title),
+        (news, mails) => news.replace("{}", &mails.unwrap_or_default()),
+    };
+    if let Some(first) = text.get_mut(..1) {
+        first.make_ascii_uppercase();
     }
-    if !is_bounce_or_complaint_reason(&main.reason) {
-        text.extend([" The reason is ", &main.reason, "."]);
-    }
-    if main.trouble == Trouble::SendingPaused && Cause::ProviderDayQuota == main.reason.as_str() {
-        let app = main.app.as_deref().unwrap_or("app");
-        text += &format!(
-            " Urgent mail waits too, until the quota is renewed. Raise the quota, or keep room for urgent mail: add to PRODUCER_RULES \"{app}: per_day=N\", where N is the provider's daily quota, and deploy. Raise N whenever the quota grows. This has a cost: at 00:00 UTC a backlog takes up to nine tenths of N at once, and urgent mail beyond the rest waits and may expire."
-        );
-    }
-    findings.retain(|finding| is_bounce_or_complaint_reason(&finding.reason));
-    if !findings.is_empty() {
+    if !main.reason.is_empty() {
+        let is_only = findings.iter().all(|finding| finding.reason == main.reason);
         text.extend([
-            &naming("Paused by pause_on_bounces", &causes_of(&findings)),
-            " ",
-            PAUSED_FOR_RATE,
+            if is_only { " Cause: " } else { " Latest cause: " },
+            &phrase(&main.reason),
+            ".",
         ]);
     }
-    text.extend(main.outbox_id.as_ref().map(|id| match config.public_url.as_deref() {
-        url @ Some(_) => format!(" For the provider's response, see {}", mail_page(url, id)),
-        None => format!(" For the provider's response, run `sealpost message {id}`"),
-    }));
-    text
+    // Alarms about bounces and complaints quote the limits of the strictest provider.
+    text.extend(lowest_tolerance(config.providers.in_use()).and_then(|tolerance| tolerance.warning(main.trouble)));
+    text.extend(refused_sender(main, config));
+    let fields = distinct(findings.iter().flat_map(|finding| &finding.fields).map(String::as_str));
+    let causes = causes_of(findings);
+    text + &naming("Wrong or missing", &fields) + &naming("This concerns", &distinct(causes.iter().map(String::as_str)))
+}
+
+/// The one thing to do, with its commands in backticks. The cause may have a more exact one than the trouble.
+fn action(main: &Finding, config: &Config) -> String {
+    let (reason, scope) = (main.reason.as_str(), main.pause.as_deref());
+    let family = main.family.as_deref().unwrap_or_default();
+    let provider = scope.and_then(|scope| scope.strip_prefix(PAUSE_PREFIX));
+    let provider = provider::named(provider.unwrap_or(config.providers.of_family(family)));
+    let remedy = provider.and_then(|provider| provider.remedy(reason));
+    let cure = if scope.is_some() && (Cause::ProviderDayQuota == reason || Cause::ProviderMonthQuota == reason) {
+        Some("Raise the provider's quota and then lift the pause, unless the mails can wait until it is renewed.")
+    } else if scope.is_some() && is_bounce_or_complaint_reason(reason) {
+        Some(
+            "Find out where the family's addresses came from before you lift the pause, and purge the mails that should not go out.",
+        )
+    } else if Cause::ProviderRateLimited == reason {
+        Some("Have the provider raise its rate limit, or lower PACE_PER_SECOND.")
+    } else if scope.is_some() || (main.trouble == Trouble::MailsFailing && config.providers.fallback.is_none()) {
+        // With a fallback, a refusal may be that provider's.
+        remedy
+    } else {
+        None
+    };
+    let is_refusal = ProviderCode::of(reason).is_some() && !ends_by_itself(reason) && main.outbox_id.is_some();
+    let action = match (cure, scope) {
+        (Some(cure), Some(scope)) => format!("{cure} To lift it: `sealpost lift-pause \"{scope}\"`"),
+        (Some(cure), None) => cure.to_owned(),
+        (None, _) if is_refusal && (scope.is_some() || main.trouble == Trouble::RowsLate) => {
+            Trouble::MailsFailing.entry().advice.to_owned()
+        }
+        (None, _) => main.trouble.entry().advice.to_owned(),
+    };
+    // A command stands in for the link that there cannot be.
+    match (&main.outbox_id, &config.public_url) {
+        (Some(id), None) => format!("{action} One of the mails: `sealpost message {id}`"),
+        _ => action,
+    }
+}
+
+/// Says which of the configured senders has caused a pause.
+fn refused_sender(finding: &Finding, config: &Config) -> Option<String> {
+    let reason = finding.pause.as_ref().map(|_| finding.reason.as_str())?;
+    (ProviderCode::DomainNotVerified == reason || ProviderCode::SendingNotReady == reason).then_some(())?;
+    let family = config.policy.family(finding.family.as_deref()?)?;
+    let (sender, setting) = match family.from {
+        Some(from) => (from, format!("the from of {} in families.toml", family.name)),
+        None => (config.sender.from.as_str(), "MAIL_FROM".to_owned()),
+    };
+    let email = address::parse(sender).ok()?.email;
+    Some(format!(" The sender is {setting}, at {}.", email.rsplit_once('@')?.1))
 }
 
 /// A text for somebody who has asked this deployment.
@@ -106,123 +134,24 @@ pub fn aimed(text: &str, config: &Config) -> String {
     aim_commands(text, config.deploy_target.as_deref()).replace('`', "")
 }
 
-/// The advice and the details of each trouble among these findings.
+/// The news and the action of each trouble among these findings.
 pub fn listed_text(findings: &[&Finding], config: &Config) -> String {
     let kinds = findings.chunk_by(|one, next| one.trouble == next.trouble);
-    let texts = kinds.filter_map(|kind| Some(advice(main_finding(kind)?, kind, config)));
-    aimed(&Vec::from_iter(texts).join(" "), config)
+    let text = |kind| main_finding(kind).map(|main| news(main, kind, config) + " " + &action(main, config));
+    aimed(&Vec::from_iter(kinds.filter_map(text)).join(" "), config)
 }
 
-/// All that a post says about the findings of one trouble after their [`heading`].
+/// What a post says about the findings of one trouble: a line with the news, and one with the action.
 pub(super) fn posted_text(main: &Finding, findings: &[&Finding], config: &Config) -> String {
-    let Finding {
-        trouble, scope, reason, ..
-    } = main;
-    let (entry, reason) = (trouble.entry(), reason.as_str());
-    let provider = scope
-        .strip_prefix(PAUSE_PREFIX)
-        .unwrap_or(config.providers.of_family(scope));
-    let mut providers = if scope.is_empty() {
-        providers_in_use(config)
-    } else {
-        provider.to_owned()
-    };
-    if let Some(fallback) = config.providers.fallback.filter(|fallback| *fallback != providers) {
-        providers.extend(["; fallback: ", fallback]);
-    }
-    let began_at = findings.iter().map(|finding| finding.since).fold(main.since, i64::min);
-    let (title, since) = (entry.title, moment(began_at));
-    let first_line = if Trouble::RequestsRefused == trouble.as_str() {
-        // No provider has seen these mails.
-        format!("{title}. Since {since}.")
-    } else if *trouble == Trouble::SendingPaused {
-        format!(
-            "{title} for {}. Since {since}; provider: {providers}.",
-            paused_mail(findings)
-        )
-    } else {
-        format!("{title}. Since {since}; provider: {providers}.")
-    };
-    let mut lines = vec![first_line, advice(main, findings, config)];
-    let remedy = provider::named(provider).and_then(|provider| provider.remedy(reason));
-    // With a fallback, the refusal may be that provider's.
-    if *trouble == Trouble::MailsFailing && config.providers.fallback.is_none() {
-        lines.extend(remedy.map(str::to_owned));
-    }
-    if is_for_pauses(*trouble) && !ends_by_itself(reason) && !is_bounce_or_complaint_reason(reason) {
-        let cure = if Cause::ProviderMonthQuota == reason {
-            Some("The month's quota is used up until the provider renews it. Raise it, or change PROVIDER.")
-        } else {
-            remedy
-        };
-        if ProviderCode::DomainNotVerified == reason || ProviderCode::SendingNotReady == reason {
-            lines.extend(refused_sender(main, config));
-        }
-        lines.extend(cure.map(str::to_owned));
-        lines.push(format!("Waiting mails expire at their deadlines. Lift the pause in the dashboard, or run `sealpost lift-pause \"{scope}\"`"));
-    }
-    if entry.effect == Effect::Refuses {
-        lines.push(retry_advice(*trouble, findings));
-    }
-    if entry.may_dismiss {
-        lines.push(format!(
-            "You get a post when it is over. To end the alarm yourself, use the dashboard or `sealpost dismiss {trouble}`"
-        ));
-    }
+    let since = moment(findings.iter().map(|finding| finding.since).fold(main.since, i64::min));
+    let (news, action) = (news(main, findings, config), action(main, config));
     // Without `deploy`, only the address is known to reach this deployment.
     let by_url = config.public_url.as_ref().map(|url| format!("--url {url}"));
+    let flags = config.deploy_target.as_ref().or(by_url.as_ref());
     aim_commands(
-        &lines.join("\n"),
-        config.deploy_target.as_ref().or(by_url.as_ref()).map(String::as_str),
+        &format!("{news} Alarm {}, since {since}.\n{action}", main.trouble),
+        flags.map(String::as_str),
     )
-}
-
-/// How to send the failed mails again. Losses may be a day apart, so each family gets its own time: a common one would
-/// reach mails that the team has dealt with.
-fn retry_advice(trouble: Trouble, findings: &[&Finding]) -> String {
-    let are_losses = trouble == Trouble::MailsFailed;
-    let flags = |family: Option<&str>| {
-        let own = findings
-            .iter()
-            .filter(|finding| family.is_none_or(|name| finding.scope == name));
-        let from = Millis::new(own.map(|finding| finding.since).fold(i64::MAX, i64::min));
-        let family = family.map(|name| format!("--family {name} ")).unwrap_or_default();
-        format!("{family}--ended-from {from}")
-    };
-    let families = distinct(findings.iter().map(|finding| finding.scope.as_str()));
-    let mut families = families.into_iter().filter(|_| are_losses).take(NAMES_MAX);
-    let mut text = format!(
-        "To count the failed mails: `sealpost retry-dead --scope failed {} --dry-run`",
-        flags(families.next())
-    );
-    text.extend(families.map(|family| format!(", and again with `{}`", flags(Some(family)))));
-    text += ". Without --dry-run that sends them, also those of ended alarms, so first make sure that the app has not sent them anew.";
-    if are_losses {
-        text += "\nMails past their deadline stay failed. If `sealpost causes` then shows only that family, with an earlier time, use that too.";
-    }
-    text
-}
-
-/// Such as `the family invoice`.
-fn paused_mail(pauses: &[&Finding]) -> String {
-    let scopes = Vec::from_iter(pauses.iter().map(|pause| pause.scope.as_str()));
-    match scopes[..] {
-        _ if scopes.contains(&"*") => "all mail".to_owned(),
-        [family] => format!("the family {family}"),
-        _ if scopes.len() > NAMES_MAX => format!("{} families", scopes.len()),
-        _ => format!("the families {}", scopes.join(", ")),
-    }
-}
-
-/// Says which of the configured senders has caused a pause.
-fn refused_sender(pause: &Finding, config: &Config) -> Option<String> {
-    let family = config.policy.family(pause.family.as_deref()?)?;
-    let (sender, setting) = match family.from {
-        Some(from) => (from, format!("the from of {} in families.toml", family.name)),
-        None => (config.sender.from.as_str(), "MAIL_FROM".to_owned()),
-    };
-    let email = address::parse(sender).ok()?.email;
-    Some(format!("The sender is {setting}, at {}.", email.rsplit_once('@')?.1))
 }
 
 /// Makes each command in backticks reach the deployment that these flags name.
@@ -238,32 +167,28 @@ fn aim_commands(text: &str, flags: Option<&str>) -> String {
     Vec::from_iter(text.split('`').map(aim)).join("`")
 }
 
-fn providers_in_use(config: &Config) -> String {
-    let names = config.providers.accounts.iter().map(|account| account.provider);
-    Vec::from_iter(names.filter(|name| config.providers.in_use().any(|used| used == *name))).join(", ")
+/// A number of mails that was counted in a sample.
+fn sampled(mails: i64) -> String {
+    format!(
+        "{}{}",
+        if mails >= SAMPLE_MAILS { "at least " } else { "" },
+        counted(mails, "mail")
+    )
 }
 
 /// The size of a trouble's findings with its unit, if it has one.
 pub fn size(trouble: Trouble, findings: &[&Finding]) -> Option<String> {
-    let unit = trouble.entry().unit;
-    let figure = figure_of(unit, findings);
-    Some(match unit {
+    let entry = trouble.entry();
+    let figure = figure_of(entry.unit, findings);
+    Some(match entry.unit {
         Unit::None => return None,
-        // No more losses are read.
-        Unit::Count(thing) if trouble.entry().may_dismiss && usize::try_from(figure) == Ok(LOSSES_MAX) => {
-            format!("at least {}", counted(figure, thing))
-        }
+        _ if entry.may_dismiss => sampled(findings.iter().map(|finding| finding.mails).sum()),
         Unit::Count(thing) => counted(figure, thing),
         Unit::Families => format!("{figure} {}", if figure == 1 { "family" } else { "families" }),
         Unit::Pauses => counted(figure, "pause"),
         Unit::Time => duration(figure),
         Unit::Megabytes => format!("{} MB", grouped(figure)),
     })
-}
-
-/// A trouble's code and size.
-pub(super) fn heading(trouble: Trouble, findings: &[&Finding]) -> String {
-    size(trouble, findings).map_or_else(|| trouble.to_string(), |size| format!("{trouble} ({size})"))
 }
 
 /// The dashboard's page with a finding's details; only its path without `PUBLIC_URL`.
@@ -316,10 +241,10 @@ pub fn outcome(alarm: &EndedAlarm) -> String {
     if alarm.code == Trouble::RequestsRefused {
         let mails = counted(alarm.failed, "request");
         return format!(
-            "{how} Sealpost refused {mails}. Rows of an app's outbox go on by themselves only if deploying mail/ was the cure; otherwise see Refused rows in docs/outbox.md. Other mails go out only if the app sends them again."
+            "{how} Sealpost had refused {mails}. Rows that are still in an app's outbox need correcting, unless deploying mail/ was the cure. Other mails go out only if the app sends them again."
         );
     }
-    if alarm.code.entry().effect == Effect::None {
+    if alarm.code.entry().level == Level::Apart {
         return how.to_owned();
     }
     let [late, waiting, expired, failed, unknown] =
@@ -338,8 +263,7 @@ pub fn outcome(alarm: &EndedAlarm) -> String {
 /// All that a post says about an alarm's end after its code.
 pub(super) fn end_text(alarm: &EndedAlarm) -> String {
     let lasted = exact_duration(alarm.until.saturating_sub(alarm.since));
-    let has_losses =
-        alarm.code.entry().effect != Effect::None && alarm.expired.max(alarm.failed).max(alarm.unknown) > 0;
+    let has_losses = alarm.code != Trouble::RequestsRefused && alarm.expired.max(alarm.failed).max(alarm.unknown) > 0;
     let rest = if has_losses {
         " Expired, failed and unknown mails are not sent again by themselves. Only the app can send a mail anew after its deadline. For the others, each mail's page says what to do."
     } else {
@@ -367,6 +291,12 @@ mod tests {
                 "{text}"
             );
             assert!(!text.contains("deploy --") && !text.contains(['@', '<']), "{text}");
+            assert!(
+                !["retry-dead", "send-again", "sealpost replay"]
+                    .iter()
+                    .any(|sends| text.contains(sends)),
+                "{text}"
+            );
         }
         let aimed = aim_commands(
             "`sealpost causes`, `sealpost deploy`",

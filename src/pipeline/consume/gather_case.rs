@@ -9,6 +9,7 @@ use super::breaker::Breaker;
 use super::decide::{Case, History, Recipients, Role, Sender};
 use super::request::ClaimedMail;
 use crate::config::Config;
+use crate::mail::blame::Blame;
 use crate::mail::message::address;
 use crate::mail::route::providers_of;
 use crate::mail::sorting::Gather;
@@ -22,6 +23,7 @@ pub(super) fn gather_case(
     history: History,
     provider: &dyn Provider,
     sent: &[MailSummary],
+    by_words: Option<Blame>,
     breaker: &Breaker<'_>,
     config: &Config,
 ) -> Case {
@@ -53,6 +55,7 @@ pub(super) fn gather_case(
             Recipients::WithCcOrBcc
         },
         is_last_attempt: claimed.is_last_attempt(),
+        has_bad_address: by_words.is_some_and(Blame::is_address),
         was_refused: refused_at.is_some(),
         // If the provider has accepted other mail since it refused this one, this mail is probably at fault.
         others_accepted_since: breaker.has_accepted_others_since(mail, name),

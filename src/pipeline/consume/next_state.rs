@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 
 use super::breaker::{Breaker, Signal};
 use super::comeback::queue_holds_message;
-use super::decide::{Decision, History, Next, Role, SHORT_WAIT, decide};
+use super::decide::{Decision, History, Next, Recipients, Role, SHORT_WAIT, decide};
 use super::gather_case::gather_case;
 use super::refused_recipients::with_refused;
 use super::request::{ClaimedMail, ProviderRequest};
@@ -25,8 +25,8 @@ use crate::mail::time::Millis;
 use crate::mail::time::backoff::spread;
 use crate::mail::wait::Wait;
 use crate::ports::CallResult;
-use crate::provider::Provider;
 use crate::provider::quota::quota_period;
+use crate::provider::{Provider, blame};
 
 /// The longest wait for a rate-limit slot, so that a raised limit takes effect within this time.
 const RATE_LIMITED_WAIT_MAX: Duration = Duration::from_secs(900);
@@ -144,13 +144,14 @@ pub(super) fn after_response(
     };
     // The provider's reply is stored with the mail, except for a batch, where it may quote another person's mail.
     let reply = provider.error_text(raw).filter(|_| !history.is_a_batch);
+    let by_words = provider.blame_by_words(raw).filter(|_| !history.is_a_batch);
     let refused = provider.refused_recipients(raw);
     let (mut changes, mut signals) = (Vec::new(), Vec::new());
     for claimed in &request.mails {
         let Some(response) = responses.get(claimed.position) else {
             continue;
         };
-        let case = gather_case(claimed, history, provider, &sent, breaker, config);
+        let case = gather_case(claimed, history, provider, &sent, by_words, breaker, config);
         let was_throttled = breaker
             .probed_by(&claimed.mail, request.provider)
             .any(|pause| Cause::ProviderRateLimited == pause.reason.as_str());
@@ -165,6 +166,7 @@ pub(super) fn after_response(
             requested_wait: response.wait_after_ambiguous_result(),
             http_status: raw.status(),
             reply: reply.as_deref().map(Reply::of),
+            fault: blame::of_response(response, by_words, case.recipients == Recipients::Several),
             message_id: response.message_id().map(str::to_owned),
             refusals: decision
                 .refusal
@@ -212,6 +214,7 @@ fn to_change(claimed: &ClaimedMail, decision: &Decision, history: &History, timi
         outcome: decision.outcome,
         http_status: None,
         reply: None,
+        fault: None,
         message_id: None,
         status: Status::Retry,
         cause: decision.cause,

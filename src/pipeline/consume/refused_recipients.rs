@@ -26,6 +26,7 @@ pub(super) fn with_refused(
     change.bounces = Vec::from_iter(refused.iter().map(|recipient| Bounce {
         hash: recipient_hash(secret, &recipient.address),
         is_unknown: recipient.is_unknown,
+        fault: recipient.blame,
         reply: Reply::of(&recipient.reply),
     }));
     if matches!(change.outcome, Outcome::Accepted | Outcome::Ambiguous) {

@@ -31,8 +31,8 @@ use crate::pipeline::unreadable::quarantine_provider_event;
 use crate::pipeline::view::MailView;
 use crate::ports::database::DatabaseError;
 use crate::ports::{Field, Level, Log as _, World};
-use crate::provider::Provider;
 use crate::provider::webhook::Verified;
+use crate::provider::{Provider, blame};
 
 /// How far ahead of our clock an event may have happened: more than any two clocks differ.
 const AHEAD_MAX: Duration = Duration::from_secs(24 * 3_600);
@@ -178,6 +178,8 @@ async fn match_and_store(
     }
 
     // Step 1.
+    // Further fields of the event, which are passed on to the app.
+    let details = provider.event_details(body, event.event_type);
     let row = NewProviderEvent {
         event_id: event.event_id.as_deref().unwrap_or(envelope_id).to_owned(),
         event_type: event.event_type.as_str(),
@@ -192,8 +194,8 @@ async fn match_and_store(
         recipient_hash: hash,
         names_nobody: event.recipients == EventRecipients::Nobody,
         is_refusal: event.is_refusal,
-        // Further fields of the event, which are passed on to the app.
-        details: provider.event_details(body, event.event_type),
+        fault: event.bounce.map(|_| blame::of_bounce(&details)),
+        details,
         // An ordinary event may be stored by a faster path.
         is_ordinary: !event.event_type.is_failure(),
     };

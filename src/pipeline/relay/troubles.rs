@@ -1,4 +1,4 @@
-//! A tick's work on troubles: judge the stalls, test a failing provider, make the list, store what has changed, and post.
+//! A tick's work on troubles: make the list, test a failing provider, store what has changed, and post.
 //!
 //! After a crash before the write, the next tick judges the same evidence. After one behind it, that tick posts the
 //! alarms.
@@ -6,12 +6,12 @@
 use crate::config::Config;
 use crate::db::monitoring::alarms::store;
 use crate::db::monitoring::ended_alarms::EndedAlarm;
-use crate::db::monitoring::stalls::{Flow, Judgement};
 use crate::db::monitoring::troubles::Measured;
 use crate::mail::codes::LogCode;
-use crate::mail::flow::Stall;
 use crate::mail::time::Millis;
 use crate::mail::trouble::alarm::plan;
+use crate::mail::trouble::stall::{Stall, outages_to_check};
+use crate::mail::trouble::{Facts, judge};
 use crate::pipeline::consume::check_provider;
 use crate::pipeline::{alarms, troubles};
 use crate::ports::World;
@@ -26,17 +26,24 @@ pub(super) async fn report(
     ends: &[EndedAlarm],
     now: Millis,
 ) {
-    let Measured { mut figures, flow, .. } = measured;
-    if !flow.is_calm()
-        && let Some(stalls) = judge_stalls(world, config, subrequests, &flow, now).await
+    let mut facts = measured.facts;
+    let stored_stalls = facts.stalls.clone();
+    let mut findings = troubles::list(world, config, &mut facts, now);
+    // A check may hang, so a tick that has a stall to report leaves it to the next.
+    let is_stored = |stall: &Stall| {
+        stored_stalls
+            .iter()
+            .any(|stored| stored.is_open() && stored.subject == stall.subject)
+    };
+    if facts.stalls.iter().filter(|stall| stall.is_open()).all(is_stored)
+        && check_outages(world, config, subrequests, &mut facts, now).await
     {
-        figures.stalls = stalls;
+        findings = judge(&mut facts, &troubles::rules(config), now.get());
     }
-    let findings = troubles::list(world, config, &mut figures, now);
-    let plan = plan(&figures.alarms, &findings, now.get());
+    let plan = plan(&facts, &findings, now.get());
 
-    let changed_stalls = Vec::from_iter(figures.stalls.into_iter().filter(|stall| !flow.stalls.contains(stall)));
-    let changed_alarms = Vec::from_iter(plan.standing.iter().filter(|alarm| !figures.alarms.contains(alarm)));
+    let changed_stalls = Vec::from_iter(facts.stalls.iter().filter(|stall| !stored_stalls.contains(stall)));
+    let changed_alarms = Vec::from_iter(plan.standing.iter().filter(|alarm| !facts.alarms.contains(alarm)));
     let mut newer_ends = None;
     if !(changed_stalls.is_empty() && changed_alarms.is_empty() && plan.ended.is_empty()) {
         subrequests.take(REQUEST_COST);
@@ -52,43 +59,31 @@ pub(super) async fn report(
     alarms::post(world, config, subrequests, &plan.standing, &findings, ends).await;
 }
 
-/// Returns all stalls as they are now; `None` if the database has failed.
-async fn judge_stalls(
+/// Makes the health checks that are due, and notes their results in the stalls. Returns whether any has a result.
+async fn check_outages(
     world: &impl World,
     config: &Config,
     subrequests: &mut Subrequests,
-    flow: &Flow,
+    facts: &mut Facts,
     now: Millis,
-) -> Option<Vec<Stall>> {
-    subrequests.take(REQUEST_COST);
-    let judged = flow.judge(world.database(), config, now).await;
-    let Judgement {
-        mut stalls,
-        mut unconfirmed,
-        failures,
-        pauses,
-    } = world.ok_or_warn(LogCode::DatabaseFailed, judged)?;
-    // A check may hang, so a tick that has a stall to report leaves it to the next.
-    let is_stored = |stall: &Stall| {
-        flow.stalls
-            .iter()
-            .any(|stored| stored.is_open() && stored.subject == stall.subject)
-    };
-    if stalls.iter().filter(|stall| stall.is_open()).all(is_stored) {
-        for stall in stalls.iter_mut().chain(&mut unconfirmed) {
-            let has_stalled = is_stored(stall);
-            if let Some(pause) = stall.pause_to_check(&failures, &pauses, now.get())
-                && subrequests.has(HEALTH_CHECK_COST + REQUEST_COST + ALARMS_COST)
-                && let Some(checked) = check_provider(world, config, subrequests, pause, has_stalled).await
-            {
-                stall.note_check(checked, now.get());
-            }
+) -> bool {
+    let mut checked_stalls = Vec::new();
+    for (mut stall, pause) in outages_to_check(facts, &troubles::rules(config), now.get()) {
+        let has_stalled = facts.stalls.contains(&stall);
+        if subrequests.has(HEALTH_CHECK_COST + REQUEST_COST + ALARMS_COST)
+            && let Some(checked) = check_provider(world, config, subrequests, pause, has_stalled).await
+        {
+            stall.note_check(checked, now.get());
+            checked_stalls.extend((has_stalled || stall.is_seen_by_checks == Some(true)).then_some(stall));
         }
     }
-    stalls.extend(
-        unconfirmed
-            .into_iter()
-            .filter(|stall| stall.is_seen_by_checks == Some(true)),
-    );
-    Some(stalls)
+    let is_replaced = |old: &Stall| {
+        checked_stalls
+            .iter()
+            .any(|new| (&new.subject, new.code) == (&old.subject, old.code))
+    };
+    facts.stalls.retain(|stall| !is_replaced(stall));
+    let has_result = !checked_stalls.is_empty();
+    facts.stalls.extend(checked_stalls);
+    has_result
 }

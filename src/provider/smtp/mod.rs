@@ -7,7 +7,6 @@
 mod client;
 mod connection;
 mod pool;
-mod recipient_fault;
 mod recipients;
 mod refusal;
 mod reply;
@@ -24,6 +23,7 @@ use super::settings::{BadSetting, Settings};
 use super::summary::MailSummary;
 use super::webhook::EventChannels;
 use super::{Call, Provider, ProviderSettings, unverified_sender};
+use crate::mail::blame::Blame;
 use crate::mail::problem::FieldError;
 use crate::mail::time::Millis;
 use crate::ports::{CallResult, MailRequest};
@@ -136,6 +136,10 @@ impl Provider for Smtp {
 
     fn error_text(&self, response: &CallResult) -> Option<String> {
         responses::refusing_replies(response)
+    }
+
+    fn blame_by_words(&self, response: &CallResult) -> Option<Blame> {
+        responses::blame_by_words(response)
     }
 
     fn refused_recipients(&self, response: &CallResult) -> Vec<RefusedRecipient> {

@@ -11,7 +11,6 @@
 //! - `PastGreylisting`: 8 minutes, which outlasts most greylisting.
 //! - `LastChance`: 80 minutes, which outlasts an hourly limit, or until just before the mail's deadline.
 
-use super::recipient_fault::may_be_account_or_server_fault;
 use super::refusal::{account_or_server_fault, is_final_for_the_recipient};
 use super::reply::Reply;
 use super::responses::Step;
@@ -87,7 +86,7 @@ pub(super) fn blocking_refusal<'a>(recipients: &'a [Recipient<'_>], retry_stage:
 
 /// How long the mail must have been retried before this refused recipient is left out.
 fn stage_for_leaving_out(recipient: &Recipient<'_>, reply: &Reply, is_later_one_accepted: bool) -> RetryStage {
-    if may_be_account_or_server_fault(reply) {
+    if reply.said().may_be_account_or_server_fault() {
         // Accepted recipients do not rule out our account as the cause: a sending limit may exempt local addresses, or
         // be reached between two recipients.
         if recipient.is_cc_or_bcc {

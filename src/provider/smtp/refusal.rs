@@ -15,10 +15,10 @@
 
 use core::time::Duration;
 
-use super::recipient_fault::{GREYLISTING, NO_SUCH_USER, US_OR_THE_SERVER, is_about_the_recipient};
 use super::reply::Reply;
 use super::responses::Step;
 use crate::mail::codes::provider::ProviderCode as Code;
+use crate::provider::blame::{GREYLISTING, NO_SUCH_USER, US_OR_THE_SERVER};
 use crate::provider::keywords::LIMIT;
 use crate::provider::response::{
     OVER_DAILY_QUOTA, ProviderResponse, ThrottleKind, UNEXPLAINED, misconfigured, refused,
@@ -57,7 +57,7 @@ pub(super) fn classification(step: Step, reply: &Reply) -> ProviderResponse {
         return response;
     }
     let words = reply.words();
-    let is_recipient_fault = step == Step::Recipient && is_about_the_recipient(reply);
+    let is_recipient_fault = step == Step::Recipient && reply.said().proves_address();
     if !reply.is_permanent() {
         return if is_recipient_fault || words.contains_any(GREYLISTING) {
             ProviderResponse::Declined {
@@ -127,7 +127,7 @@ fn configuration_fault(step: Step, reply: &Reply) -> Option<ProviderResponse> {
     if reply.code < 500 {
         return None;
     }
-    let may_require_login = step == Step::Sender || (step == Step::Recipient && !is_about_the_recipient(reply));
+    let may_require_login = step == Step::Sender || (step == Step::Recipient && !reply.said().proves_address());
     // Amazon SES calls a verified address or domain an identity, and may restrict an account to those. It names one
     // by its ARN, while SendGrid's refusal of a sender links to `/sender-identity/`.
     let ses_refuses_identity = words.contains_any("identities failed") || reply.text.contains(":identity/");
@@ -172,7 +172,7 @@ pub(super) fn limits_connections(reply: &Reply) -> bool {
 
 /// Whether a reply to `RCPT TO` proves that this recipient can never get the mail.
 pub(super) fn is_final_for_the_recipient(reply: &Reply) -> bool {
-    reply.is_permanent() && is_about_the_recipient(reply) && account_or_server_fault(Step::Recipient, reply).is_none()
+    reply.is_permanent() && reply.said().proves_address() && account_or_server_fault(Step::Recipient, reply).is_none()
 }
 
 /// Whether a reply to `RCPT TO` proves that the address does not exist. The address is then suppressed, so a refusal by

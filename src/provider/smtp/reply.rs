@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::provider::blame::Said;
 use crate::provider::keywords::Words;
 
 /// The maximum size of one reply. Real replies have less than a thousand bytes.
@@ -81,5 +82,14 @@ impl Reply {
     /// Returns the text, normalised for keyword searches.
     pub(super) fn words(&self) -> Words {
         Words::of(&self.text)
+    }
+
+    /// Returns it in the form from which the blame is read.
+    pub(super) fn said(&self) -> Said<'_> {
+        Said {
+            code: self.code,
+            status: self.status(),
+            words: self.words(),
+        }
     }
 }

@@ -10,10 +10,12 @@ use serde::{Deserialize, Serialize};
 
 use super::refusal::{self, BUSY, is_final_for_the_recipient, is_unknown_recipient, unexplained_with};
 use super::reply::Reply;
+use crate::mail::blame::Blame;
 use crate::mail::codes::provider::ProviderCode as Code;
 use crate::mail::id::is_ascii_word;
 use crate::mail::message::address;
 use crate::ports::CallResult;
+use crate::provider::blame;
 use crate::provider::mime::HEALTH_CHECK_ID;
 use crate::provider::response::{ProviderResponse, RefusedRecipient, ambiguous, misconfigured, refused};
 
@@ -158,6 +160,7 @@ pub(super) fn refused_recipients(response: &CallResult) -> Vec<RefusedRecipient>
             Some(RefusedRecipient {
                 address: address::parse(&email).ok()?,
                 is_unknown: is_unknown_recipient(&reply),
+                blame: blame_at(Step::Recipient, &reply),
                 reply: format!("{} {}", reply.code, reply.text),
             })
         })
@@ -176,6 +179,33 @@ pub(super) fn refusing_replies(response: &CallResult) -> Option<String> {
         lines.push(line(&reply));
     }
     (!lines.is_empty()).then(|| lines.join("\n"))
+}
+
+/// Returns whom the replies blame that refused the mail or its recipients.
+pub(super) fn blame_by_words(response: &CallResult) -> Option<Blame> {
+    let Report {
+        step, reply, refused, ..
+    } = Report::from_response(response)?;
+    // A refusal of the whole mail outranks those of the recipients who were left out of it.
+    if reply.code >= 400 && (step != Step::Recipient || refused.iter().all(|(_, other)| *other != reply)) {
+        return Some(blame_at(step, &reply));
+    }
+    // So does a connection that broke.
+    let has_ended_by_reply = reply.code >= 400 || (step == Step::End && reply.code != NO_REPLY);
+    let blames = refused.iter().map(|(_, reply)| blame_at(Step::Recipient, reply));
+    blame::of_all(blames).filter(|_| has_ended_by_reply)
+}
+
+fn blame_at(step: Step, reply: &Reply) -> Blame {
+    let said = reply.said();
+    match step {
+        Step::Recipient if said.proves_address() => said.fault_of_address(),
+        _ if said.words.contains_any(blame::GREYLISTING) => Blame::Address,
+        Step::Recipient => said.blame(),
+        Step::Content | Step::End => said.blame_after_recipients(),
+        // The server has seen no recipient yet.
+        Step::Greeting | Step::Tls | Step::Login | Step::Sender => Blame::SetUp,
+    }
 }
 
 /// Builds the message id from our mail id and, if the reply ends with one, the server's queue id. Queue ids alone are

@@ -78,8 +78,8 @@ pub static ALL: [Planted; 11] = [
         "bystander: a limit in unknown words raises no alarm",
         QuotaLosesNothing,
         &[(
-            "WHERE strikes > 0 ORDER BY scope",
-            "WHERE strikes > 0 AND reason NOT IN ('provider_refuses', 'refusal_unexplained') ORDER BY scope",
+            "set_by = 'system' ORDER BY scope",
+            "set_by = 'system' WHERE reason NOT IN ('provider_refuses', 'refusal_unexplained') ORDER BY scope",
         )],
     ),
     // The pause after such an unclassified refusal is never read, so the Worker keeps calling the provider.

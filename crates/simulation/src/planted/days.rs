@@ -116,7 +116,10 @@ pub static ALL: [DayBug; 22] = [
         name: "day: a quota's backlog waits in silence",
         day: "quota-resend-100-a-day",
         breaks: "R23",
-        sql: &[("ORDER BY priority DESC, seq LIMIT 20", "LIMIT 0")],
+        sql: &[(
+            "'waits' AS fate, o.cause,",
+            "'waits' AS fate, replace(o.cause, 'quota_backlog', 'outside_hours') AS cause,",
+        )],
     },
     DayBug {
         name: "day: a new key lifts no pause",

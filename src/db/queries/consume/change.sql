@@ -6,7 +6,19 @@
 UPDATE outbox
 SET
   status = change.status, cause = change.cause,
-  last_error = coalesce(change.error, last_error),
+  last_error = coalesce(change.error, last_error), fault = coalesce(change.fault, outbox.fault),
+  -- Since when the mail has been put off against everybody's will. A wait that is :intended ends that, and so does a
+  -- state from which only an operator retries it. Sealpost's own pause is not intended, and :turns change nothing.
+  failing_since = CASE
+    WHEN change.status IN ('failed', 'dead_letter') THEN NULL
+    WHEN change.status <> 'retry' OR change.cause IN (SELECT value FROM json_each(:turns)) THEN failing_since
+    WHEN iif(
+      change.cause = 'paused',
+      EXISTS (SELECT 1 FROM pauses WHERE scope IN ('*', outbox.family) AND set_by = 'operator' AND until > :now),
+      change.cause IN (SELECT value FROM json_each(:intended))
+    ) THEN NULL
+    ELSE coalesce(failing_since, :now)
+  END,
   -- A dead letter waits for an operator. `dead_class` is whether our side or the recipient's was at fault.
   dead_class = iif(change.status = 'dead_letter', change.dead_class, NULL),
   settled_at = iif(change.status IN ('failed', 'suppressed', 'expired', 'canceled'), :now, NULL),
@@ -42,6 +54,7 @@ FROM (
     value ->> 'cause' IN (SELECT value FROM json_each(:without_backoff))
       AND value ->> 'outcome' <> 'refused' AS skips_backoff,
     value ->> 'error' AS error,
+    value ->> 'fault' AS fault,
     value ->> 'dead_class' AS dead_class,
     value ->> 'next_attempt_at' AS next_attempt_at,
     value ->> 'relay_at' AS relay_at,

@@ -3,7 +3,7 @@
 UPDATE attempts
 SET
   closed_at = :now, outcome = c.value ->> 'outcome', http_status = c.value ->> 'http_status',
-  error = c.value ->> 'error', provider_message_id = c.value ->> 'message_id',
+  error = c.value ->> 'error', provider_message_id = c.value ->> 'message_id', fault = c.value ->> 'fault',
   -- The provider's reply may quote the mail, so it is not stored if the mail's content (in `letters`) has been erased.
   reply = iif(
     c.value ->> 'reply' IS NOT NULL AND EXISTS (SELECT 1 FROM letters WHERE outbox_id = attempts.outbox_id),

@@ -24,6 +24,12 @@ WHERE true
 ON CONFLICT (scope) DO UPDATE
 SET
   reason = :reason, set_by = 'system', probe_token = NULL,
+  -- An error or a rate limit does not show that an earlier fault, such as a used-up quota, is over.
+  earlier_reason = CASE
+    WHEN strikes = 0 OR set_by = 'operator' THEN NULL
+    WHEN reason IN (SELECT value FROM json_each(:transient_reasons)) THEN earlier_reason
+    ELSE reason
+  END,
   mail_failed_at = iif(:mail IS NULL, mail_failed_at, :now),
   outbox_id = coalesce(:mail, outbox_id),
   mail_probes_at = :mail_probes_at,

@@ -97,7 +97,7 @@ SELECT
   coalesce(until <= :now, 0) AS has_run_out,
   min(
     category IN ('late', 'recipient')
-    AND EXISTS (SELECT 1 FROM outbox o WHERE o.id = affected.id AND {is_refused_alone} AND {fault} = 'address')
+    AND EXISTS (SELECT 1 FROM outbox o WHERE o.id = affected.id AND {blames_address})
   ) AS is_address_trouble,
   -- Whether a provider has responded to another mail since the last of these failed.
   -- {last_settled_at} is when an attempt last ended a mail as sent or failed.

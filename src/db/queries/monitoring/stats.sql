@@ -46,7 +46,7 @@ FROM
     FROM (
       SELECT * FROM (SELECT {fault} AS fault FROM unreached_mails o WHERE settled_at > :now - 86400000 LIMIT :rows_max)
       UNION ALL
-      SELECT {fault} FROM ({mails_refused_alone}) o WHERE updated_at > :now - 86400000
+      SELECT {fault} FROM ({put_off_mails}) o WHERE updated_at > :now - 86400000
     )
   ) AS unreached,
   (

@@ -5,7 +5,7 @@
 WITH RECURSIVE {bulk_families}
 SELECT
   (SELECT applied_at FROM schema_migrations WHERE version = 1) AS created_at,
-  (SELECT owed_since FROM ({overdue_mails} ORDER BY owed_since LIMIT 1)) AS oldest_due_at,
+  (SELECT owed_since FROM ({overdue_mails} LIMIT 1)) AS oldest_due_at,
   (
     -- The view `bulk_waiting` has the bulk mails that wait to be queued, and `relay_at` is when each is due for that.
     -- Taking the earliest of each family first needs only one index lookup per family.

@@ -3,14 +3,14 @@
 -- response.
 --
 -- `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce. `news` is their type.
-SELECT at, kind, provider, reply, details
+SELECT at, kind, provider, reply, details, fault
 FROM (
-  SELECT closed_at AS at, 'attempt' AS kind, provider, reply, NULL AS details
+  SELECT closed_at AS at, 'attempt' AS kind, provider, reply, NULL AS details, fault
   FROM attempts
   WHERE outbox_id = :id AND reply IS NOT NULL
   UNION ALL
   -- `at` comes from the provider's clock, so it is capped at the time when the event arrived.
-  SELECT min(at, received_at), news, provider, NULL, details
+  SELECT min(at, received_at), news, provider, NULL, details, fault
   FROM receipts
   WHERE outbox_id = :id AND details IS NOT NULL AND news NOT IN ('opened', 'clicked') AND provider <> 'smtp'
 ) AS report

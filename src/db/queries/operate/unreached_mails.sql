@@ -14,7 +14,7 @@ WHERE (settled_at, seq) < (:after, :after_seq)
   AND NOT EXISTS (SELECT 1 {from_reported_mail} AND reported.seq <> o.seq)
 UNION ALL
 SELECT id, seq, family, status, cause, delivery, created_at, next_attempt_at, settled_at, created_at, {bounce_type}
-FROM ({mails_refused_alone}) o
+FROM ({put_off_mails}) o
 WHERE (created_at, seq) < (:after, :after_seq)
   AND created_at BETWEEN :from AND :until
   AND {passes_list_filter}

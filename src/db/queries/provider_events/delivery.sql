@@ -29,7 +29,7 @@ WITH touched (id) AS MATERIALIZED (
   UNION ALL
   SELECT :id
 ),
-report (id, person, news, at, detail, is_refusal, is_other_copy) AS (
+report (id, person, news, at, detail, fault, is_refusal, is_other_copy) AS (
   -- Step 2: their events. A delivery to Bob must not disprove a bounce for Ann, so `person` says which of several
   -- recipients an event is about. It is NULL if that is uncertain, or if the mail has only one.
   SELECT
@@ -40,7 +40,7 @@ report (id, person, news, at, detail, is_refusal, is_other_copy) AS (
       -- {recipient_is_certain} is false if the event `r` may just repeat the mail's `to`, whoever was affected.
       WHERE addressee.outbox_id = r.outbox_id AND addressee.recipient_hash = r.recipient_hash AND {recipient_is_certain}
     ),
-    r.news, r.at, r.detail, r.is_refusal, coalesce(r.message_id <> o.provider_message_id, 0)
+    r.news, r.at, r.detail, r.fault, r.is_refusal, coalesce(r.message_id <> o.provider_message_id, 0)
   FROM receipts r
   -- A mail that went out twice has events for both copies. {counts_for_delivery} keeps those of the copy whose message
   -- id is stored. If the second copy was deliberate, the delivery of either one counts.
@@ -51,7 +51,8 @@ report (id, person, news, at, detail, is_refusal, is_other_copy) AS (
   -- mail's current state stands in for its missing event. If it is a bounce, it has already been judged real, so it
   -- gets `is_refusal`.
   SELECT
-    id, NULL AS person, delivery AS news, delivery_at, delivery_detail, 1 AS is_refusal, first_copy_provider IS NOT NULL
+    id, NULL AS person, delivery AS news, delivery_at, delivery_detail, fault, 1 AS is_refusal,
+    first_copy_provider IS NOT NULL
   FROM outbox
   WHERE id IN (SELECT id FROM touched)
     AND NOT EXISTS (
@@ -107,7 +108,7 @@ worst AS (
 UPDATE outbox
 SET
   delivery = worst.state, delivery_at = worst.at, delivery_rank = worst.rank, delivery_detail = worst.detail,
-  updated_at = :now
+  fault = worst.fault, updated_at = :now
 FROM worst
 WHERE outbox.id = worst.id
   AND worst.place = 1

@@ -9,7 +9,7 @@
 -- - `message_id`: the id under which the mail was accepted, or none if the server's final response was lost.
 INSERT INTO receipts (
   event_id, news, detail, at, received_at, provider, provider_scope, message_id, tagged_id, recipient_hash,
-  is_exact, is_refusal, outbox_id, details
+  is_exact, is_refusal, fault, outbox_id, details
 )
 SELECT
   -- The event's id is made of attempt and recipient, so a repeated transaction adds nothing.
@@ -25,6 +25,7 @@ SELECT
   bounce.value ->> 'hash',
   -- The bounce is certainly about this recipient (`is_exact`), and is no out-of-office reply (`is_refusal`).
   1 AS is_exact, 1 AS is_refusal,
+  bounce.value ->> 'fault',
   o.id AS outbox_id,
   -- The server's text is personal data, so it is stored only while the mail's content (in `letters`) exists.
   (SELECT json_object('message', bounce.value ->> 'reply') FROM letters WHERE outbox_id = o.id)

@@ -7,7 +7,7 @@ WITH RECURSIVE {new_events}, {accounts}
 INSERT INTO receipts (
   -- All but the last two columns are copied from `event`. new_events.sql describes them.
   event_id, news, detail, at, provider, provider_scope, message_id, tagged_id, recipient_hash, of_the_row, is_exact,
-  is_refusal, received_at, outbox_id
+  is_refusal, fault, received_at, outbox_id
 )
 -- {mail_of_event} is the id of the event's mail, found by our tag or by the provider's message id, or NULL.
 SELECT event.*, :now, {mail_of_event}

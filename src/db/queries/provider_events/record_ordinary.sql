@@ -7,7 +7,7 @@ WITH {new_events}
 INSERT INTO receipts (
   -- All but the last three columns are copied from `event`. new_events.sql describes them.
   event_id, news, detail, at, provider, provider_scope, message_id, tagged_id, recipient_hash, of_the_row, is_exact,
-  is_refusal, received_at, outbox_id, processed_at
+  is_refusal, fault, received_at, outbox_id, processed_at
 )
 SELECT event.*, :now, o.id, :now
 FROM event

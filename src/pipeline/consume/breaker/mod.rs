@@ -65,7 +65,8 @@ pub(super) enum Signal {
 pub(super) struct UnexplainedRefusal {
     /// The partial pause that a long enough streak starts.
     pub(super) partial_pause: PausePlan,
-    /// Whether this is the provider's first refusal of the mail. It is always false for a batch.
+    /// Whether this is the provider's first refusal of the mail. It is false for a batch, and if the words blame the
+    /// address.
     pub(super) is_first_refusal: bool,
     /// Set if the mail may have been delivered despite the error. Then even first attempts are risky, so a long streak
     /// starts this full pause.

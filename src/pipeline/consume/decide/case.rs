@@ -57,6 +57,8 @@ pub(crate) struct Case {
     pub(crate) recipients: Recipients,
     /// Whether this is the last attempt that the family's retry limit allows.
     pub(crate) is_last_attempt: bool,
+    /// Whether the response's words blame the address.
+    pub(crate) has_bad_address: bool,
     /// Whether this provider has refused the mail before.
     pub(crate) was_refused: bool,
     /// Whether the provider has accepted other mail since that refusal, which suggests that this mail is at fault.

@@ -30,7 +30,7 @@ mod refusals;
 use core::time::Duration;
 
 pub(super) use self::case::{Case, History, Recipients, Role, Sender};
-use self::refusals::{Blame, after_permanent_refusal, after_temporary_refusal};
+use self::refusals::{Concerns, after_permanent_refusal, after_temporary_refusal};
 use super::breaker::{PausePlan, Signal, UnexplainedRefusal};
 use crate::config::Timing;
 use crate::mail::attempt::{DiscardReason, Outcome, Refusal};
@@ -159,7 +159,7 @@ fn after_response(response: &ProviderResponse, case: &Case, timing: &Timing) -> 
         }
         // The provider objects to this particular mail, but may accept it later.
         ProviderResponse::Declined { code } => (
-            after_temporary_refusal(code, Blame::Mail, case, timing),
+            after_temporary_refusal(code, Concerns::OnlyThisMail, case, timing),
             Signal::MailRefused,
         ),
         // The fault may be the mail's or the account's, as when an account in test mode refuses a recipient. Blame the
@@ -168,13 +168,13 @@ fn after_response(response: &ProviderResponse, case: &Case, timing: &Timing) -> 
         | ProviderResponse::Misconfigured {
             code: code @ Code::TestingRecipient,
         } => {
-            let blame = if case.others_accepted_since {
-                Blame::Mail
+            let concerns = if case.others_accepted_since {
+                Concerns::OnlyThisMail
             } else {
-                Blame::Unproven
+                Concerns::PerhapsAll
             };
             let signal = Signal::Unexplained(unexplained_refusal(code, case, timing));
-            (after_temporary_refusal(code, blame, case, timing), signal)
+            (after_temporary_refusal(code, concerns, case, timing), signal)
         }
         ProviderResponse::Misconfigured { code } if code == Code::DomainNotVerified && !pauses_for_sender(case) => {
             after_unverified_sender(code, case, timing)
@@ -229,7 +229,7 @@ fn after_unverified_sender(code: Code, case: &Case, timing: &Timing) -> (Decisio
     } else {
         // An operator can still verify the sender.
         (
-            after_temporary_refusal(code, Blame::Unproven, case, timing),
+            after_temporary_refusal(code, Concerns::PerhapsAll, case, timing),
             Signal::NoEvidence,
         )
     }
@@ -346,7 +346,7 @@ fn unexplained_refusal(code: Code, case: &Case, timing: &Timing) -> UnexplainedR
     UnexplainedRefusal {
         partial_pause: PausePlan::of_account(reason.as_str(), timing.pause, timing.pause, timing),
         full_pause: None,
-        is_first_refusal: !case.was_refused && !case.history.is_a_batch,
+        is_first_refusal: !case.was_refused && !case.history.is_a_batch && !case.has_bad_address,
     }
 }
 

@@ -11,12 +11,12 @@ use super::{
     SHORT_WAIT, Sender, Status, Timing,
 };
 
-/// Who is at fault for a temporary refusal.
+/// Whom a temporary refusal is known to concern.
 #[derive(PartialEq)]
-pub(super) enum Blame {
-    Mail,
-    /// The fault may as well be the provider's or our account's.
-    Unproven,
+pub(super) enum Concerns {
+    OnlyThisMail,
+    /// The provider may be refusing all mail.
+    PerhapsAll,
 }
 
 /// Decides after a permanent refusal: the provider will never accept this request.
@@ -62,7 +62,7 @@ pub(super) fn after_permanent_refusal(code: Code, case: &Case) -> Decision {
 /// - The mail is urgent, and has had few attempts. It is retried sooner than usual, which uses up no retry.
 /// - The mail is at fault, and this was its last attempt. It becomes a dead letter, which waits for an operator.
 /// - Otherwise it is retried after the usual wait.
-pub(super) fn after_temporary_refusal(code: Code, blame: Blame, case: &Case, timing: &Timing) -> Decision {
+pub(super) fn after_temporary_refusal(code: Code, concerns: Concerns, case: &Case, timing: &Timing) -> Decision {
     let history = &case.history;
     if history.is_in_doubt {
         return Decision::new(
@@ -77,7 +77,8 @@ pub(super) fn after_temporary_refusal(code: Code, blame: Blame, case: &Case, tim
     }
     // Only the mail's own faults count towards its retry limit, or an outage would use up the attempts of good mails.
     // A refusal by the fallback does not count, because the primary provider may still accept the mail.
-    let counts_against_mail = blame == Blame::Mail && !code.is_account_fault() && case.role != Role::Fallback;
+    let counts_against_mail =
+        concerns == Concerns::OnlyThisMail && !code.is_account_fault() && case.role != Role::Fallback;
     // A first refusal by the fallback may only follow a short rate limit of the primary provider.
     let has_tried_all = !case.may_fall_back && case.was_refused;
     let has_own_sender = matches!(case.sender, Sender::OfFamily | Sender::CustomDomain);

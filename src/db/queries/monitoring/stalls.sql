@@ -1,5 +1,0 @@
--- Lists the open stalls, and those that have ended.
-SELECT
-  scope, app, code, family, reason, outbox_id, since, mails, is_seen_by_checks, proven_after AS recent_until, ended_at,
-  ending
-FROM outbox_stalls

@@ -1,0 +1,63 @@
+//! Who is to blame that a mail was refused or has bounced: the *address*, the *set-up*, or nobody knows.
+//!
+//! `provider::blame` decides that when it reads the reply. The columns `fault` store it, and nothing reads the words
+//! again.
+
+use super::string_enum::string_enum;
+
+string_enum! {
+    /// A stored blame. Its string is the party, and after a dot what the reply objects to, if it says so. SQL goes by
+    /// that prefix (`blames_address.sql`).
+    #[derive(Default)]
+    pub enum Blame {
+        /// Another address would have helped.
+        Address = "address",
+        /// The address or its domain does not exist.
+        NoSuchAddress = "address.unknown",
+        /// The mailbox is disabled.
+        MailboxDisabled = "address.disabled",
+        /// The mailbox is full.
+        MailboxFull = "address.full",
+        /// The sender, the content, the account or the provider is the cause.
+        SetUp = "set_up",
+        /// The mail is too large.
+        TooLarge = "set_up.too_large",
+        /// The server does not trust the sender or the content.
+        Policy = "set_up.policy",
+        /// The reply does not tell.
+        #[default]
+        Unclear = "unclear",
+    }
+}
+
+impl Blame {
+    /// The party, as the API's `fault` names it: `address`, `set_up` or `unclear`.
+    pub fn fault(self) -> &'static str {
+        self.as_str().split('.').next().unwrap_or_default()
+    }
+
+    /// Whether the recipient's address or mailbox is the cause.
+    pub fn is_address(self) -> bool {
+        self.fault() == Self::Address.as_str()
+    }
+
+    /// What the reply objects to, for a person; `None` if it does not say.
+    pub const fn explanation(self) -> Option<&'static str> {
+        match self {
+            Self::NoSuchAddress => Some("The recipient's address does not exist. Check its spelling."),
+            Self::MailboxDisabled => Some("The recipient's mailbox is disabled."),
+            Self::MailboxFull => Some("The recipient's mailbox is full."),
+            Self::TooLarge => Some("The mail is too large for the provider or the recipient's mail server."),
+            Self::Policy => Some(
+                "The server refused the sender or the content, so the address may be right. Tell whoever looks after your sending domain.",
+            ),
+            Self::Address | Self::SetUp | Self::Unclear => None,
+        }
+    }
+}
+
+impl serde::Serialize for Blame {
+    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(self.as_str())
+    }
+}

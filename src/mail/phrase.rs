@@ -1,0 +1,73 @@
+//! Puts codes into words, for the dashboard and the alarms.
+
+use super::wait::Wait;
+
+/// Returns the label of a cause or another code. By default it is the code as words: `wrong_content` becomes "Wrong
+/// content".
+pub(crate) fn phrase(code: &str) -> String {
+    // The reasons for which a mail waits have their labels in a table of their own.
+    if let Some(entry) = Wait::entry_of(code) {
+        return entry.label.to_owned();
+    }
+    let fixed_label = match code {
+        "recorded" => "Just recorded",
+        "published" => "In the queue",
+        "claimed" => "Being sent",
+        "bounces_high" => "Too many bounces in the family",
+        "complaints_high" => "Too many complaints in the family",
+        "fallback_refused" => "The fallback refused it",
+        "refusal_unexplained" => "Refused, and it is not clear why",
+        "second_copy" => "Its family prefers a second copy to none",
+        "invalid_api_key" => "Invalid API key",
+        "missing_api_key" => "Missing API key",
+        "restricted_api_key" => "Restricted API key",
+        "suspended_api_key" => "Suspended API key",
+        "tls_failed" => "No secure connection to the mail server",
+        "unreachable" => "The mail server could not be reached",
+        "provider_braked" => "Waits for the rate limit",
+        "frozen_anew" | "batch_stopped" => "Needs a new call to the provider",
+        "lease_too_short" | "invocation_full" => "Its Worker ran out of time",
+        "queue_exhausted" => "The queue gave up its message",
+        "copies_left_out" => "The provider suppresses a recipient, so cc and bcc are left out",
+        "suppressed_recipient_unclear" => "The provider suppresses one of its recipients",
+        "window_missed" => "Its time to be sent ran out",
+        "recipient_suppressed" => "The recipient is suppressed",
+        "recipient_not_allowed" => "The recipient is not in ALLOWED_RECIPIENTS",
+        "recipient_limit" => "The recipient had reached the limit for this kind of mail",
+        "recipient_left_out" => "This recipient was left out",
+        "testing_recipient" => "The provider account may not write to this recipient",
+        "canceled_by_producer" => "Canceled by the app",
+        "purged" => "Canceled by an operator, with other mails",
+        "provider_window_closed" => "The provider's response was lost",
+        "restored" => "The database was restored from a backup",
+        "claims_exhausted" => "It crashed its Worker several times",
+        "outbox_id_unclaimed" => "This version does not know its family",
+        "verdict_not_sent" => "An operator found that it was not sent",
+        "letter_missing" | "seal_missing" => "Its stored content is missing",
+        "letter_unreadable" | "seal_corrupt" => "Its stored content is damaged",
+        "letter_empty" => "It has no text",
+        "letter_too_large" => "It is too large",
+        "not_carried" => "Its provider cannot send such a mail",
+        "payload_conflict" => "The provider knows its key with other content",
+        "provider_day_quota" => "The provider's daily quota is used up",
+        "provider_month_quota" => "The provider's monthly quota is used up",
+        "called_off" => "Canceled or changed since",
+        "letter_gone" => "Its content is erased",
+        "maybe_replaced" => "A later mail may have taken its place",
+        "was_unknown" => "It may have arrived",
+        "complained" => "Marked as spam",
+        "webhook_fails" => "The endpoint fails",
+        "receipt_unreadable" => "Not an event that this version knows",
+        "manual" => "Set by an operator",
+        _ => return as_words(code),
+    };
+    fixed_label.to_owned()
+}
+
+fn as_words(code: &str) -> String {
+    let mut words = code.replace('_', " ");
+    if let Some(first) = words.get_mut(..1) {
+        first.make_ascii_uppercase();
+    }
+    words
+}

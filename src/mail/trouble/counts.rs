@@ -1,0 +1,81 @@
+//! Judges the troubles that need only a figure.
+
+use super::{Count, DayRates, Facts, Finding, LATE_MS, Rules, Subject, Trouble, Unit, Unsent};
+use crate::mail::rates::{BOUNCES, COMPLAINTS};
+use crate::mail::time::Millis;
+
+/// How many ticks may be missed before the relay counts as stopped.
+const TICKS_MISSED_MAX: i64 = 5;
+/// A mail that has been in the queue for this long waits for a consumer.
+const QUEUED_MS_MAX: i64 = 120_000;
+/// So many mails that `max_per_recipient` stops within an hour are a loop. A person who keeps asking gives up sooner.
+const LOOP_MAILS: i64 = 12;
+/// So many people at that limit are a bot, or a limit that is too low.
+const LIMITED_PEOPLE_MIN: i64 = 3;
+/// An app is near its daily limit from this many percent on.
+const NEAR_LIMIT_PERCENT: i64 = 80;
+
+pub(super) fn find(facts: &Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
+    let mut counts = facts.counts.clone();
+    let named = |trouble, subject| Count {
+        subject,
+        ..Count::of(trouble, 1)
+    };
+
+    // A message that consumers keep putting off grows old too, so some mail must also be waiting for one.
+    let is_not_taken = |mail: &Unsent| {
+        let since = mail.failing_since.map_or(mail.owed_since, |_| mail.updated_at);
+        mail.is_queued() && now.saturating_sub(since) >= QUEUED_MS_MAX
+    };
+    if facts.mails.iter().any(is_not_taken) {
+        counts.push(Count::of(Trouble::QueueStuck, facts.overdue_messages));
+    }
+
+    let bounced: fn(&DayRates) -> i64 = |rates| rates.bounced;
+    for (limit, affected) in [(BOUNCES, bounced), (COMPLAINTS, |rates| rates.complained)] {
+        let sums = |first_day| {
+            let days = facts.rates.iter().filter(|rates| rates.day >= first_day);
+            days.fold((0, 0), |(sent, mails), rates| {
+                (sent + rates.sent, mails + affected(rates))
+            })
+        };
+        counts.extend(
+            limit
+                .mails_over(&sums, Millis::new(now))
+                .map(|mails| Count::of(limit.alarm, mails)),
+        );
+    }
+
+    // These count families and apps, not mails, so that a flood is not reported again and again.
+    for stopped in &facts.recipient_limits {
+        if stopped.mails >= LOOP_MAILS || stopped.people >= LIMITED_PEOPLE_MIN {
+            counts.push(named(Trouble::RecipientLimit, Subject::Family(stopped.family.clone())));
+        }
+    }
+    for limit in &facts.app_limits {
+        if limit.per_day > 0 && limit.used.saturating_mul(100) >= limit.per_day.saturating_mul(NEAR_LIMIT_PERCENT) {
+            counts.push(named(Trouble::AppLimitNear, Subject::App(limit.app.clone())));
+        }
+    }
+    counts
+        .into_iter()
+        .filter_map(|count| judge(count, rules, now))
+        .collect()
+}
+
+fn judge(count: Count, rules: &Rules<'_>, now: i64) -> Option<Finding> {
+    let Count { trouble, figure, .. } = count;
+    let is_delay = trouble.entry().unit == Unit::Time;
+    let is_trouble = if trouble == Trouble::RelayStopped {
+        figure > rules.tick_ms.saturating_mul(TICKS_MISSED_MAX)
+    } else if trouble == Trouble::InputQuarantined {
+        (1..=figure).contains(&rules.quarantined_alarm_at)
+    } else {
+        figure > if is_delay { LATE_MS } else { 0 }
+    };
+    let finding = Finding::new(trouble, figure, if is_delay { now.saturating_sub(figure) } else { now });
+    is_trouble.then(|| match count.subject == Subject::AllMail {
+        true => finding,
+        false => finding.about(count.subject, &count.reason, rules),
+    })
+}

@@ -1,0 +1,184 @@
+//! Runs the rules, and keeps an incident to one alarm. This is the only step that knows of other alarms.
+//!
+//! A finding that says that some mail has stopped is a [`Stop`]. It *covers* the mails of its subject that are in
+//! trouble while it lasts, and the rules for lesser troubles get those mails apart from the others. Prometheus's
+//! Alertmanager calls that inhibition.
+
+use super::alarm::PostState;
+use super::{Facts, Fate, Finding, LATE_MS, Level, Rules, Subject, Trouble, Unsent, counts, late, lost, pauses, stall};
+use crate::mail::sorting::StableSort;
+
+/// Mail that an alarm has reported as stopped, and for which time (Unix ms).
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Stop {
+    /// The mails.
+    pub subject: Subject,
+    /// The level of its finding.
+    pub level: Level,
+    /// When the trouble began.
+    pub since: i64,
+    /// When a tick found it over.
+    pub until: Option<i64>,
+}
+
+impl Stop {
+    pub(super) fn of(finding: &Finding) -> Option<Self> {
+        (finding.is_news && finding.level >= Level::Queue).then(|| Self {
+            subject: finding.subject.clone(),
+            level: finding.level,
+            since: finding.since,
+            until: None,
+        })
+    }
+
+    /// Whether it lasts, and is the same as this one.
+    pub(super) fn lasts_as(&self, other: &Self) -> bool {
+        self.until.is_none() && self.subject == other.subject && self.level == other.level
+    }
+
+    /// Ends the stops that are not among the current ones.
+    pub(super) fn end_all_but(stops: &mut [Self], current: &[Self], now: i64) {
+        for stop in stops {
+            if !current.iter().any(|other| stop.lasts_as(other)) {
+                stop.until.get_or_insert(now);
+            }
+        }
+    }
+
+    /// After its end, the mails that it has delayed get as long to leave as a new one. A refused row still waits too. A
+    /// mail that is lost after the end is news, since the end has not counted it.
+    fn covers(&self, mail: &Unsent, rules: &Rules<'_>, now: i64) -> bool {
+        let ended_at = mail.ended_at.filter(|_| !mail.is_a_row());
+        let (at, grace_ms) = ended_at.map_or((now, LATE_MS), |at| (at, 0));
+        let was_delayed = |until: i64| mail.due_at <= until && at <= until.saturating_add(grace_ms);
+        self.subject.has(mail, rules) && self.since <= at && self.until.is_none_or(was_delayed)
+    }
+
+    /// Whether this other stop is no news beside it. A pause that needs a person always is.
+    fn stands_for(&self, other: &Self, rules: &Rules<'_>) -> bool {
+        self.until.is_none()
+            && self.level >= other.level
+            && other.level != Level::Pause
+            && self.subject.includes(&other.subject, rules)
+    }
+}
+
+/// Brings `facts.stalls` up to date, and lists the troubles, the gravest first.
+pub fn judge(facts: &mut Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
+    for mail in &mut facts.mails {
+        note_deadline(mail, now);
+    }
+    let mut stops = facts.past_stops.clone();
+    stops.extend(facts.alarms.iter().flat_map(|alarm| alarm.stops.clone()));
+
+    let mut found = admit(pauses::find(facts, rules, now), &mut stops, facts, rules);
+    let is_paused = |mail: &Unsent| {
+        stops
+            .iter()
+            .any(|stop| stop.level == Level::Pause && stop.covers(mail, rules, now))
+    };
+    let unpaused = Vec::from_iter(facts.mails.iter().filter(|mail| !is_paused(mail)));
+    facts.stalls = stall::judge(&unpaused, facts, rules, now);
+    found.extend(admit(stall::find(facts, rules, now), &mut stops, facts, rules));
+    found.extend(admit(counts::find(facts, rules, now), &mut stops, facts, rules));
+    Stop::end_all_but(&mut stops, &Vec::from_iter(found.iter().filter_map(Stop::of)), now);
+
+    let (mut covered, mut others) = (Vec::new(), Vec::new());
+    for mail in &facts.mails {
+        let own = Vec::from_iter(stops.iter().filter(|stop| stop.covers(mail, rules, now)));
+        if own.is_empty() && !is_remainder(mail, &stops, &found, rules) {
+            others.push(mail);
+        } else if mail.fate == Fate::Waits || mail.is_a_row() || own.iter().any(|stop| stop.until.is_none()) {
+            // The end of a stop has counted its other mails.
+            covered.push(mail);
+        }
+    }
+    for (mails, is_news) in [(&others, true), (&covered, false)] {
+        for mut finding in late::find(mails, facts, rules, now)
+            .into_iter()
+            .chain(lost::find(mails, facts, rules, now))
+        {
+            finding.fails_health &= is_news || !finding.trouble.is_posted();
+            finding.is_news &= is_news;
+            // Under its own code, a stop has said this already.
+            if is_news
+                || !found
+                    .iter()
+                    .any(|stop| stop.trouble == finding.trouble.as_str() && stop.level > Level::Symptom)
+            {
+                found.push(finding);
+            }
+        }
+    }
+
+    let has_failed_post = facts.alarms.iter().any(|alarm| alarm.post_state == PostState::Failed);
+    found.extend((rules.has_alarm_url && has_failed_post).then(|| Finding::new(Trouble::AlarmsNotDelivered, 1, now)));
+    let mut counted = Vec::new();
+    for finding in &mut found {
+        complete(finding, &mut counted, facts, rules, now);
+    }
+    found.retain(|finding| finding.is_posted || finding.level != Level::Remainder);
+    found.order_by_key(Finding::rank);
+    found
+}
+
+/// Whether it still waits from a stall that has ended, and so keeps that alarm standing.
+fn is_remainder(mail: &Unsent, stops: &[Stop], found: &[Finding], rules: &Rules<'_>) -> bool {
+    let stands = |stop: &Stop| {
+        found
+            .iter()
+            .any(|own| own.level == Level::Remainder && own.subject == stop.subject)
+    };
+    let has_failed_in = |stop: &Stop| mail.failing_since.is_some_and(|at| Some(at) <= stop.until);
+    mail.fate == Fate::Waits
+        && stops
+            .iter()
+            .any(|stop| has_failed_in(stop) && stop.subject.has(mail, rules) && stands(stop))
+}
+
+/// A mail whose deadline has passed has ended, whether or not a consumer has stored that yet.
+fn note_deadline(mail: &mut Unsent, now: i64) {
+    if mail.fate == Fate::Waits && mail.not_after.is_some_and(|end| end <= now) {
+        mail.cause = mail.reason().to_owned();
+        mail.fate = if mail.doubted_at.is_some() {
+            Fate::Unknown
+        } else {
+            Fate::Expired
+        };
+        mail.ended_at = mail.not_after;
+    }
+}
+
+/// Adds the stops among these findings, the widest first. One that an earlier stop stands for is no news.
+fn admit(mut found: Vec<Finding>, stops: &mut Vec<Stop>, facts: &Facts, rules: &Rules<'_>) -> Vec<Finding> {
+    found.order_by_key(|finding| matches!(finding.subject, Subject::Family(_)));
+    for finding in &mut found {
+        finding.is_news &= finding.level != Level::Remainder;
+        let Some(own) = Stop::of(finding) else { continue };
+        let mut posted = facts.alarm(finding.trouble).into_iter().flat_map(|alarm| &alarm.stops);
+        if !posted.any(|stop| stop.until.is_none() && stop.subject == own.subject) {
+            finding.is_news = !stops.iter().any(|stop| stop.stands_for(&own, rules));
+            stops.extend(finding.is_news.then_some(own));
+        }
+    }
+    found
+}
+
+/// Adds what its alarm knows, and counts the mails of a stop that has no count of its own. A trouble counts each
+/// mail once, although two of its pauses may hold it.
+fn complete(finding: &mut Finding, counted: &mut Vec<(Trouble, usize)>, facts: &Facts, rules: &Rules<'_>, now: i64) {
+    let alarm = facts.alarm(finding.trouble).filter(|_| finding.trouble.is_posted());
+    // An alarm that was there first must not be called over.
+    finding.is_posted = finding.is_news || alarm.is_some();
+    if let Some(alarm) = alarm.filter(|_| finding.since == now) {
+        finding.since = alarm.began_at;
+    }
+    if let Some(stop) = Stop::of(finding).filter(|_| finding.mails == 0) {
+        for (position, mail) in facts.mails.iter().enumerate() {
+            if mail.due_at <= now && stop.covers(mail, rules, now) && !counted.contains(&(finding.trouble, position)) {
+                counted.push((finding.trouble, position));
+                finding.mails += 1;
+            }
+        }
+    }
+}

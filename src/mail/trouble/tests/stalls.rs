@@ -1,0 +1,129 @@
+//! Tests when a stall begins and ends.
+
+use super::*;
+use crate::mail::trouble::stall::{Ending, outages_to_check};
+
+#[test]
+fn each_kind_of_failure_takes_its_number_of_people_for_a_stall_however_far_apart() {
+    for (fate, cause, people, code) in [
+        (Fate::Waits, "paused", 1, Trouble::ProviderFails),
+        (Fate::Waits, "server_error", 1, Trouble::ProviderFails),
+        (Fate::Waits, "testing_recipient", 1, Trouble::MailsFailing),
+        (Fate::Waits, "provider_rate_limited", 2, Trouble::ProviderFails),
+        (Fate::Unknown, "timed_out", 2, Trouble::ProviderFails),
+        (Fate::Waits, "refusal_unexplained", 3, Trouble::MailsFailing),
+        (Fate::Failed, "refused_by_server", 3, Trouble::MailsFailing),
+        (Fate::Waits, "deferred_by_server", 6, Trouble::MailsFailing),
+        (Fate::Request, "family_unknown", 2, Trouble::RequestsRefused),
+        (Fate::Request, "template_data_incomplete", 6, Trouble::RequestsRefused),
+    ] {
+        let stalls = |people: i64, minute| {
+            let each_twice = (0..2 * people).map(|number| mail(fate, "new", number / 2, cause, -1_440 * (number / 2)));
+            let mut team = Team::with(each_twice);
+            team.findings(minute);
+            Vec::from_iter(team.facts.stalls.iter().map(|stall| (stall.code, stall.mails)))
+        };
+        assert_eq!(
+            (stalls(people - 1, 2), stalls(people, 2)),
+            (vec![], vec![(code, 2 * people)]),
+            "{cause}"
+        );
+        assert!(people > 1 || stalls(1, 1).is_empty(), "it takes 100 seconds");
+    }
+}
+
+#[test]
+fn only_its_own_mail_ends_a_familys_stall_and_any_mail_a_providers() {
+    for (fate, after_a_code) in [(Fate::Failed, ""), (Fate::Expired, "-mails_failing")] {
+        let mut team = Team::with((0..3).map(|person| mail(fate, "receipt", person, "refusal_unexplained", 0)));
+        assert_eq!([team.tick(2), team.tick(600)], ["mails_failing", ""]);
+        assert_eq!(team.accepts("code", 601).tick(602), after_a_code);
+        team.accepts("receipt", 603).tick(604);
+        assert!(
+            team.facts.alarms.is_empty() && team.findings(605).is_empty(),
+            "its end has counted the losses"
+        );
+    }
+}
+
+#[test]
+fn after_a_dismissal_only_new_failures_and_held_mails_count() {
+    for (fate, cause, returns) in [
+        (Fate::Unknown, "timed_out", ""),
+        (Fate::Waits, "paused", "provider_fails"),
+    ] {
+        let mut team = Team::with([1, 2].map(|person| mail(fate, "receipt", person, cause, 0)));
+        assert_eq!(team.tick(2), "provider_fails");
+        team.facts.stalls[0].end(Ending::Operator, at(3));
+        team.facts.dismissals.push((Trouble::ProviderFails, at(3)));
+        assert_eq!([team.tick(4), team.tick(5)], ["-provider_fails", returns]);
+    }
+}
+
+#[test]
+fn invented_families_leave_room_for_an_outage() {
+    let mut team = Team::with((0..120).map(|n| mail(Fate::Request, &format!("f{}", n / 2), n, "family_unknown", 0)));
+    team.tick(2);
+    assert_eq!(team.facts.stalls.len(), 50);
+    team.facts.mails.push(mail(Fate::Waits, "code", 0, "paused", 2));
+    assert_eq!(team.tick(4), "provider_fails");
+}
+
+#[test]
+fn a_lone_error_asks_for_a_check_unless_it_is_recent_or_old_or_a_mail_was_accepted_since() {
+    for (cause, accepted_in, minute, checks) in [
+        ("timed_out", -1, 2, 1),
+        ("timed_out", -1, 1, 0),
+        ("timed_out", -1, 5, 0),
+        ("timed_out", 1, 2, 0),
+        ("refused_by_server", -1, 2, 0),
+    ] {
+        let mut team = Team::with([mail(Fate::Unknown, "receipt", 0, cause, 0)]);
+        team.accepts("code", accepted_in)
+            .facts
+            .pauses
+            .push(pause("*", "timed_out"));
+        assert_eq!(
+            team.with_rules(|facts, rules| outages_to_check(facts, rules, at(minute)).len()),
+            checks
+        );
+    }
+}
+
+#[test]
+fn a_stall_is_not_called_over_while_its_mails_wait() {
+    let mut team = Team::with([1, 2].map(|person| mail(Fate::Waits, "receipt", person, "server_error", 0)));
+    assert_eq!(team.tick(2), "provider_fails");
+    assert_eq!(team.accepts("code", 3).tick(4), "");
+    assert!(team.findings(12).iter().all(|finding| !finding.fails_health));
+    assert_eq!(team.tick(60), "");
+    team.facts.mails.clear();
+    assert_eq!(team.tick(61), "-provider_fails");
+}
+
+#[test]
+fn a_stall_that_keeps_returning_is_posted_once_an_hour() {
+    let (mut team, mut posts) = (Team::default(), Vec::new());
+    for minute in 0..180 {
+        match minute % 6 {
+            _ if minute > 90 => {}
+            0 => drop(team.accepts("receipt", minute)),
+            _ => team
+                .facts
+                .mails
+                .push(mail(Fate::Failed, "receipt", minute, "validation_error", minute)),
+        }
+        posts.extend(Some((minute, team.tick(minute))).filter(|(_, post)| !post.is_empty()));
+    }
+    let (begins, ends) = ("mails_failing".to_owned(), "-mails_failing".to_owned());
+    assert_eq!(
+        posts,
+        [
+            (3, begins.clone()),
+            (6, ends.clone()),
+            (9, begins.clone()),
+            (69, begins),
+            (150, ends)
+        ]
+    );
+}
