@@ -27,7 +27,7 @@ export interface Steps {
   /** Posts a request without adding to `mails`. */
   send(path: string, body: unknown, token?: string, headers?: Caller['headers']): Promise<{ id: string }>;
   /** Posts an operation with the operator's token. */
-  order(path: string, body?: Json): Promise<{ id: string }>;
+  order<Answer = { id: string }>(path: string, body?: Json): Promise<Answer>;
   /** Waits until a stage's mail has this status and satisfies `fits`. `ticks` runs the scheduled job meanwhile. */
   reach(stage: string, status: string, how?: { ticks?: boolean; fits?(mail: Json): boolean }): Promise<unknown>;
   /** Posts a provider event about a stage's mail, dated `at` ms from now. */

@@ -56,7 +56,13 @@ const FINAL_STATES: &[(&str, &str)] = &[
     ),
     (
         "sent",
-        "among_losses put_off_for_address put_off_for_set_up put_off_for_neither",
+        "among_losses after_losses put_off_for_address put_off_for_set_up put_off_for_neither",
+    ),
+    (
+        "sent",
+        "full_once full_twice full_again bounced_then_copied copy_of_bounced bounced_no_address bounced_disabled \
+         bounced_full bounced_unclear bounced_authentication bounced_reputation bounced_content bounced_too_large \
+         bounced_listed deferred_one deferred_other deferred_last row_late row_without_reply_to",
     ),
     ("failed", "sender_refused quota_probe_failed"),
     ("failed", "failed_for_address failed_for_set_up failed_for_neither"),

@@ -8,7 +8,7 @@ async fn a_limit_that_was_reached_still_holds() {
     for record in records().filter(|record| !record["limits"].is_null()) {
         let mut program = open_unchanged(&record).await;
         // The limit for each recipient is not among the recorded settings, so apply it separately.
-        program.set_recipient_limits(&record["limits"]);
+        program.set_families(&record["urgent"], &record["limits"]);
         // After three hours the recorded pauses of all mail have ended, but the daily counters still apply.
         program.run_for(3 * HOUR, 3 * HOUR).await;
         // Each pair names a recorded mail that a limit stopped, and the cause. A new mail like it must be stopped too.

@@ -118,6 +118,9 @@ export async function mailsAreLost(steps: Steps): Promise<void> {
   await tickAfter(4 * MINUTE_MS);
   for (const stage of stages) await waitForStatus(stage, 'expired', { ticks: true });
   await tickAfter(LOSS_COUNTS_AFTER_MS);
+  // Their provider accepts a mail too. Otherwise its next stall would date from before these losses, and stand for them.
+  await submit(['after_losses'], '/v1/intents', { intents: [notice('after_losses', { family: 'report' })] });
+  await waitForStatus('after_losses', 'sent');
 }
 
 /** Leaves mails that a mail server has put off. The caller must not run the scheduled job afterwards. */

@@ -18,6 +18,7 @@
 )]
 
 mod apps;
+mod arrival;
 mod corrected;
 mod final_states;
 mod limits;
@@ -29,7 +30,7 @@ use program::Program;
 use serde_json::{Map, Value as Json, json};
 
 /// The SQL dump and the record of each release.
-const RELEASES: [(&str, &str); 9] = [
+const RELEASES: [(&str, &str); 10] = [
     (include_str!("schema-5.sql"), include_str!("schema-5.json")),
     (include_str!("schema-7.sql"), include_str!("schema-7.json")),
     (include_str!("schema-11.sql"), include_str!("schema-11.json")),
@@ -41,6 +42,10 @@ const RELEASES: [(&str, &str); 9] = [
     (
         include_str!("schema-32-0.9.0.sql"),
         include_str!("schema-32-0.9.0.json"),
+    ),
+    (
+        include_str!("schema-35-0.10.0.sql"),
+        include_str!("schema-35-0.10.0.json"),
     ),
 ];
 const HOUR: Duration = Duration::from_secs(3_600);
@@ -103,7 +108,8 @@ async fn open(record: &Json, change: &str, settings: &[(&str, &str)]) -> Program
             .map(|(name, value)| (name.as_str(), text(value))),
     );
     let tables = format!("{}{change};", text(&record["tables"]));
-    let program = Program::open(&tables, &record["recordedAt"], &settings).await;
+    let mut program = Program::open(&tables, &record["recordedAt"], &settings).await;
+    program.set_families(&record["urgent"], &Json::Null);
     for (key, content) in members_if_any(&record["files"]) {
         program.store_file(key, text(content));
     }

@@ -64,9 +64,13 @@ impl Program {
         Self { world }
     }
 
-    /// Sets each family's `max_per_recipient` from `limits`, an object keyed by family name.
-    pub fn set_recipient_limits(&mut self, limits: &Json) {
+    /// Marks the families that `urgent` lists, and sets each one's `max_per_recipient` from `limits`, an object keyed by
+    /// family name. Either may be null.
+    pub fn set_families(&mut self, urgent: &Json, limits: &Json) {
         self.world.config.policy = policy_with(|family| {
+            family.urgent |= urgent
+                .as_array()
+                .is_some_and(|names| names.contains(&family.name.into()));
             family.max_per_recipient = serde_json::from_value(limits[family.name].clone()).expect("a limit or none");
         });
     }

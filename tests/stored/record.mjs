@@ -8,6 +8,7 @@ import { parseArgs } from 'node:util';
 import { gzipSync } from 'node:zlib';
 import { mustRun } from '../../scripts/lib/programs.mjs';
 import { recordAppOutbox } from './app-outbox.ts';
+import { URGENT } from './arrival.ts';
 import { BACKUP_SETTINGS } from './backup.ts';
 import { LIMITS } from './guards.ts';
 import { SETTINGS, makeStages } from './stages.mjs';
@@ -15,7 +16,7 @@ import { SETTINGS, makeStages } from './stages.mjs';
 const { values: options } = parseArgs({
   options: {
     /** The commit whose Worker writes. */
-    commit: { type: 'string', default: '3cf85e4' },
+    commit: { type: 'string', default: '67a8a10' },
     /** A checkout of that commit that is built already, instead of a fresh one. */
     checkout: { type: 'string' },
     /** Where the files go. */
@@ -81,7 +82,7 @@ function build(commit, folder) {
 }
 
 async function record(folder) {
-  const commit = execFileSync('git', ['rev-parse', '--short', 'HEAD'], { cwd: folder, encoding: 'utf8' }).trim();
+  const commit = execFileSync('git', ['rev-parse', '--short=7', 'HEAD'], { cwd: folder, encoding: 'utf8' }).trim();
   const from = (path) => import(pathToFileURL(join(folder, path)).href);
   const { startStack, until } = await from('tests/e2e/harness.mjs');
   const { compileProject, writeProject } = await from('npm/lib/project.mjs');
@@ -101,6 +102,7 @@ async function record(folder) {
     cpSync(join(folder, 'build'), build, { recursive: true });
     const project = compileProject(folder);
     for (const family of project.families) Object.assign(family, { mode: modes[family.name] ?? family.mode, max_per_recipient: LIMITS[family.name] });
+    for (const family of project.families) family.urgent ||= URGENT.includes(family.name);
     writeProject(project, build);
     return build;
   };
@@ -142,7 +144,7 @@ async function record(folder) {
     // Two releases may have the same schema.
     const name = `${version}-${JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')).version}`;
     writeFileSync(join(options.out, `schema-${name}.sql`), await dump(stack));
-    writeFileSync(join(options.out, `schema-${name}.json`), inLines({ commit, recordedAt, settings: SETTINGS, limits: LIMITS, mails, lists, business, views, feeds, posted: [...posted], files }));
+    writeFileSync(join(options.out, `schema-${name}.json`), inLines({ commit, recordedAt, settings: SETTINGS, limits: LIMITS, urgent: URGENT, mails, lists, business, views, feeds, posted: [...posted], files }));
 
     const backup = { commit, settings: { ...SETTINGS, ...BACKUP_SETTINGS }, frozen: await goOn() };
     backup.appOutbox = await recordAppOutbox(client, stack.settings.workerUrl, now);

@@ -5,11 +5,12 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { CLOCK_MODULE, clockControl } from '../e2e/clock-control.ts';
 import { APP_SETTINGS, EARLIER_RULES, appsSend, appsWait, clubAsks, sendLargeFile } from './apps.ts';
+import { mailboxesAreFull, mailsAreDeferred, mailsBounce, rowsAreNoted } from './arrival.ts';
 import { providersFail } from './backup.ts';
 import { chainsGrow, chainsWait, limitsAreReached, providerRefuses, sendCopy, useUpTries } from './guards.ts';
 import { eventsAreDated, fieldIsRefused, unknownExpires } from './latest.ts';
 import { lossIsDismissed, mailsAreLost, mailsArePutOff } from './losses.ts';
-import { mailStalls, quotaIsLearnt } from './troubles.ts';
+import { mailStalls, quotaIsLearnt, stallEndsForNow } from './troubles.ts';
 import { providersHold, rateLimitsHold } from './waits.ts';
 
 const HOUR = 3_600_000;
@@ -121,7 +122,7 @@ export async function makeStages(stack, buildWith, until, appUrl) {
   /** Makes a request that owes one mail for each of these stages, in the order of the answer. */
   async function ask(stages, path, body, { token, headers } = {}) {
     const answer = await send(path, body, token ?? SECRETS.producerToken, headers);
-    const list = answer.intents ?? answer.mails ?? answer.colleagues ?? answer.notices ?? answer.data ?? [answer.mail ?? answer];
+    const list = answer.intents ?? answer.mails ?? answer.colleagues ?? answer.notices ?? answer.rows ?? answer.data ?? [answer.mail ?? answer];
     // Resend's API answers a repetition as it did the first time; only the words of an error may change.
     const again = path.startsWith('/emails') ? { ...answer, errors: answer.errors?.map(({ index }) => ({ index })) } : undefined;
     for (const [at, stage] of stages.entries()) mails[stage] = { id: list[at].id, request: { path, token, headers, body, answer: again } };
@@ -169,6 +170,7 @@ export async function makeStages(stack, buildWith, until, appUrl) {
   await start(OLD_KEY);
   await owe('past_retention');
   await reach('past_retention', 'sent');
+  await mailboxesAreFull(steps);
   await stack.stopWorker();
 
   // ---- Days 8 and 9: the second secret is known, the first one still makes the keys ------------------------------------
@@ -359,6 +361,10 @@ export async function makeStages(stack, buildWith, until, appUrl) {
   await eventsAreDated(steps);
   await fieldIsRefused(steps);
   await unknownExpires(steps);
+  await mailsBounce(steps);
+  await mailsAreDeferred(steps);
+  await rowsAreNoted(steps);
+  await stallEndsForNow(steps);
   await lossIsDismissed(steps);
   await mailsAreLost(steps);
   await mailStalls(steps);

@@ -29,16 +29,26 @@ export async function quotaIsLearnt(steps: Steps): Promise<void> {
   for (const stage of backlog) await waitForStatus(stage, 'retry', { fits: ({ cause }) => cause === 'quota_backlog' });
 }
 
+async function askForMissingFamily({ notice, send }: Steps): Promise<void> {
+  for (const person of ['no_family_one', 'no_family_other'])
+    await assert.rejects(send('/v1/intents', { intents: [notice(person, { family: 'missing' })] }, 'shop'), /422/);
+}
+
+/** Has an operator dismiss a stall of refused requests. `mailStalls` brings it back within the hour. */
+export async function stallEndsForNow(steps: Steps): Promise<void> {
+  await askForMissingFamily(steps);
+  await steps.tickAfter(3 * MINUTE_MS);
+  await steps.order('/v1/alarms/requests_refused/dismiss', { note: 'the app is being corrected' });
+}
+
 /** Leaves a stall that an operator has dismissed, and the refusals from which the next tick makes another. */
 export async function mailStalls(steps: Steps): Promise<void> {
-  const { addFaults, ask: submit, notice, order: postAsOperator, reach: waitForStatus, send, tickAfter } = steps;
+  const { addFaults, ask: submit, notice, order: postAsOperator, reach: waitForStatus, tickAfter } = steps;
   await addFaults([{ kind: 'unverified_domain', match: { to: 'sender-refused' } }]);
   const intents = [notice('sender_refused', { from: 'mail@unverified.example.net' })];
   await submit(['sender_refused'], '/v1/intents', { intents });
   await waitForStatus('sender_refused', 'failed');
   await tickAfter(3 * MINUTE_MS);
   await postAsOperator('/v1/alarms/sender_refused/dismiss', { note: 'the app has another sender now' });
-
-  for (const person of ['no_family_one', 'no_family_other'])
-    await assert.rejects(send('/v1/intents', { intents: [notice(person, { family: 'missing' })] }, 'shop'), /422/);
+  await askForMissingFamily(steps);
 }
