@@ -16,8 +16,8 @@ import { failure, program } from './client/program.ts';
 import { call } from './calls.mjs';
 import { drained, isObject, stack } from './stack.mjs';
 
-/** The client's declarations at cb611be, b0b31cb, 1770e08, 12fdd94, f319be2, 70b7779, 20ca79d, c878fb4 and 3cf85e4. */
-const RELEASED = ['client', 'client-b0b31cb', 'client-1770e08', 'client-12fdd94', 'client-f319be2', 'client-70b7779', 'client-20ca79d', 'client-c878fb4', 'client-3cf85e4'].map((folder) => join(import.meta.dirname, 'released', folder, 'index.d.ts'));
+/** The client's declarations at cb611be, b0b31cb, 1770e08, 12fdd94, f319be2, 70b7779, 20ca79d, c878fb4, 3cf85e4 and 67a8a10. */
+const RELEASED = ['client', 'client-b0b31cb', 'client-1770e08', 'client-12fdd94', 'client-f319be2', 'client-70b7779', 'client-20ca79d', 'client-c878fb4', 'client-3cf85e4', 'client-67a8a10'].map((folder) => join(import.meta.dirname, 'released', folder, 'index.d.ts'));
 
 /** What the programs of the README count on in the app around them. */
 const AROUND = `declare const process: { env: Record<string, string | undefined> };
@@ -166,5 +166,6 @@ describe('the client package', () => {
     await compile(['compare.ts', 'compare-20ca79d.ts', 'readers.ts'], RELEASED[6]);
     await compile(['compare.ts', 'compare-c878fb4.ts', 'readers.ts'], RELEASED[7]);
     await compile(['compare.ts', 'compare-3cf85e4.ts', 'readers.ts'], RELEASED[8]);
+    await compile(['compare.ts', 'compare-67a8a10.ts', 'readers.ts'], RELEASED[9]);
   });
 });

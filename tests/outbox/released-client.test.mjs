@@ -7,6 +7,7 @@ import pg from 'pg';
 import { client } from '../client/hand.mjs';
 import { buildStarter } from '../contract/builds.mjs';
 import * as client090 from '../contract/released/outbox-3cf85e4.mjs';
+import * as client0100 from '../contract/released/outbox-67a8a10.mjs';
 import * as client080 from '../contract/released/outbox-c878fb4.mjs';
 import { openD1 } from '../e2e/d1.ts';
 import { startStack, until } from '../e2e/harness.mjs';
@@ -22,7 +23,7 @@ after(close);
 mock.method(console, 'error', () => {});
 
 const settings = { db, url: stack.settings.workerUrl, token };
-const clients = { '0.8.0': client080, '0.9.0': client090, today: client };
+const clients = { '0.8.0': client080, '0.9.0': client090, '0.10.0': client0100, today: client };
 const outbox = (version, more) => clients[version].createOutbox({ ...settings, ...more });
 const rowCount = () => db.prepare('SELECT count(*) AS count FROM sealpost_outbox').first('count');
 
@@ -53,6 +54,8 @@ for (const [one, other] of [
   ['today', '0.8.0'],
   ['0.9.0', 'today'],
   ['today', '0.9.0'],
+  ['0.10.0', 'today'],
+  ['today', '0.10.0'],
 ]) {
   test(`${other} sweeps the rows that ${one} has posted and not yet closed: one mail for each`, async () => {
     // These make more than a page between the two rows of one key.
@@ -95,6 +98,8 @@ for (const [one, other] of [
   ['0.8.0', 'today'],
   ['0.9.0', 'today'],
   ['today', '0.9.0'],
+  ['0.10.0', 'today'],
+  ['today', '0.10.0'],
 ]) {
   test(`\`handOver\` of ${other} does not overtake a row of ${one} with its key`, async () => {
     const own = row(other, 'second', 'shared');
@@ -104,29 +109,30 @@ for (const [one, other] of [
   });
 }
 
-test('in the Postgres table of 0.9.0, each client sends the rows that the other has left', async (context) => {
-  const server = await startPostgres();
-  const pool = new pg.Pool({ connectionString: server.url });
-  context.after(() => pool.end().finally(server.stop));
-  for (const statement of client090.OUTBOX_SCHEMA_POSTGRES) await pool.query(statement);
-  const postgres = (text, values) => pool.query(text, values);
-  const sweep = (version) => clients[version].createSqlOutbox({ url: settings.url, token, postgres }).sweep();
-  const insert = (version, ...words) => {
-    const { id, intent } = clients[version].outboxRow(mail(...words));
-    return pool.query('INSERT INTO sealpost_outbox (id, intent) VALUES ($1, $2)', [id, intent]);
-  };
-  for (const [one, other] of [
-    ['0.9.0', 'today'],
-    ['today', '0.9.0'],
-  ]) {
-    await stack.configure({ PRODUCER_RULES: 'shop: families=welcome' });
-    await insert(one, `refused of ${one}`, one);
-    assert.deepEqual(await sweep(one), { handedOver: 0, refused: 1 });
-    await insert(one, `keyless of ${one}`);
-    await insert(other, 'second row of a key', one);
-    await stack.configure({});
-    assert.deepEqual(await sweep(other), { handedOver: 2, refused: 1 });
-    await pool.query('DELETE FROM sealpost_outbox');
-  }
-  await assertSent(['refused of 0.9.0', 'keyless of 0.9.0', 'refused of today', 'keyless of today']);
-});
+for (const released of ['0.9.0', '0.10.0'])
+  test(`in the Postgres table of ${released}, each client sends the rows that the other has left`, async (context) => {
+    const server = await startPostgres();
+    const pool = new pg.Pool({ connectionString: server.url });
+    context.after(() => pool.end().finally(server.stop));
+    for (const statement of clients[released].OUTBOX_SCHEMA_POSTGRES) await pool.query(statement);
+    const postgres = (text, values) => pool.query(text, values);
+    const sweep = (version) => clients[version].createSqlOutbox({ url: settings.url, token, postgres }).sweep();
+    const insert = (version, ...words) => {
+      const { id, intent } = clients[version].outboxRow(mail(...words));
+      return pool.query('INSERT INTO sealpost_outbox (id, intent) VALUES ($1, $2)', [id, intent]);
+    };
+    for (const [one, other] of [
+      [released, 'today'],
+      ['today', released],
+    ]) {
+      await stack.configure({ PRODUCER_RULES: 'shop: families=welcome' });
+      await insert(one, `refused of ${one}`, one);
+      assert.deepEqual(await sweep(one), { handedOver: 0, refused: 1 });
+      await insert(one, `keyless of ${one}`);
+      await insert(other, 'second row of a key', one);
+      await stack.configure({});
+      assert.deepEqual(await sweep(other), { handedOver: 2, refused: 1 });
+      await pool.query('DELETE FROM sealpost_outbox');
+    }
+    await assertSent([`refused of ${released}`, `keyless of ${released}`, 'refused of today', 'keyless of today']);
+  });
