@@ -47,6 +47,8 @@ pub struct InvalidData {
     pub path: Vec<String>,
     /// The file below `templates/` and the line where rendering stopped, if it did.
     pub source: Option<(String, usize)>,
+    /// What the template says to send instead, in `value|refuse("…")`.
+    pub advice: Option<String>,
 }
 
 impl From<RenderError> for InvalidData {
@@ -55,6 +57,7 @@ impl From<RenderError> for InvalidData {
             error,
             path: Vec::new(),
             source: None,
+            advice: None,
         }
     }
 }

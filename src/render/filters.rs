@@ -39,7 +39,9 @@ pub(super) fn add_to(engine: &mut Environment<'static>) {
     engine.add_filter("unless_link", unless_link);
     engine.add_filter("isolate", isolate);
     // A template uses `value|refuse` to reject the mail, typically in the `else` for an unexpected value.
-    engine.add_filter("refuse", |value: &Value| Err::<Value, _>(rejected_by_template(value)));
+    engine.add_filter("refuse", |value: &Value, advice: Option<&str>| {
+        Err::<Value, _>(rejected_by_template(value, advice))
+    });
 }
 
 /// Rejects a missing or null value that would go into the mail.

@@ -18,6 +18,19 @@ pub(super) struct Refusal {
     pub(super) value: Value,
     /// The value's name and position in the template, as far as they are known. Most filters leave it empty.
     pub(super) site: String,
+    /// The argument of the filter `refuse`.
+    pub(super) advice: Option<String>,
+}
+
+impl Refusal {
+    fn of_invalid(value: &Value) -> Self {
+        Self {
+            error: RenderError::DataInvalid,
+            value: value.clone(),
+            site: String::new(),
+            advice: None,
+        }
+    }
 }
 
 /// Builds the error that rejects a value. If the value is missing, `DataIncomplete` replaces `error`, so that no filter
@@ -42,6 +55,7 @@ pub(super) fn refuse(error: RenderError, value: &Value, site: &str) -> Error {
         error,
         value: value.clone(),
         site: site.to_owned(),
+        advice: None,
     })
 }
 
@@ -57,18 +71,17 @@ pub(super) fn template_failed() -> Error {
 
 /// Builds the error for `value|refuse`, which a template's author writes to reject a value, typically in the `else`
 /// after the expected ones. Here null counts as invalid, so it bypasses [`invalid`], which would report it as missing.
-pub(super) fn rejected_by_template(value: &Value) -> Error {
-    if !value.is_none() {
+pub(super) fn rejected_by_template(value: &Value, advice: Option<&str>) -> Error {
+    if value.is_undefined() {
         return invalid(value);
     }
-    attach_invalid_value(ErrorKind::InvalidOperation.into(), value)
+    Error::from(ErrorKind::InvalidOperation).with_source(Refusal {
+        advice: advice.map(str::to_owned),
+        ..Refusal::of_invalid(value)
+    })
 }
 
 /// Attaches the invalid value to an engine error.
 pub(super) fn attach_invalid_value(error: Error, value: &Value) -> Error {
-    error.with_source(Refusal {
-        error: RenderError::DataInvalid,
-        value: value.clone(),
-        site: String::new(),
-    })
+    error.with_source(Refusal::of_invalid(value))
 }

@@ -176,7 +176,11 @@ fn describe(invalid: &InvalidData, template: &str, is_placeholder: bool, folder:
             format!("with {sample_path}, the email is too large or takes too many steps.")
         }
         (_, false) => {
-            format!("{value} of {sample_path} cannot stand here. Correct the sample, or the filter and its arguments.")
+            let advice = invalid
+                .advice
+                .as_deref()
+                .unwrap_or("Correct the sample, or the filter and its arguments.");
+            format!("{value} of {sample_path} cannot stand here. {advice}")
         }
     };
     let Some((file, line)) = &invalid.source else {

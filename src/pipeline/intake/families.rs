@@ -135,7 +135,11 @@ fn template_error(config: &Config, family: &Family, content: &MailContent) -> Op
     for name in &failure.path {
         pointer = pointer.field(name);
     }
-    Some(fault_of(failure.error)?.at(&pointer))
+    let mut error = fault_of(failure.error)?.at(&pointer);
+    if let Some(advice) = failure.advice {
+        error.detail = advice.into();
+    }
+    Some(error)
 }
 
 const DATA_INCOMPLETE: Fault = Fault::new(

@@ -63,6 +63,10 @@ pub(super) fn blame(trace: &Trace, error: &Error, traced_error: Option<&Error>) 
             .name()
             .zip(error.line())
             .map(|(file, line)| (file.to_owned(), line)),
+        // Errors are logged and stored, so a text that the template has built, perhaps from the mail's data, is dropped.
+        advice: refusal.and_then(|refusal| refusal.advice.clone()).filter(|advice| {
+            !advice.is_empty() && error.template_source().is_some_and(|source| source.contains(advice))
+        }),
     }
 }
 

@@ -24,6 +24,10 @@ fn the_types_say_what_a_template_needs() {
             "data: { a: 'x' | 'y'; b: Word }",
         ),
         (
+            "{% if '.' in a|string %}{{ a|refuse('Send cents.') }}{% endif %}{{ a|money('EUR') }}",
+            "data: { a: number | string }",
+        ),
+        (
             "{% for item in items|sort %}{{ item.name }}{{ item.note or '' }}{% endfor %}{{ items|sum(attribute='cents')|money(currency) }}",
             "data: { currency: string; items: ReadonlyArray<{ cents: number, name: Word, note?: Word | null, [other: string]: any }> }",
         ),

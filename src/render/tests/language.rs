@@ -53,6 +53,22 @@ fn text(source: &str, data: Json) -> Result<String, InvalidData> {
 }
 
 #[test]
+fn a_refusal_has_the_templates_advice_but_never_the_mails_data() {
+    for (source, advice) in [
+        ("{{ name|refuse('Send a number.') }}", Some("Send a number.")),
+        ("{{ name|refuse('Do not send ' ~ name) }}", None),
+        ("{{ name|refuse }}", None),
+    ] {
+        let refused = text(source, json!({ "name": "Ada" })).map(drop).unwrap_err();
+        assert_eq!(
+            (refused.path.join("."), refused.advice.as_deref()),
+            ("name".to_owned(), advice),
+            "{source}"
+        );
+    }
+}
+
+#[test]
 fn output_matches_pythons_jinja() {
     let vectors: Json = serde_json::from_str(include_str!("jinja_cases.json")).unwrap();
     let shared = vectors["files"].as_object().unwrap().iter();

@@ -16,7 +16,6 @@ fn input_kind_of(filter: &str) -> Kind {
     match filter {
         "link" => Kind::Link,
         "paragraph" | "truncate" | "wordwrap" => Kind::Text,
-        "refuse" => Kind::Choice,
         "money" | "number" | "plural" | "int" | "float" => Kind::Amount,
         "round" | "abs" | "filesizeformat" => Kind::Number,
         "date" | "time" | "datetime" => Kind::Time,
@@ -71,7 +70,13 @@ impl<'a> Analyser<'a, '_> {
         // Visiting a value as required also inserts a check for its presence into the template. This filter rejects a
         // missing value by itself, so the value is visited as optional, and then only recorded as required.
         let value = self.filter_operands(filter, Use::Optional);
-        self.record_use(&value, Use::Required, Kind::Choice);
+        // With advice, the template has a rule of its own, and the value keeps the type of its other uses.
+        let kind = if filter.args.is_empty() {
+            Kind::Choice
+        } else {
+            Kind::Any
+        };
+        self.record_use(&value, Use::Required, kind);
         self.needs.refuses = true;
     }
 
@@ -105,6 +110,9 @@ impl<'a> Analyser<'a, '_> {
         }
         if matches!(*name, "money" | "number") || input_kind_of(name) == Kind::Time {
             self.features.has_formats = true;
+            self.features.has_words = had_words;
+        } else if *name == "refuse" {
+            // Its advice is for the app's developer.
             self.features.has_words = had_words;
         }
     }
