@@ -61,7 +61,7 @@ pub(super) fn state_name(state: &str) -> &str {
 pub(super) fn step_tone(step: &str) -> Tone {
     match step {
         "opened" | "clicked" => Tone::Good,
-        "attempt_failed" | "second_copy" | "reply_to_left_out" => Tone::Warn,
+        "attempt_failed" | "second_copy" | "reply_to_left_out" | "locale_left_out" | "time_zone_left_out" => Tone::Warn,
         _ => STATES
             .iter()
             .find(|(state, ..)| *state == step)

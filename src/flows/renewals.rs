@@ -11,7 +11,7 @@ use super::revision_keys::revision_keys;
 use super::{parse_drafts, text};
 use crate::config::Config;
 use crate::mail::codes::FieldCode;
-use crate::mail::intent::{Intent, revision};
+use crate::mail::intent::{Intent, invalid, revision, zone_error};
 use crate::mail::json::without_nulls;
 use crate::mail::message::address::Address;
 use crate::mail::message::content::Body;
@@ -95,9 +95,11 @@ pub async fn record_notices<W: World>(world: &W, config: &Config, request: &Valu
         let day = text::day(to_local_time(world.zones(), notice.time_zone.as_deref(), written, *at));
         let in_this_notice = |problem| with_paths_in_notice(problem, index);
         for mut intent in parse_drafts(world, config, &[draft(notice)]).map_err(in_this_notice)? {
+            // The template gets the day as text, so only this flow knows that the zone decides it.
+            let unknown_zone = zone_error(&intent.left_out, || true).map(|error| invalid(vec![error]));
             // `refusal` holds the errors that only the current settings cause. They are reported only if the notice is
             // new, because a duplicate may have been accepted under earlier settings.
-            intent.refusal = intent.refusal.map(in_this_notice);
+            intent.refusal = intent.refusal.or(unknown_zone).map(in_this_notice);
             intents.push(with_local_date(intent, &day));
         }
     }

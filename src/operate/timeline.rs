@@ -23,6 +23,21 @@ use crate::ports::World;
 /// The name of the webhook endpoint for apps that have none of their own.
 const SHARED_ENDPOINT: &str = "";
 
+const FIELD_NOTES: [(Cause, &str); 3] = [
+    (
+        Cause::ReplyToLeftOut,
+        "Its replyTo was left out, because it was not a valid address. A reply does not reach that person.",
+    ),
+    (
+        Cause::LocaleLeftOut,
+        "Its locale was left out, because it was not a language tag such as de-AT. It got the default language.",
+    ),
+    (
+        Cause::TimeZoneLeftOut,
+        "Its timeZone was left out, because it was not a known zone such as Europe/Kyiv. It got the default zone.",
+    ),
+];
+
 /// Responds with the timeline.
 pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Timeline, Failure> {
     let data = timeline_data(context.world.database(), context.mail_id()?).await?;
@@ -36,7 +51,7 @@ pub(super) fn timeline(data: &TimelineData, config: &Config) -> Timeline {
     let (history, row) = (&data.history, &data.history.intent);
     let mut steps = Vec::from_iter(commit_step(history));
     steps.extend(creation_steps(row));
-    steps.extend(reply_to_step(history));
+    steps.extend(field_steps(history));
     steps.extend(history.attempts.iter().filter_map(failed_attempt_step));
     steps.extend(second_copy_step(history));
     steps.extend(state_steps(history));
@@ -98,11 +113,12 @@ fn commit_step(history: &MailHistory) -> Option<TimelineStep> {
     Some(step(commit.at, "committed", &text, None))
 }
 
-fn reply_to_step(history: &MailHistory) -> Option<TimelineStep> {
-    let mut events = history.events.iter();
-    let note = events.find(|event| Cause::ReplyToLeftOut == event.cause.as_str())?;
-    let text = "Its replyTo was left out, because it was not a valid address. A reply does not reach that person.";
-    Some(step(note.at, Cause::ReplyToLeftOut.as_str(), text, None))
+/// One step for each field that the intake left out.
+fn field_steps(history: &MailHistory) -> impl Iterator<Item = TimelineStep> {
+    history.events.iter().filter_map(|event| {
+        let (note, text) = FIELD_NOTES.iter().find(|(note, _)| *note == event.cause.as_str())?;
+        Some(step(event.at, note.as_str(), text, None))
+    })
 }
 
 /// A mail can be configured to go out through a second provider if its first attempt got no clear response.
@@ -368,7 +384,7 @@ responses! {
     struct TimelineStep {
         at: Time,
         /// `recorded`, `waiting`, `attempt_failed`, a state that the mail ended in, a type of the provider's events,
-        /// `committed`, `reply_to_left_out`, `second_copy`, `left_out`, `unsubscribed`, `app_event`, `sent_again` or `pruned`.
+        /// `committed`, `reply_to_left_out`, `locale_left_out`, `time_zone_left_out`, `second_copy`, `left_out`, `unsubscribed`, `app_event`, `sent_again` or `pruned`.
         step: &'static str,
         /// A readable description.
         text: String,

@@ -14,6 +14,7 @@ const ERRORS_MAX = 20;
 const OUT_OF_REACH = {
   secret_needs_template: 'only releases up to 0.4.0 give it',
   content_nul: 'only releases up to 0.5.0 give it',
+  locale_invalid: 'only releases up to 0.10.0 give it',
   header_control_character: 'normalisation puts the value on one line',
   header_twice: 'normalisation joins the values',
   content_id_invalid: 'normalisation replaces the id',
@@ -93,8 +94,6 @@ const INTENTS = [
   ['/notBefore', 'time_without_offset', { notBefore: '2030-01-01T00:00:00' }],
   ['/notAfter', 'window_empty', { notBefore: '2030-01-02T00:00:00Z', notAfter: '2030-01-01T00:00:00Z' }],
   ['/businessAt', 'required', { ...link(), businessAt: undefined }],
-  ...['', '+02:00', 'Etc/Unknown', 'Mars/Olympus', 'BST', 'GMT+5', 'SystemV/PST8'].map((timeZone) => ['/timeZone', 'time_zone_unknown', { timeZone }]),
-  ...['', 'German', 'de-', 'de_DE.UTF-8', 'de,en'].map((locale) => ['/locale', 'locale_invalid', { locale }]),
   ['/secret', 'secrets_count', link({})],
   ['/secret/cancelUrl', 'secret_invalid', link({ cancelUrl: '' })],
   ['/secret/Code', 'secret_name_invalid', link({ Code: '1' })],
@@ -121,6 +120,8 @@ const invitation = (data, number) => ({
   to: 'ada@example.org',
   data: { company: 'Example', inviterName: 'Ada', acceptUrl: 'https://example.org/', ...(number > 0 && { programme: 'Tea' }), ...data },
 });
+
+const UNKNOWN_ZONES = ['', '+02:00', 'Etc/Unknown', 'Mars/Olympus', 'BST', 'GMT+5', 'SystemV/PST8'];
 
 /** Whole requests: the route, the body, and the code at each path. */
 const REQUESTS = [
@@ -158,6 +159,12 @@ const REQUESTS = [
     },
   ],
   [
+    '/v1/intents',
+    // A campaign has quiet hours, so it cannot do without its zone.
+    { intents: UNKNOWN_ZONES.map((timeZone) => ({ ...good, family: 'campaign', timeZone })) },
+    Object.fromEntries(UNKNOWN_ZONES.map((_, index) => [`/intents/${index}/timeZone`, 'time_zone_unknown'])),
+  ],
+  [
     '/v1/flows/demo-requests',
     { ...person, name: ' ', organisation: letters(121), phone: '1\n2', message: letters(4_001) },
     { '/name': 'text_empty', '/organisation': 'text_too_long', '/phone': 'text_control_character', '/message': 'message_too_long' },
@@ -190,7 +197,7 @@ describe('the codes of fields', () => {
   });
 
   for (const [path, body, wanted] of REQUESTS) {
-    test(`${path} names ${Object.values(wanted).join(', ')}`, async () => {
+    test(`${path} names ${[...new Set(Object.values(wanted))].join(', ')}`, async () => {
       assert.deepEqual(Object.fromEntries(named(await asProducer(path, body)) ?? []), wanted);
     });
   }

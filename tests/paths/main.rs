@@ -60,6 +60,7 @@ mod hrana;
 mod intake;
 mod json_reads;
 mod latest_event;
+mod left_out;
 mod lone_mail;
 mod longest_wait;
 mod look_up;

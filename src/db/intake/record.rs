@@ -133,7 +133,7 @@ pub struct NewIntent {
     /// Whether an earlier intent of the request has the same key but a different fingerprint, as when one request
     /// addresses order 7 to both Ann and Bob. No stored mail would reveal that conflict yet.
     pub contradicts: bool,
-    /// What happened to its row in an app's outbox, and when (Unix ms), for its history.
+    /// For its history: what happened to its row in an app's outbox and what was left out of it, and when (Unix ms).
     #[serde(skip)]
     pub notes: Vec<(Cause, i64)>,
 }

@@ -32,6 +32,8 @@ codes! {
         General => HandedOverLate = "handed_over_late";
         /// Only in an email's history: its row in the app's outbox had an invalid `replyTo`, which was left out.
         General => ReplyToLeftOut = "reply_to_left_out";
+        /// Only in an email's history: its `locale` or `timeZone` [could not be read](api.md#languages-and-time-zones-from-a-browser), so it got the default.
+        General => LocaleLeftOut = "locale_left_out", TimeZoneLeftOut = "time_zone_left_out";
         /// [Sending is paused](runbook.md#pauses); `lastError` may say why.
         General => Paused = "paused";
         /// It is due again, because its pause ended or an operator ran `try-now`. `released` means that it has its turn under a quota, its app is below its limit, its family is live, or its provider account is configured again.

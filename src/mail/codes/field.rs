@@ -104,6 +104,7 @@ codes! {
         TimeOutOfRange = "time_out_of_range",
         TimeWithoutOffset = "time_without_offset",
         TimeZoneUnknown = "time_zone_unknown",
+        // Only releases up to 0.10.0 return the next code.
         LocaleInvalid = "locale_invalid",
         DelayInvalid = "delay_invalid",
         DurationInvalid = "duration_invalid",

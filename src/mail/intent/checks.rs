@@ -15,6 +15,7 @@
 use serde_json::Value;
 
 use super::families::{FamilyLookup, PermissiveSettings};
+use super::left_out::{Readable, readable, zone_error};
 use super::repair::as_sent_or_repaired;
 use super::request::{IntentRequest, check_body};
 use super::undeployed::advise_deployment;
@@ -23,10 +24,10 @@ use crate::mail::codes::{FieldCode, RefusalCode};
 use crate::mail::message::attachment::check::Rules;
 use crate::mail::message::attachment::{self, Attachment, SMALL_FILE_BYTES_MAX, Upload, base64_len};
 use crate::mail::message::content::{Body, CONTENT_BYTES_MAX, MailContent, STORED_BYTES_MAX};
-use crate::mail::message::fields::{self, Member};
+use crate::mail::message::fields::Member;
 use crate::mail::message::ready_content::{self, ContentRequest};
+use crate::mail::message::recipients;
 use crate::mail::message::tags::{self, Spelling};
-use crate::mail::message::{locale, recipients};
 use crate::mail::problem::{Fault, FieldError, Pointer, Problem, Problems};
 use crate::mail::proof::canonical::canonical;
 
@@ -43,7 +44,6 @@ const SUBJECT_MISPLACED: Fault = Fault::new(
     FieldCode::FieldUnknown,
     "Send this as content.subject; this family has no template.",
 );
-const LOCALE_INVALID: Fault = Fault::new(FieldCode::LocaleInvalid, "Send a language tag such as de or de-AT.");
 
 /// The context for validating the intents of one request.
 #[derive(Clone, Copy)]
@@ -118,7 +118,8 @@ impl<'a> Checks<'a> {
     ///
     /// 1. Each field by itself. An invalid one adds to `problems`, and nothing returns until all have been checked.
     /// 2. The sender and the size, if `problems` is still empty. It must therefore hold no errors of other intents.
-    /// 3. Whether the template can render the data and the provider can send the mail. This error is deferred.
+    /// 3. Whether the template can render the data, the provider can send the mail, and the mail can do without a zone
+    ///    that was left out. This error is deferred.
     fn check_fields(self, request: &IntentRequest<'_>, path: &Pointer, problems: &mut Problems) -> Option<Intent> {
         let families = self.families;
         let (family, identity, revision) = request.mail_key.check(families, problems);
@@ -142,10 +143,12 @@ impl<'a> Checks<'a> {
         });
 
         let tags = tags::check(&request.tags, self.tag_spelling(), problems);
-        let schedule = schedule::check(&request.schedule, family, families, problems);
-        let locale = request.locale.optional(problems, |value| {
-            locale::parse(fields::text(value)?).ok_or(LOCALE_INVALID)
-        });
+        let schedule = schedule::check(&request.schedule, family, problems);
+        let Readable {
+            locale,
+            time_zone,
+            left_out,
+        } = readable(request, families);
         // While a mail with this `id` waits, another intent with the same one creates no second mail.
         let send_id = request.send.id.optional(problems, send::collapse_key);
         // `secret` holds the mail's one-time codes and links.
@@ -181,7 +184,7 @@ impl<'a> Checks<'a> {
                 self.tag_spelling()
             },
             tags,
-            time_zone: schedule.time_zone,
+            time_zone,
             locale,
             secret,
             attachments: attachments.len(),
@@ -200,6 +203,7 @@ impl<'a> Checks<'a> {
             // Errors about one-time codes (`secret`) count only for revision 0. A later revision sends the mail again,
             // and may omit the codes to reuse the earlier ones.
             .filter(|error| revision == 0 || !error.path.starts_with("/secret"))
+            .or_else(|| zone_error(&left_out, || families.needs_zone(family, &content)))
             .map(|error| refusal_for(error, request, path));
         // A repeated intent is compared with the first by a hash, its fingerprint. Optional fields such as `cc` are
         // captured for it now, before Sealpost adds any. `fingerprint_body: None` means that the real body is hashed.
@@ -219,6 +223,7 @@ impl<'a> Checks<'a> {
             window: schedule.window,
             delay: schedule.delay,
             send_id,
+            left_out,
             refusal,
         })
     }

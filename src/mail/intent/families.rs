@@ -63,6 +63,11 @@ pub trait FamilyLookup {
         None
     }
 
+    /// Whether the recipient's zone decides a time that this mail shows or waits for. By default it does not.
+    fn needs_zone(&self, _family: &FamilyShape, _content: &MailContent) -> bool {
+        false
+    }
+
     /// Whether the app's token may use the sender in `head`. By default every sender is allowed.
     fn allows_sender(&self, _family: &FamilyShape, _head: &Head) -> bool {
         true

@@ -13,7 +13,7 @@ use core::time::Duration;
 
 use serde_json::Value;
 
-use crate::mail::codes::{FieldCode, RefusalCode};
+use crate::mail::codes::{Cause, FieldCode, RefusalCode};
 use crate::mail::json::{self, ReadError};
 use crate::mail::message::attachment::{self, Attachment, REQUEST_DATABASE_BYTES_MAX, Upload, total_bytes};
 use crate::mail::message::content::{Body, MailContent};
@@ -24,6 +24,7 @@ use crate::mail::time::Millis;
 
 mod checks;
 mod families;
+mod left_out;
 mod repair;
 pub(crate) mod replay;
 mod request;
@@ -34,6 +35,7 @@ mod undeployed;
 pub(crate) use checks::Checks;
 use families::PermissiveSettings;
 pub use families::{FamilyLookup, FamilyShape};
+pub(crate) use left_out::zone_error;
 pub use replay::{
     BATCH_CHARS_MAX, BackfilledMail, REPLAY_INTENTS_MAX, ReplayMode, ReplayRequest, Replayed, parse_replay,
 };
@@ -107,6 +109,8 @@ pub struct Intent {
     pub delay: Option<Duration>,
     /// The collapse key (`id`). While a mail of the family with this key waits, another intent with it records nothing.
     pub send_id: Option<String>,
+    /// The notes for the mail's history about fields that were sent, could not be read, and were left out.
+    pub left_out: Vec<Cause>,
     /// The deferred error, if the current configuration rejects the intent. Such an intent is never recorded.
     pub refusal: Option<Problem>,
 }

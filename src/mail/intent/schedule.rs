@@ -6,12 +6,11 @@ use core::time::Duration;
 
 use serde_json::Value;
 
-use super::families::{FamilyLookup, FamilyShape};
+use super::families::FamilyShape;
 use crate::mail::codes::FieldCode;
 use crate::mail::message::fields::{self, request};
 use crate::mail::problem::{Fault, Problems};
 use crate::mail::time::duration::{looks_like_duration, parse_duration};
-use crate::mail::time::quiet::is_zone_name;
 use crate::mail::time::{HOUR_MS, Millis};
 
 /// The longest delay of a send, in ms: 366 days. A later send uses `notBefore`.
@@ -28,10 +27,6 @@ const BUSINESS_AT_REQUIRED: Fault = Fault::new(
 const DELAY_INVALID: Fault = Fault::new(
     FieldCode::DelayInvalid,
     "Send a whole number of milliseconds from 0 to 31622400000, which is 366 days.",
-);
-const TIME_ZONE_UNKNOWN: Fault = Fault::new(
-    FieldCode::TimeZoneUnknown,
-    "Send the IANA name of a zone, such as Europe/Kyiv.",
 );
 
 // Declares the OpenAPI schema, and a struct of unvalidated fields. `=> Millis` lets the Resend-compatible API supply an
@@ -78,19 +73,13 @@ pub(super) struct Schedule {
     /// The caller's window, narrowed to the family's. The row stores it.
     pub(super) window: Window,
     pub(super) delay: Option<Duration>,
-    pub(super) time_zone: Option<String>,
 }
 
 /// Validates the times of a mail request, and adds any errors to `problems`.
 ///
 /// A window that has closed is not refused: a repeated old request must still find its row, and a new row is recorded
 /// and counted as expired.
-pub(super) fn check(
-    times: &ScheduleRequest<'_>,
-    family: Option<&FamilyShape>,
-    families: &dyn FamilyLookup,
-    problems: &mut Problems,
-) -> Schedule {
+pub(super) fn check(times: &ScheduleRequest<'_>, family: Option<&FamilyShape>, problems: &mut Problems) -> Schedule {
     let hours = family.and_then(|family| family.window_hours);
     let business_at = if hours.is_some() {
         times.business_at.required(problems, fields::time)
@@ -132,7 +121,6 @@ pub(super) fn check(
             closes: requested.closes.into_iter().chain(family_window.closes).min(),
         },
         delay: times.delay.optional(problems, delay),
-        time_zone: times.time_zone.optional(problems, |value| time_zone(value, families)),
     }
 }
 
@@ -157,10 +145,4 @@ fn hours_from(at: Millis, hours: i32) -> Millis {
 fn delay(value: &Value) -> Result<Duration, Fault> {
     let ms = value.as_u64().filter(|ms| *ms <= DELAY_MS_MAX);
     ms.map(Duration::from_millis).ok_or(DELAY_INVALID)
-}
-
-fn time_zone(value: &Value, families: &dyn FamilyLookup) -> Result<String, Fault> {
-    fields::valid_text(value, TIME_ZONE_UNKNOWN, |name| {
-        is_zone_name(name) && families.has_zone(name)
-    })
 }

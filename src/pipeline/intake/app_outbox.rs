@@ -64,11 +64,14 @@ impl Row {
     fn check(&self, families: &dyn FamilyLookup, config: &Config) -> Result<(Intent, Form), Problem> {
         let (mut document, uploads) = self.read()?;
         let check = |document: &Value| Checks::new(families, &uploads).alone(&Member::root(document));
-        let (mut checked, mut form) = (check(&document), Form::Whole);
+        let mut checked = check(&document);
         if let Err(problem) = &checked
             && remove_invalid_reply_to(&mut document, problem)
         {
-            (checked, form) = (check(&document), Form::WithoutReplyTo);
+            checked = check(&document);
+            if let Ok(intent) = &mut checked {
+                intent.left_out.push(Cause::ReplyToLeftOut);
+            }
         }
         if self.is_canceled
             && !checked.as_ref().is_ok_and(|intent| intent.refusal.is_none())
@@ -76,11 +79,11 @@ impl Row {
         {
             return Ok((intent, Form::Placeholder));
         }
-        Ok((checked?, form))
+        Ok((checked?, Form::Mail))
     }
 
-    /// What the history of its new mail says of it. The commit comes first, where `waiting.sql` looks for it.
-    fn notes(&self, new: &NewIntent, form: Form, now: Millis) -> Vec<(Cause, i64)> {
+    /// The notes of its new mail, with those about its wait. The commit comes first, where `waiting.sql` looks for it.
+    fn notes(&self, new: &NewIntent, now: Millis) -> Vec<(Cause, i64)> {
         let has_waited = (REQUESTED_AT_MIN..now.minus(NOTED_WAIT_MIN)).contains(&self.committed_at);
         let due_at = self.committed_at.max(Millis::new(new.not_before.unwrap_or_default()));
         // One that has expired on its way is lost, and not late.
@@ -88,17 +91,15 @@ impl Row {
         let notes = [
             has_waited.then_some((Cause::Committed, self.committed_at.get())),
             is_late.then_some((Cause::HandedOverLate, now.get())),
-            (form == Form::WithoutReplyTo).then_some((Cause::ReplyToLeftOut, now.get())),
         ];
-        notes.into_iter().flatten().collect()
+        notes.into_iter().flatten().chain(new.notes.iter().copied()).collect()
     }
 }
 
 /// How much of a row its mail has.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Form {
-    Whole,
-    WithoutReplyTo,
+    Mail,
     /// See [`placeholder`].
     Placeholder,
 }
@@ -167,7 +168,7 @@ pub(crate) async fn record(
         if form == Form::Placeholder {
             keep_only_key(new, intent, config);
         }
-        new.notes = row.notes(new, form, now);
+        new.notes = row.notes(new, now);
     }
     let by_settings = refusals(world, &intents, &new_rows).await?.into_iter();
     let mut decided = Vec::from_iter(by_settings.map(|problem| problem.cloned().map(Verdict::RefusedBySettings)));

@@ -13,7 +13,7 @@ use crate::pipeline::quiet_hours::is_zone;
 use crate::ports::{World, Zones};
 use crate::provider;
 use crate::provider::outline::Outline;
-use crate::render::template::{fill, prints_secret};
+use crate::render::template::{fill, prints_secret, templates};
 use crate::render::{Context, Parts, RenderError};
 
 /// The configured families, as the calling app may use them.
@@ -76,6 +76,14 @@ impl<Z: Zones> FamilyLookup for Families<'_, Z> {
             .family(&family.name)
             .and_then(|family| family.template);
         template.is_some_and(|template| prints_secret(template, name))
+    }
+
+    fn needs_zone(&self, family: &FamilyShape, content: &MailContent) -> bool {
+        self.config.policy.family(&family.name).is_some_and(|family| {
+            let context = Context::of(content, Some(family), &self.config.sender.company);
+            let shows_local_time = |template| templates().depends_on_zone(template, content, &context);
+            family.quiet_hours.is_some() || family.template.is_some_and(shows_local_time)
+        })
     }
 
     fn allows_sender(&self, family: &FamilyShape, head: &Head) -> bool {

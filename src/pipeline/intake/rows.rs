@@ -174,6 +174,7 @@ fn mail_row(
         attachments: attachments.into(),
         secret_content: intent.content.secret_json(),
         skips_insert: intent.refusal.is_some(),
+        notes: intent.left_out.iter().map(|&note| (note, now.get())).collect(),
         ..base
     }
 }

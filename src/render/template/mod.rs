@@ -5,6 +5,7 @@
 
 mod installed;
 mod language;
+mod zone;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -29,6 +29,7 @@ use crate::mail::message::attachment::ATTACHMENTS_MAX;
 use crate::mail::message::attachment::check::AttachmentRequest;
 use crate::mail::message::fields::{self, Member, Object};
 use crate::mail::message::head::HeadRequest;
+use crate::mail::message::locale;
 use crate::mail::message::normalise::{self, is_empty_value};
 use crate::mail::message::ready_content::ContentRequest;
 use crate::mail::message::recipients::RecipientsRequest;
@@ -60,7 +61,7 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
     if mail.topic_id.is_sent() {
         return Err(refused(NO_TOPICS, &mail.topic_id.path));
     }
-    let tags = parse_optional(&mail.tags, |tags| normalise::tags(tags.clone()).ok_or(TAGS_INVALID))?;
+    let mut tags = parse_optional(&mail.tags, |tags| normalise::tags(tags.clone()).ok_or(TAGS_INVALID))?;
     let scheduled_at = parse_optional(&mail.scheduled_at, |at| time_of(at, now))?;
     let has_template = mail.template.is_sent();
     let template = EmailTemplate::take(&mut non_empty_fields(&mail.template));
@@ -129,7 +130,7 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
 
     let no_variables = json!({});
     let variables = has_template.then(|| template.variables.get().unwrap_or(&no_variables));
-    let locale = tags.as_ref().and_then(|tags| tags.get(LOCALE_TAG));
+    let locale = tags.as_mut().and_then(locale_of);
     let request = IntentRequest {
         mail_key,
         recipients: RecipientsRequest {
@@ -152,10 +153,22 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
         content: Member::ready(root.path.clone(), has_content.then_some(content)),
         tags: Member::new(mail.tags.path.clone(), tags.as_ref()),
         attachments,
-        locale: Member::new(mail.tags.path.clone(), locale),
+        locale: Member::new(mail.tags.path.clone(), locale.as_ref()),
     };
     // `alone` validates an intent that is not part of a list.
     checks.alone(&Member::ready(Pointer::default(), Some(request)))
+}
+
+/// Returns the value of the tag for the language. One that cannot be read is taken out of the tags, whose rules could
+/// refuse the mail for it.
+fn locale_of(tags: &mut Value) -> Option<Value> {
+    let tags = tags.as_object_mut()?;
+    let sent = tags.get(LOCALE_TAG)?;
+    if sent.as_str().and_then(locale::parse).is_some() {
+        Some(sent.clone())
+    } else {
+        tags.remove(LOCALE_TAG)
+    }
 }
 
 /// Opens a JSON object, from which a struct's `take` picks its fields. Empty values count as omitted.
@@ -212,7 +225,6 @@ pub(super) fn with_resend_field_names(mut error: FieldError) -> FieldError {
     for (depth, name) in names.enumerate() {
         let name = match name {
             own if depth > 0 && has_own_names => own,
-            "locale" => "tags",
             "replyTo" => "reply_to",
             "contentType" => "content_type",
             "contentId" => "content_id",

@@ -1,5 +1,5 @@
--- Adds to the history of new mails what happened to their rows in an app's outbox. Each item of :notes has an id, a
--- cause and a time. A duplicate's id has no row.
+-- Adds to the history of new mails what happened to their rows in an app's outbox, and which fields were left out. Each
+-- item of :notes has an id, a cause and a time. A duplicate's id has no row.
 INSERT INTO events (outbox_id, from_status, to_status, cause, at)
 SELECT o.id, 'pending', 'pending', value ->> 1, value ->> 2
 FROM json_each(:notes)

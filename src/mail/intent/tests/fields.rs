@@ -233,3 +233,28 @@ fn a_backfill_takes_the_same_recipients() {
     };
     assert!(backfill("Kim (Finance) <kim@b.example>") == backfill("\"Kim (Finance)\" <kim@b.example>"));
 }
+
+#[test]
+fn a_language_or_zone_that_cannot_be_read_is_left_out() {
+    let with = |value: &Value| {
+        let fields = ["locale", "timeZone"].map(|name| (name, Some(value.clone())));
+        parse(&[with_fields(invitation(), &fields)]).unwrap().remove(0)
+    };
+    let plain = with(&Value::Null);
+    assert!(plain.left_out.is_empty());
+    let expected = Intent {
+        left_out: vec![Cause::LocaleLeftOut, Cause::TimeZoneLeftOut],
+        ..plain
+    };
+    let values = json!([
+        "", " ", "*", "C", "undefined", "null", "en-US,en;q=0.9", "en-US@posix", "de_DE.UTF-8", "German", "de\u{0}",
+        "Etc/Unknown", "+02:00", "GMT+5", "x".repeat(1_000_000), -120, true, ["de", "en"], { "id": "UTC" },
+    ]);
+    for (index, value) in values.as_array().unwrap().iter().enumerate() {
+        assert_eq!(with(value), expected, "{index}");
+    }
+    // Each field is judged by itself.
+    let mixed = with(&json!("en_US"));
+    assert_eq!(mixed.content.locale.as_deref(), Some("en-US"));
+    assert_eq!(mixed.left_out, [Cause::TimeZoneLeftOut]);
+}

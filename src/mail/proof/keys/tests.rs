@@ -61,6 +61,7 @@ fn intent() -> Intent {
         optional_members_json: None,
         emails_request_hash: None,
         send_id: None,
+        left_out: Vec::new(),
         refusal: None,
         not_before: Some(Millis::new(1_800_000_000_000)),
         not_after: None,
