@@ -35,6 +35,21 @@ for (const locale of ['en', 'de']) {
   assert.deepEqual([subject.endsWith('Tea & Co'), (subject + html + text).includes('spam.example')], [true, false]);
 }
 
+// The receipt takes only whole minor units. It shows the day of the payment, so it needs its zone, and the welcome does not.
+const { data: paid } = JSON.parse(readFileSync('templates/receipt/sample.json', 'utf8'));
+const receipt = (data, more) => sealpost.send({ family: 'receipt', key: { orderId: 'amounts' }, to: 'ed@example.com', data: { ...paid, ...data }, ...more });
+const refusal = (sent) => sent.then(assert.fail, ({ errors }) => errors.map(({ path, detail }) => path + ' ' + detail).join());
+for (const amount of ['199.00', 19.99, '199,00']) {
+  const places = { total: { total: amount }, tax: { tax: amount }, 'items/0/amount': { items: [{ ...paid.items[0], amount }] } };
+  for (const [path, data] of Object.entries(places)) assert.match(await refusal(receipt(data)), new RegExp('/data/' + path + ' Send a whole number .* cents'));
+}
+const browser = { locale: 'de-DE,de;q=0.9', timeZone: 'Etc/Unknown' };
+assert.match(await refusal(receipt({}, browser)), /timeZone Send the IANA name/);
+await receipt({ total: '19900', tax: -500 });
+assert.ok(sealpost.mails.at(-1).text.includes('\\nTotal: €199.00\\nTax included: -€5.00\\n'));
+await sealpost.send({ family: 'welcome', key: { userId: 'browser' }, to: 'ed@example.com', data: { name: 'Ed', startUrl: 'https://example.com/start' }, ...browser });
+assert.equal(sealpost.mails.at(-1).subject, 'Welcome to Tea & Co, Ed');
+
 // The app's own content needs no new family, and leaving the mailing stops no other mail.
 const own = (family, reference, more) => sealpost.send({ family, key: { reference }, to: 'cy@example.com', content: { subject: reference, text: 'Hello' }, ...more });
 const countBefore = sealpost.mails.length;
