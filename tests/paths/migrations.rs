@@ -386,7 +386,8 @@ async fn a_tick_of_0_9_0_deletes_the_alarms_that_it_cannot_read() {
     world
         .sql("UPDATE relay_health SET last_tick_at = last_tick_at + 1", vec![])
         .await;
-    codes.retain(|code| released.contains(&format!("\"{code}\"")));
+    let of_0_10_0 = ["hand_over_late", "mails_bounced", "mails_deferred", "results_missing"];
+    codes.retain(|code| released.contains(&format!("\"{code}\"")) && !of_0_10_0.contains(code));
     for select in [
         "SELECT code FROM alarms ORDER BY 1",
         "SELECT code FROM outbox_stalls ORDER BY 1",
