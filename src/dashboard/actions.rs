@@ -75,7 +75,7 @@ const LIFT: &str = "New emails to this recipient go out again. Emails that were 
 ///   match wins, so an operation's entry without `when` comes last.
 /// - `form` lists the fields that the operator fills in.
 #[rustfmt::skip]
-pub(super) const ACTIONS: [OperationPage; 32] = [
+pub(super) const ACTIONS: [OperationPage; 33] = [
     page("send_again", "mails", "Send the email to another address",
         "Sealpost records a new email with the same content. It goes to this address only.")
         .when("elsewhere", "*").form(&[MAIL, required("to", "Corrected email address", Input::Text)]),
@@ -130,6 +130,9 @@ pub(super) const ACTIONS: [OperationPage; 32] = [
         .when("recipientHash", "*"),
     page("lift_suppression", "suppressions", "Lift the suppression", LIFT)
         .form(&[ADDRESS, FAMILY]),
+    page("lift_bounces", "suppressions", "Undo bounces",
+        "Use this if a mail server has bounced good addresses. Remove them from the provider's own suppression list too. An admin then sends their emails again with sealpost retry-dead --scope bounced.")
+        .form(&[required("bouncedFrom", "Bounced from", Input::Time), optional("bouncedUntil", "Bounced until", Input::Time), optional("domain", "Only this domain", Input::Text)]),
     page("forget", "mails", "Erase the person's data", FORGET)
         .when("recipientHash", "*").form(&[CANCEL_WAITING, ERASE_ELSEWHERE]),
     page("forget", "suppressions", "Erase the person's data", FORGET)

@@ -85,6 +85,7 @@ pub(super) async fn suppressions(context: &PageContext<'_, impl World>, items: &
             (buttons(&[
                 visit.button("/dashboard/suppress", "Suppress an address"),
                 visit.button("/dashboard/import_suppressions", "Import a list"),
+                visit.button("/dashboard/lift_bounces", "Undo bounces"),
                 visit.button("/dashboard/forget?cancelWaiting=true", "Erase a person's data"),
             ]))
         }

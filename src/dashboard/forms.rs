@@ -343,11 +343,15 @@ impl Form<'_> {
         for argument in self.operation.arguments.iter().filter(|argument| argument.name != NOTE) {
             next = next.with(argument.name, self.visit.params.get(argument.name));
         }
-        // Only this operation continues from a cursor.
+        // Only these operations continue from a cursor.
         if let OperationResponse::RetryDead(retried) = response
             && let Some(OrNull(Some(after))) = retried.next
         {
             next = next.with("after", &after.to_string());
+        } else if let OperationResponse::LiftBounces(lifted) = response
+            && let Some(after) = &lifted.next
+        {
+            next = next.with("after", after);
         }
         html! {
             p.buttons {

@@ -159,6 +159,7 @@ async fn render(context: &PageContext<'_, impl World>, name: &str) -> Result<(Ma
         | OperationResponse::Pause(_) | OperationResponse::LiftPause(_) | OperationResponse::RetryEvents(_)
         | OperationResponse::Dismiss(_) | OperationResponse::Tick(_)
         | OperationResponse::AcceptMissing(_) | OperationResponse::Find(_) | OperationResponse::File(_)
+        | OperationResponse::LiftBounces(_)
         | OperationResponse::ImportSuppressions(_) => (html! {}, None),
     })
 }

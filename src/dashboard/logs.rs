@@ -92,6 +92,10 @@ fn action_text(entry: &LogEntry) -> (String, Markup) {
         "suppressions_imported" => ("Imported suppressions", plain(&format!("{result} {subject}"))),
         "import_undone" => ("Took back an import", plain(&format!("{result} of its addresses"))),
         "suppression_lifted" => ("Lifted a suppression", suppression),
+        "bounces_lifted" => (
+            "Lifted the suppressions of a span of bounces",
+            plain(&format!("{result} addresses")),
+        ),
         "person_forgotten" => ("Erased a person's data", recipient),
         "pause_set" => ("Paused sending", plain(scope(subject))),
         "pause_lifted" => ("Lifted a pause", plain(scope(subject))),

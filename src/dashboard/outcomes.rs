@@ -64,6 +64,7 @@ pub(super) fn describe(visit: &Visit<'_>, response: &OperationResponse, tense: T
                 @if copy.replaces_dead_letter {
                     " It takes the place of the dead letter, which goes to nobody any more."
                 }
+                @if let Some(warning) = copy.warning { " " b { (warning) } }
                 (new_mail_link(&copy.id))
             }
             OperationResponse::Cancel(done) if done.canceled => { "The email " (was) " canceled." }
@@ -124,6 +125,10 @@ pub(super) fn describe(visit: &Visit<'_>, response: &OperationResponse, tense: T
             OperationResponse::LiftSuppression(entry) => {
                 (recipient(&entry.recipient_hash)) ": the suppression for " (scope_text(&entry.family))
                 " " (was) " lifted. Its reason: " (phrase(&entry.reason)) "."
+            }
+            OperationResponse::LiftBounces(done) => {
+                (count_sentence(done.lifted.saturating_as(), "suppression", "lifted"))
+                @if done.kept > 0 { " Kept for an operator or an import: " (done.kept) "." }
             }
             OperationResponse::Forget(done) => {
                 @let kinds = erased(&done.removed);
@@ -209,6 +214,7 @@ pub(super) fn has_effect(response: &OperationResponse) -> bool {
         || matches!(response, OperationResponse::TryNow(done) if done.woken == 0)
         || matches!(response, OperationResponse::DiscardMany(done) if done.discarded == 0)
         || matches!(response, OperationResponse::ImportSuppressions(done) if done.suppressed == 0)
+        || matches!(response, OperationResponse::LiftBounces(done) if done.lifted == 0)
         || matches!(response, OperationResponse::RetryEvents(done) if done.retried == 0)
         || matches!(response, OperationResponse::RetryDead(done) if matches!(count_retries(done), RetryCounts { retried: 0, closed: 0, .. }))
         || matches!(response, OperationResponse::Resolve(done) if is_duplicate(done));
@@ -220,14 +226,16 @@ pub(super) fn has_more(response: &OperationResponse) -> bool {
     matches!(response, OperationResponse::Purge(done) if done.remaining > 0)
         || matches!(response, OperationResponse::TryNow(done) if done.remaining > 0)
         || matches!(response, OperationResponse::DiscardMany(done) if done.more)
+        || matches!(response, OperationResponse::LiftBounces(done) if done.next.is_some())
         || matches!(response, OperationResponse::RetryEvents(done) if done.has_more)
         || matches!(response, OperationResponse::RetryDead(done) if matches!(done.next, Some(OrNull(Some(_)))))
 }
 
-/// Whether the operation leaves something undone.
+/// Whether the operation leaves something undone, or may be a mistake.
 pub(super) fn has_warning(response: &OperationResponse) -> bool {
     matches!(response, OperationResponse::Purge(done) if done.warning.is_some())
         || matches!(response, OperationResponse::SendAgain(copy) if copy.recipients.iter().flatten().any(|addressee| addressee.left_out))
+        || matches!(response, OperationResponse::SendAgain(copy) if copy.warning.is_some())
         || matches!(response, OperationResponse::Forget(done) if done.warning.is_some())
 }
 

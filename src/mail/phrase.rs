@@ -1,10 +1,10 @@
-//! Puts codes into words, for the dashboard and the alarms.
+//! Puts codes into words, for the dashboard, the alarms and the command.
 
 use super::wait::Wait;
 
 /// Returns the label of a cause or another code. By default it is the code as words: `wrong_content` becomes "Wrong
 /// content".
-pub(crate) fn phrase(code: &str) -> String {
+pub fn phrase(code: &str) -> String {
     // The reasons for which a mail waits have their labels in a table of their own.
     if let Some(entry) = Wait::entry_of(code) {
         return entry.label.to_owned();
@@ -67,6 +67,8 @@ pub(crate) fn phrase(code: &str) -> String {
         "provider_day_quota" => "The provider's daily quota is used up",
         "provider_month_quota" => "The provider's monthly quota is used up",
         "called_off" => "Canceled or changed since",
+        "arrived" => "It has arrived",
+        "already_sent_again" => "Another copy has arrived, still may, or has taken its place",
         "letter_gone" => "Its content is erased",
         "maybe_replaced" => "A later email may have taken its place",
         "was_unknown" => "It may have arrived",

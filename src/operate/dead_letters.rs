@@ -4,13 +4,16 @@
 //! Each is checked against the current sending rules first. For example, a dead letter whose recipient has unsubscribed
 //! since becomes `suppressed` instead of being sent.
 
+use futures_util::future::try_join;
+
 use crate::config::Config;
 use crate::db::facts;
-use crate::db::operate::dead_letters::{RetryDecision, retry_dead};
+use crate::db::operate::dead_letters::{RetryDecision, obstacles, retry_dead};
 use crate::db::operate::operator_log::Attribution;
 use crate::mail::codes::Cause;
 use crate::mail::facts::{Conditions, Mail};
 use crate::mail::next_step::{NextStep, next_step};
+use crate::mail::owed::Skip;
 use crate::mail::sorting::StableSort;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
@@ -44,10 +47,24 @@ pub(crate) async fn retry(
     let mut ids = ids.to_vec();
     for _ in 0..ROUNDS_MAX {
         // Load the mails, and the pauses, suppressions and settings that apply to them.
-        let (mails, conditions) = facts::read_for_mails(world.database(), &ids, config.send_settings()).await?;
+        let ((mails, conditions), obstacles) = try_join(
+            facts::read_for_mails(world.database(), &ids, config.send_settings()),
+            obstacles(world.database(), &ids),
+        )
+        .await?;
+        let skip_of = |mail: &Mail| obstacles.iter().find(|row| row.seq == mail.seq)?.why_not_retryable;
         let decisions: Vec<RetryDecision> = mails
             .iter()
-            .map(|mail| decide(mail, expected, unsendable, conditions.clone(), attribution.now))
+            .map(|mail| {
+                decide(
+                    mail,
+                    expected,
+                    skip_of(mail),
+                    unsendable,
+                    conditions.clone(),
+                    attribution.now,
+                )
+            })
             .collect();
         if decisions.iter().all(|decision| decision.result == IN_OTHER_STATE) {
             decided.extend(decisions);
@@ -76,11 +93,13 @@ pub(crate) async fn retry(
 /// - A rule stops it, and it had failed or was purged. It keeps that state, which is final already.
 /// - A rule would make it a dead letter again. It is left unchanged.
 /// - Another rule stops it. The dead letter gets that rule's state, such as `suppressed`.
+/// - There is a reason to `skip` it, for example because it is no longer owed. It is left unchanged.
 /// - It is among the `unsendable`. It is left unchanged, and the reason why it was given up is reported.
 /// - Otherwise it goes back to `retry`, even if it then has to wait, for example for a pause.
 fn decide(
     mail: &Mail,
     expected: Status,
+    skip: Option<Skip>,
     unsendable: &[i64],
     mut conditions: Conditions<'_>,
     now: Millis,
@@ -109,7 +128,9 @@ fn decide(
         NextStep::Stop(Status::DeadLetter, cause) => leave_unchanged(WOULD_FAIL_AGAIN, cause.as_str()),
         NextStep::Stop(status, cause) => decision(status.as_str(), cause.as_str(), Some(status)),
         NextStep::Send(_) | NextStep::NotDue(..) | NextStep::Wait(_) | NextStep::Nothing => {
-            if unsendable.contains(&mail.seq) {
+            if let Some(skip) = skip {
+                leave_unchanged(STAYS_ENDED, skip.as_str())
+            } else if unsendable.contains(&mail.seq) {
                 let stored_cause = Cause::ALL.iter().find(|cause| **cause == mail.cause.as_str());
                 leave_unchanged(
                     WOULD_FAIL_AGAIN,

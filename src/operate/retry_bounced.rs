@@ -1,29 +1,30 @@
-//! The scope `bounced` of `retry-dead`: sends again the mails that have bounced for the sender or the content.
+//! The scope `bounced` of `retry-dead`: sends again the mails that have bounced for the sender or the content, and
+//! those that have caused or met a bounce's block that is lifted now. `next_bounced.sql` selects them.
 //!
-//! The provider has accepted those mails, so each gets a copy, as from `send_again.rs`. Each copy has a transaction of
-//! its own, which refuses a second one. After a crash, a repeated request makes only the copies that are missing, and
-//! the relay queues the others.
+//! The provider has accepted most of them, so each gets a copy, as from `send_again.rs`. Each copy has a transaction of
+//! its own, which fails unless the mail is still owed. After a crash, a repeated request makes only the copies that are
+//! missing, and the relay queues the others.
 
 use super::dead_letters::STAYS_ENDED;
 use super::handler::{Context, Failure};
-use super::send_again::copy_bounced;
+use super::send_again::{copy_intent, copy_key, new_row, obstacle_of};
+use super::sendable::check_sendable;
 use crate::db::operate::dead_letters::{EndedMail, RetryDecision};
 use crate::db::operate::operator_log::Attribution;
+use crate::db::operate::send_again::{Occasion, original, record_copy};
 use crate::db::publish::MailToPublish;
+use crate::mail::owed::Skip;
 use crate::mail::status::Status;
+use crate::pipeline::intake::build_response;
 use crate::ports::World;
+use crate::ports::database::DatabaseError;
 
 /// The most mails of one request. Each takes two round trips, and may be large.
-///
-/// The scope includes later mails to the same people that the provider's list has dropped. A repeated command sends
-/// only the mails whose copy has bounced too, or was dropped by the provider's list.
 pub(super) const COPIES_MAX: usize = 20;
 
 /// Copies these mails, and returns the decision for each and the copies to queue.
 ///
 /// It skips a mail whose deadline has passed (`window_closed`), since its recipient has to ask for a new code or link.
-/// It also skips one with `several_recipients`; an urgent mail whose recipient has had a newer one of that family
-/// (`maybe_replaced`); and those that an undo of a purge would skip.
 pub(super) async fn copy_all(
     context: &Context<'_, impl World>,
     mails: &[&EndedMail],
@@ -36,7 +37,7 @@ pub(super) async fn copy_all(
                 to_publish.extend(copy);
                 ("retried", "sent_again")
             }
-            Err(obstacle) => (STAYS_ENDED, obstacle.as_str()),
+            Err(why) => (STAYS_ENDED, why),
         };
         decisions.push(RetryDecision {
             id: mail.id.clone(),
@@ -48,4 +49,35 @@ pub(super) async fn copy_all(
         });
     }
     Ok((decisions, to_publish))
+}
+
+/// Records the copy of a mail that is still owed. Returns what is to be queued, or the code of what has prevented the
+/// copy.
+async fn copy_bounced(
+    context: &Context<'_, impl World>,
+    id: &str,
+    attribution: &Attribution<'_>,
+) -> Result<Result<Vec<MailToPublish>, &'static str>, DatabaseError> {
+    let Context { world, config, .. } = *context;
+    let now = attribution.now;
+    let Some((source_mail, _)) = original(world.database(), id).await? else {
+        return Ok(Err(Skip::ContentGone.as_str()));
+    };
+    if let Some(skip) = source_mail.not_owed {
+        return Ok(Err(skip.as_str()));
+    }
+    let (family, content) = match check_sendable(world, config, &source_mail, now) {
+        Ok(sendable) => sendable,
+        Err((code, _)) => return Ok(Err(code.as_str())),
+    };
+    let intent = copy_intent(&source_mail, family, copy_key(context, id), content, now);
+    let copy_row = new_row(world, config, &source_mail, intent, now)?;
+    let (database, status) = (world.database(), source_mail.status);
+    match record_copy(database, id, status, &copy_row, Occasion::Bounce, attribution).await {
+        Ok(recorded) => {
+            let accepted = build_response(&[copy_row], &recorded, config, now);
+            Ok(Ok(accepted.ok_or(DatabaseError::Shape)?.to_publish))
+        }
+        Err(error) => obstacle_of(&error).map(|(code, _)| Err(code.as_str())).ok_or(error),
+    }
 }

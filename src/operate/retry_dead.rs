@@ -19,6 +19,7 @@ use crate::db::operate::dead_letters::{DeadClass, Ended, Filter, RetryDecision, 
 use crate::db::operate::operator_log::Attribution;
 use crate::http::lists::{self, refuse_unknown_family};
 use crate::http::responses::{OrNull, Time, responses};
+use crate::mail::owed::Skip;
 use crate::mail::status::Status;
 use crate::ports::World;
 
@@ -33,24 +34,6 @@ const NOT_FOUND: RetriedMail = RetriedMail {
     result: "not_found",
     why: None,
 };
-
-/// The reason codes with which the query of `next_ended` marks a mail that must not be retried.
-const NOT_RETRYABLE_REASONS: [&str; 6] = [
-    // The mail was also canceled individually, or replaced.
-    // Or it was backfilled since, or its app has tried to change its recipient or time. Other content under the same
-    // key does not prevent the undo, which sends the content that was accepted.
-    "called_off",
-    // Its content has been deleted.
-    "letter_gone",
-    // The provider may have accepted it after all.
-    "was_unknown",
-    "already_sent_again",
-    // A later mail to the same recipient may have taken its place.
-    // That is a mail with the same `id` or a higher revision in its family. Sealpost cannot tell whether that has the
-    // same key, so the command prints each such mail's id.
-    "maybe_replaced",
-    "several_recipients",
-];
 
 /// The request body. `scope` is `dead` (the default), `purged`, `failed` or `bounced`.
 ///
@@ -271,10 +254,7 @@ async fn retry_ended(
                 id: Some(mail.id.clone()),
                 seq: Some(mail.seq),
                 result: STAYS_ENDED,
-                // The response needs a `&'static str`, so the database's text is looked up among the constants.
-                why: NOT_RETRYABLE_REASONS
-                    .into_iter()
-                    .find(|reason| mail.why_not_retryable.as_deref() == Some(reason)),
+                why: mail.why_not_retryable.map(Skip::as_str),
             },
         });
     // A full page may be followed by another.

@@ -16,11 +16,9 @@ use crate::config::Config;
 use crate::db::facts::read_for_mails;
 use crate::db::intake::record::NewIntent;
 use crate::db::operate::message::{CopyRow, Original};
-use crate::db::operate::operator_log::Attribution;
 use crate::db::operate::send_again::{
     CONTENT_EXISTS, FIRST_COPY, NOT_SUPPRESSED, ONE_COPY_EACH, ORIGINAL_UNCHANGED, Occasion, original, record_copy,
 };
-use crate::db::publish::MailToPublish;
 use crate::http::lists::note;
 use crate::http::responses::{ProblemDocument, responses};
 use crate::mail::codes::{Cause, RefusalCode};
@@ -30,6 +28,7 @@ use crate::mail::intent::{Intent, Window};
 use crate::mail::message::address::{self, Address};
 use crate::mail::message::content::MailContent;
 use crate::mail::message::headers::MESSAGE_ID;
+use crate::mail::owed::Skip;
 use crate::mail::proof::identity::{Identity, KeyValue};
 use crate::mail::proof::keys::{business_key, recipient_hash};
 use crate::mail::status::Status;
@@ -94,6 +93,8 @@ pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Done<New
             status: copy.status,
             duplicate: true,
             recipients: None,
+            not_owed: None,
+            warning: None,
             resend_of: id.to_owned(),
             replaces_dead_letter,
         }));
@@ -134,6 +135,8 @@ pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Done<New
         status: mail.status,
         duplicate: false,
         recipients: Some(recipients),
+        not_owed: source_mail.not_owed.map(Skip::as_str),
+        warning: source_mail.not_owed.and_then(Skip::warning),
         resend_of: id.to_owned(),
         replaces_dead_letter,
     };
@@ -144,46 +147,11 @@ pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Done<New
     })
 }
 
-/// Records the copy of a mail that has bounced, unless it has one. Returns what is to be queued, or the code of what
-/// has prevented the copy.
-pub(super) async fn copy_bounced(
-    context: &Context<'_, impl World>,
-    id: &str,
-    attribution: &Attribution<'_>,
-) -> Result<Result<Vec<MailToPublish>, RefusalCode>, DatabaseError> {
-    let Context { world, config, .. } = *context;
-    let Some((source_mail, _)) = original(world.database(), id).await? else {
-        return Ok(Err(CONTENT_GONE.0));
-    };
-    let (family, content) = match check_sendable(world, config, &source_mail, attribution.now) {
-        Ok(sendable) => sendable,
-        Err((code, _)) => return Ok(Err(code)),
-    };
-    let intent = copy_intent(&source_mail, family, copy_key(context, id), content, attribution.now);
-    let copy_row = new_row(world, config, &source_mail, intent, attribution.now)?;
-    match record_copy(
-        world.database(),
-        id,
-        Status::Sent,
-        &copy_row,
-        Occasion::Bounce,
-        attribution,
-    )
-    .await
-    {
-        Ok(recorded) => {
-            let accepted = build_response(&[copy_row], &recorded, config, attribution.now);
-            Ok(Ok(accepted.ok_or(DatabaseError::Shape)?.to_publish))
-        }
-        Err(error) => obstacle_of(&error).map(|(code, _)| Err(code)).ok_or(error),
-    }
-}
-
 /// The precondition of `record_copy` that did not hold, if that is the error.
 ///
 /// Of a dead letter, another copy for the same person is refused with `already_sent_again`, unless the first copy ended
 /// unsent.
-fn obstacle_of(error: &DatabaseError) -> Option<Obstacle> {
+pub(super) fn obstacle_of(error: &DatabaseError) -> Option<Obstacle> {
     match error.refused_by()? {
         ORIGINAL_UNCHANGED => Some(CHANGED),
         ONE_COPY_EACH | FIRST_COPY => Some(REPLACED),
@@ -207,7 +175,7 @@ fn choose_audience(config: &Config, to: Option<Address>, hash: Option<String>) -
 /// request finds the same copy. Without an `orderId` a random id is used, so every request makes a new copy.
 ///
 /// A new copy gets the status 202. A repetition with the same `orderId` gets 200 and `"duplicate": true`.
-fn copy_key(context: &Context<'_, impl World>, id: &str) -> Identity {
+pub(super) fn copy_key(context: &Context<'_, impl World>, id: &str) -> Identity {
     let operation_id = context
         .operation_id
         .map_or_else(|| request_id(context.world.random()), str::to_owned);
@@ -312,7 +280,7 @@ async fn predict_recipients(
 }
 
 /// Builds the intent for the copy, as an app would have submitted it.
-fn copy_intent(
+pub(super) fn copy_intent(
     source_mail: &Original,
     family: &Family,
     identity: Identity,
@@ -358,7 +326,7 @@ fn copy_intent(
 
 /// Builds the copy's database row. It belongs to the original's app, and its size includes the attachments, which SQL
 /// copies.
-fn new_row(
+pub(super) fn new_row(
     world: &impl World,
     config: &Config,
     source_mail: &Original,
@@ -428,6 +396,13 @@ responses! {
         /// By position. A duplicate does not have them.
         #[serde(skip_serializing_if = "Option::is_none")]
         recipients: Option<Vec<CopyRecipient>>,
+        /// Set if the original was no longer owed: `called_off`, `arrived` or `already_sent_again`. The copy goes out
+        /// all the same.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        not_owed: Option<&'static str>,
+        /// The same in a sentence.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        warning: Option<&'static str>,
         /// The original mail.
         resend_of: String,
         /// Whether the first mail was a dead letter. It is canceled then, and cannot be retried any more.

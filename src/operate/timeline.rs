@@ -62,6 +62,8 @@ pub(super) fn timeline(data: &TimelineData, config: &Config) -> Timeline {
         row.unsubscribed_at
             .map(|at| step(at, "unsubscribed", unsubscribed, None)),
     );
+    let called_off = "It was canceled, or its app tried to change it, so retry-dead leaves it alone.";
+    steps.extend(row.called_off_at.map(|at| step(at, "called_off", called_off, None)));
     // These rows are loaded newest first.
     let app_events = data.app_events.iter().rev();
     steps.extend(app_events.filter_map(|event| app_event_step(event, history, config)));

@@ -204,6 +204,7 @@ describe('the HTTP surface', () => {
     await done('GET /v1/suppressions?limit=100');
     await done('POST /v1/suppressions/look-up', { address: known.to });
     await done('POST /v1/suppressions/lift', { recipientHash, family: 'campaign' });
+    await done('POST /v1/suppressions/lift-bounces', { bouncedFrom: '2020-01-01T00:00:00Z', domain: 'nobody.example.org', note: NOTE });
     await done('POST /v1/recipients/forget', { address: 'nobody@example.org', note: NOTE });
     const hash = await park();
     await done('GET /v1/parking');

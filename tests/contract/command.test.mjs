@@ -13,7 +13,7 @@ import { until } from '../e2e/harness.mjs';
 import { call, notices, record, settled } from './calls.mjs';
 import { assertReleased } from './released.mjs';
 import { isObject, stack } from './stack.mjs';
-import { signed } from './steps.mjs';
+import { mailed, notice, signed } from './steps.mjs';
 
 const environment = () => ({ SEALPOST_URL: stack.settings.workerUrl, SEALPOST_OPERATOR_TOKEN: stack.secrets.operatorToken });
 const SCHEDULED = { notBefore: LATER };
@@ -217,6 +217,27 @@ describe('the command', () => {
     const undo = JSON.parse((await purge()).out).undo.replace(/^.*?retry-dead/, 'retry-dead');
     for (const retried of [120, 0]) assert.equal(JSON.parse((await sealpost(`${undo} --yes --json`)).out).retried, retried);
     await purge();
+  });
+
+  test('lift-suppression --bounced-from prints the retry, which names the mail that it skips', async () => {
+    const [owed, canceled] = await mailed(notice('ada@denied.example.org'), notice('bob@denied.example.org'));
+    for (const [mail, to] of [[owed, 'ada'], [canceled, 'bob']]) {
+      const data = { email_id: mail.providerMessageId, to: [`${to}@denied.example.org`], bounce: { type: 'Permanent', diagnosticCode: ['smtp; 550 5.1.1 User unknown'] } };
+      const body = JSON.stringify({ type: 'email.bounced', created_at: new Date().toISOString(), data });
+      assert.equal((await stack.receipt(body, signed(body))).status, 200);
+    }
+    assert.equal((await sealpost(`cancel ${canceled.id} --yes`)).code, 3);
+    const lift = 'lift-suppression --bounced-from 1h --domain denied.example.org';
+    assert.equal((await sealpost(`${lift} --address ada@denied.example.org`)).code, 2);
+    assert.match((await sealpost(`${lift} --dry-run`)).out, /^ Lifted +2$/m);
+    const { lifted, nextStep } = JSON.parse((await sealpost(`${lift} --yes --json`)).out);
+    assert.equal(lifted, 2);
+    const { out, err } = await sealpost(`${nextStep.replace(/^.*?retry-dead/, 'retry-dead')} --family notice --yes --json`);
+    assert.match(err, new RegExp(`${canceled.id} stays \\(called_off\\): Canceled`));
+    assert.deepEqual(JSON.parse(out).skipped.filter(({ id }) => [owed.id, canceled.id].includes(id)), [{ id: canceled.id, why: 'called_off' }]);
+    const { out: again } = await sealpost(`send-again ${owed.id} --dry-run`);
+    assert.match(again, /Warning +Another copy/);
+    await settled(JSON.parse((await sealpost(`timeline ${owed.id} --json`)).out).sentAgainAs, { ticks: true });
   });
 
   test('a role that is too low ends with 3, and names the role that may do it', async (context) => {

@@ -62,6 +62,7 @@ fn path() -> impl Strategy<Value = String> {
             "/v1/suppressions",
             "/v1/suppressions/import",
             "/v1/suppressions/lift",
+            "/v1/suppressions/lift-bounces",
             "/v1/suppressions/look-up",
             "/v1/parking",
             "/v1/parking/discard",

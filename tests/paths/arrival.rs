@@ -1,23 +1,24 @@
-//! Tests what follows a provider's acceptance: who is blocked for a bounce, what is posted and shown when mail does not
-//! arrive, and sending it again. The simulated days have the situations that must stay quiet.
+//! Tests what follows a provider's acceptance: who is blocked for a bounce, and what is posted and shown when mail does
+//! not arrive. The simulated days have the situations that must stay quiet.
 
 use std::time::Duration;
 
 use sealpost_testkit::{
     APP, DAY, HOUR, MINUTE, TestWorld, list_items, message_ids, notice_to, ok, operator_get, operator_post,
-    post_provider_event, text,
+    post_provider_event,
 };
 use serde_json::{Value as Json, json};
 
 use crate::browser::Browser;
+use crate::retry_bounced::retry_bounced;
 use crate::silence::{assert_says, like_a_code, posts_within, world_with};
 
-const DMARC: &str = "550 5.7.26 Unauthenticated email is not accepted due to the domain's DMARC policy";
-const FULL: &str = "552 5.2.2 Mailbox full";
-const DEAD: &str = "550 5.1.1 User unknown";
+pub(crate) const DMARC: &str = "550 5.7.26 Unauthenticated email is not accepted due to the domain's DMARC policy";
+pub(crate) const FULL: &str = "552 5.2.2 Mailbox full";
+pub(crate) const DEAD: &str = "550 5.1.1 User unknown";
 
 /// Sends a mail, and returns its id and, if it went out, the provider's.
-async fn send(world: &TestWorld, to: impl Into<Json>) -> (String, Option<String>) {
+pub(crate) async fn send(world: &TestWorld, to: impl Into<Json>) -> (String, Option<String>) {
     world.clock.advance(Duration::from_secs(1));
     let before = message_ids(world).len();
     let id = world
@@ -28,7 +29,7 @@ async fn send(world: &TestWorld, to: impl Into<Json>) -> (String, Option<String>
 }
 
 /// Reports an event. Any `report` that begins with a digit is the server's reply in a permanent bounce.
-async fn report(world: &TestWorld, message_id: &str, report: &str) {
+pub(crate) async fn report(world: &TestWorld, message_id: &str, report: &str) {
     let (kind, data) = match report {
         "" => return,
         "bare" => (
@@ -50,14 +51,14 @@ async fn report(world: &TestWorld, message_id: &str, report: &str) {
     post_provider_event(world, &event_id, message_id, &format!("email.{kind}"), data).await;
 }
 
-async fn send_and_report(world: &TestWorld, to: &str, event: &str) -> String {
+pub(crate) async fn send_and_report(world: &TestWorld, to: &str, event: &str) -> String {
     let (id, message_id) = send(world, to).await;
     report(world, &message_id.expect("it goes out"), event).await;
     id
 }
 
 /// Sends to so many people, at this domain or each at their own.
-async fn send_to_people(world: &TestWorld, people: usize, domain: Option<&str>, event: &str) {
+pub(crate) async fn send_to_people(world: &TestWorld, people: usize, domain: Option<&str>, event: &str) {
     for _ in 0..people {
         let person = message_ids(world).len();
         let domain = domain.map_or(format!("d{person}.example"), str::to_owned);
@@ -308,115 +309,12 @@ async fn the_overview_is_green_only_after_a_delivery() {
     }
 }
 
-/// Runs `retry-dead --scope bounced` over all pages, and returns each mail's `why`.
-async fn retry_bounced(world: &TestWorld, is_dry_run: bool) -> Vec<String> {
-    let mut body = json!({ "scope": "bounced", "dryRun": is_dry_run });
-    let mut reasons = Vec::new();
-    loop {
-        let page = ok(operator_post(world, "/v1/queues/main/retry-dead", &body).await);
-        let items = page["items"].as_array().unwrap().iter();
-        reasons.extend(items.map(|item| item["why"].as_str().unwrap().to_owned()));
-        posts_within(world, MINUTE).await;
-        if page["next"].is_null() {
-            return reasons;
-        }
-        body["after"] = page["next"].clone();
-    }
-}
-
-#[tokio::test]
-async fn mails_that_bounced_for_the_set_up_are_sent_again_once_which_ends_their_alarm() {
-    let world = world_with(|_| {}).await;
-    send_to_people(&world, 25, None, DMARC).await;
-    send_to_people(&world, 1, None, FULL).await;
-    assert_says(&posts_within(&world, 3 * MINUTE).await, &["25 emails bounced"]);
-    for (is_dry_run, why, sent) in [
-        (true, "sent_again", 26),
-        (false, "sent_again", 51),
-        (false, "already_sent_again", 51),
-    ] {
-        assert_eq!(retry_bounced(&world, is_dry_run).await, [why; 25]);
-        assert_eq!(message_ids(&world).len(), sent);
-        let alarms = list_items(&world, "/v1/alarms").await;
-        assert_eq!(alarms.iter().any(|alarm| alarm["alarm"] == "mails_bounced"), is_dry_run);
-    }
-    // One copy bounces too, and the provider's own list drops two, of which it calls one a bounce.
-    let copies = message_ids(&world);
-    report(&world, &copies[30], DMARC).await;
-    report(&world, &copies[31], "suppressed").await;
-    report(&world, &copies[32], "listed").await;
-    retry_bounced(&world, false).await;
-    assert_eq!(message_ids(&world).len(), 54);
-}
-
-#[tokio::test]
-async fn a_mail_is_not_sent_again_after_any_of_its_copies_has_been() {
-    for (copy_event, is_original_sent) in [("listed", false), (DMARC, true)] {
-        let world = world_with(|_| {}).await;
-        let original = send_and_report(&world, "ada@example.com", DMARC).await;
-        retry_bounced(&world, false).await;
-        report(&world, &message_ids(&world)[1], copy_event).await;
-        let copy = text(
-            &world
-                .sql("SELECT id FROM outbox WHERE copy_of IS NOT NULL", vec![])
-                .await[0][0],
-        );
-        let by_hand = if is_original_sent { original } else { copy };
-        let sent = operator_post(&world, &format!("/v1/intents/{by_hand}/send-again"), &json!({})).await;
-        assert!(sent.status < 300, "{}", sent.body);
-        posts_within(&world, MINUTE).await;
-        retry_bounced(&world, false).await;
-        assert_eq!(message_ids(&world).len(), 3, "{copy_event}");
-    }
-}
-
-#[tokio::test]
-async fn mails_that_the_providers_list_has_dropped_after_the_senders_bounce_are_sent_again() {
-    for (urgent, expected) in [
-        (false, ["sent_again"; 3]),
-        (true, ["sent_again", "maybe_replaced", "maybe_replaced"]),
-    ] {
-        let world = world_with(|family| family.urgent = urgent).await;
-        send_and_report(&world, "gone@example.com", "listed").await;
-        for event in [DMARC, "listed", "suppressed"] {
-            send_and_report(&world, "ada@example.com", event).await;
-        }
-        assert_eq!(retry_bounced(&world, false).await, expected);
-        let sent = message_ids(&world).len();
-        retry_bounced(&world, false).await;
-        assert_eq!(message_ids(&world).len(), sent);
-    }
-}
-
-#[tokio::test]
-async fn a_bounced_mail_stays_if_it_is_expired_outdated_or_blocked_or_may_have_reached_somebody() {
-    let world = world_with(like_a_code).await;
-    send_and_report(&world, "late@example.com", DMARC).await;
-    world.clock.advance(HOUR);
-    send_and_report(&world, "ada@example.com", DMARC).await;
-    world.suppress("ada@example.com").await;
-    for event in [DMARC, ""] {
-        send_and_report(&world, "kim@example.com", event).await;
-    }
-    let (_, several) = send(&world, json!(["bob@example.com", "eve@example.com"])).await;
-    report(&world, &several.unwrap(), DMARC).await;
-    assert_eq!(
-        retry_bounced(&world, false).await,
-        [
-            "several_recipients",
-            "maybe_replaced",
-            "recipient_suppressed",
-            "window_closed"
-        ]
-    );
-    assert_eq!(message_ids(&world).len(), 5);
-}
-
 /// Runs the statements that only an operator reaches, for the check of the query plans.
 pub(crate) async fn world_after_an_incident() -> TestWorld {
     let world = world_with_a_delivery().await;
     send_to_people(&world, 1, None, DMARC).await;
     assert_eq!(retry_bounced(&world, false).await, ["sent_again"]);
+    crate::lift_bounces::lift(&world, json!({})).await;
     send_to_people(&world, 3, None, "").await;
     posts_within(&world, 12 * MINUTE).await;
     ok(operator_post(&world, "/v1/alarms/results_missing/dismiss", &json!({})).await);

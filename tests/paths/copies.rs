@@ -42,7 +42,7 @@ async fn world_with_dead_letter_for_two() -> (TestWorld, String) {
 }
 
 /// Turns the queued notices into dead letters, by consuming them with settings that lack their family.
-async fn dead_letter_queued_notices(world: &mut TestWorld) {
+pub async fn dead_letter_queued_notices(world: &mut TestWorld) {
     let original_config = world.config.clone();
     world.config = config_without_family("notice", &original_config);
     world.consume_all_once().await;

@@ -162,11 +162,14 @@ async fn a_bounce_that_is_not_permanent_gives_way_to_proof_of_delivery_in_every_
                 "{kinds:?} as {arrival:?}"
             );
         }
-        let (why, unreached) = if expected == "delivered" {
-            ("delivered", 0)
+        let why = if expected == "delivered" {
+            "delivered"
         } else {
-            ("not_delivered", ids.len())
+            "not_delivered"
         };
+        // A mail that is delivered after its failure keeps that state, but nobody misses it.
+        let has_arrived = expected == "delivered" || kinds[2] == "delivered";
+        let unreached = if has_arrived { 0 } else { ids.len() };
         assert_eq!(
             operator_get(&world, &format!("/v1/explain/{}", ids[0])).await.body["why"],
             why

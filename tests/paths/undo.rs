@@ -64,10 +64,11 @@ async fn the_undo_command_of_a_purge_restores_only_its_mails_and_keeps_their_sch
     dry_run["dryRun"] = json!(true);
     assert_eq!(undo(&world, dry_run).await, ["retried_by_operator"; 3]);
     assert_eq!(world.count_in_state("canceled").await, 5);
-    // Lose the response to the undo's third database request, its write.
-    for fault in [DatabaseFault::Pass, DatabaseFault::Pass, DatabaseFault::LoseResponse] {
-        world.transport.fault_next(fault);
+    // Lose the response to the undo's write, which follows three reads.
+    for _ in 0..3 {
+        world.transport.fault_next(DatabaseFault::Pass);
     }
+    world.transport.fault_next(DatabaseFault::LoseResponse);
     assert_eq!(operator_post(&world, RETRY, &selection).await.status, 503);
     run_half_an_hour(&world).await;
     assert_eq!(world.statuses(&ids).await, ["retry", "sent", "sent"]);

@@ -13,7 +13,7 @@ use super::args::{flag, option};
 use super::exit::EXIT_CODES;
 use super::groups::grouped;
 use super::tools::tools;
-use super::{audit, file, restored, settings, values};
+use super::{audit, file, lift_bounces, restored, settings, values};
 use sealpost::mail::time::Millis;
 use sealpost::operate::catalogue::{Argument, ArgumentType, Effect, Need, OPERATIONS, Operation};
 
@@ -23,8 +23,8 @@ pub(super) const JSON: &str = "json";
 pub(super) const DRY: &str = "dry-run";
 pub(super) const YES: &str = "yes";
 pub(super) const WATCH: &str = "watch";
-/// The operations that the help leaves out, because `token list` and `suppress --file` run them.
-const HIDDEN: [&str; 2] = ["tokens", "import_suppressions"];
+/// The operations that the help leaves out, because options of other subcommands run them.
+const HIDDEN: [&str; 3] = ["tokens", "import_suppressions", lift_bounces::OPERATION];
 /// The two subcommands that accept `--file`, a list of addresses to suppress or to allow again.
 pub(super) const SUPPRESS: &str = "suppress";
 pub(super) const LIFT: &str = "lift-suppression";
@@ -100,6 +100,8 @@ fn with_special_arguments(command: Command) -> Command {
         }
         LIFT => {
             let single_recipient_args = ["address", "recipientHash", "createdAt"];
+            let others = ["address", "recipientHash", "createdAt", "family", LIST_FILE];
+            let command = lift_bounces::with_arguments(command, &others);
             command.args([
                 option(
                     LIST_FILE,
@@ -128,7 +130,7 @@ fn kebab_case(name: &str) -> String {
     kebab_case.replace('_', "-")
 }
 
-fn arg(operation: &'static Operation, argument: &'static Argument) -> Arg {
+pub(super) fn arg(operation: &'static Operation, argument: &'static Argument) -> Arg {
     let arg = Arg::new(argument.name)
         .help(values::help(argument))
         .value_name(kebab_case(argument.name).to_uppercase());

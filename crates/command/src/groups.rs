@@ -61,7 +61,7 @@ pub const GROUPS: &[(&str, &[(&str, &str)])] = &[
         ("recipient", "Shows one person's recent emails and suppressions"),
         ("suppress", "Stops email to an address, or to a list from a file"),
         ("suppressions", "Lists the suppressed recipients"),
-        ("lift-suppression", "Allows email to a recipient again, or undoes an import"),
+        ("lift-suppression", "Allows email again, or undoes an import or bounces"),
         ("forget", "Erases one person's personal data"),
     ]),
     ("Resolve unknown outcomes", &[

@@ -13,7 +13,7 @@ use super::exit::{DONE, NO_EFFECT, NOT_CONFIRMED};
 use super::host::{Host, Stream};
 use super::invocation::{Invocation, Outcome};
 use super::response::{Response, list};
-use super::{audit, command_line, file, restored, settings, undo};
+use super::{audit, command_line, file, lift_bounces, pages, restored, settings, undo};
 use sealpost::operate::catalogue::{DRY_RUN, Effect, Operation};
 use sealpost::operate::confirm::confirmed_part;
 
@@ -24,6 +24,7 @@ const CLEAR_SCREEN: &str = "\x1b[H\x1b[2J";
 /// # Errors
 /// The Worker cannot be reached, or the response does not come from Sealpost.
 pub(super) async fn run(host: &impl Host, operation: &Operation, matches: &ArgMatches) -> anyhow::Result<u8> {
+    let operation = lift_bounces::requested(operation, matches).unwrap_or(operation);
     let invocation = &Invocation {
         host,
         settings: settings::read(host, matches).await?,
@@ -36,7 +37,8 @@ pub(super) async fn run(host: &impl Host, operation: &Operation, matches: &ArgMa
     let arguments = command_line::arguments(operation, matches, host.now())?;
     match operation.name {
         "resolve" if matches.get_flag(restored::RESTORED) => restored::resolve(invocation, arguments).await,
-        "retry_dead" if undo::is_requested(&arguments) => undo::run(invocation, arguments).await,
+        "retry_dead" if undo::is_requested(&arguments) => pages::run::<undo::Retries>(invocation, arguments).await,
+        lift_bounces::OPERATION => pages::run::<lift_bounces::Lifts>(invocation, arguments).await,
         "file" => file::download(invocation, &operation.call(&arguments)?).await,
         _ if operation.effect == Effect::Changes => change(invocation, &arguments).await,
         _ => read(invocation, &arguments).await,

@@ -7,8 +7,9 @@ WHERE id IN (
   FROM mail
   CROSS JOIN outbox o ON o.id = mail.id
   WHERE
-    -- Operators can retry a mail that failed, or that they canceled in bulk ('purged'). The mark prevents that.
-    o.status = 'failed'
+    -- Operators can retry or copy a mail that has ended or is unknown, and one that has gone out may yet bounce. The
+    -- mark tells them that it is not wanted.
+    o.status IN ('failed', 'suppressed', 'expired', 'sent', 'unknown')
     OR o.cause = 'purged'
     -- An app may replace or correct a mail while a Worker has claimed it. :also_claimed marks such a mail too. If that
     -- Worker does not send it, the next Worker to pick it up cancels it.

@@ -30,4 +30,10 @@ mail (id) AS (
         OR (o.cause = :cause AND o.settled_at > related.created_at)
       )
     )
+  UNION
+  -- The copy of a bounced mail has an id of its own, which the app may not know.
+  SELECT copy.id
+  FROM mail
+  CROSS JOIN unreached_mails original ON original.id = mail.id
+  CROSS JOIN outbox copy ON copy.copy_of = mail.id
 )

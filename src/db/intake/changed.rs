@@ -1,4 +1,4 @@
-//! Notes that an app has tried to change a mail that was purged or has failed, so that no undo sends it as it was.
+//! Notes that an app has tried to change a mail that did not arrive, so that no retry sends it as it was.
 
 use super::former::{lookup_json, owners};
 use super::record::NewIntent;

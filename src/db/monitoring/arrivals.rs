@@ -21,7 +21,7 @@ const LAST_FOR_MS: i64 = 7 * DAY_MS;
 
 #[rustfmt::skip]
 row!(Accepted {
-    id, family, provider, person, domain, accepted_at, delivery, reported_at, fault, is_repeated, delivered_meanwhile
+    id, family, provider, person, domain, accepted_at, delivery, reported_at, fault, is_owed, delivered_meanwhile
 });
 row!(LastDelivery { provider, accepted_at });
 

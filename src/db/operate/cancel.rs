@@ -61,7 +61,7 @@ pub async fn cancel_with_copies(
         (BY_APP, TransactionBuilder::repeatable_write())
     };
     transaction.add(query!("operate/cancel", id, now, cause));
-    // Mark the mails that have already ended, such as failed ones, so that no operator can retry them. A mail that a
+    // Mark the mails that have already ended, such as failed or sent ones, so that no retry sends them. A mail that a
     // Worker is sending (has claimed) is left alone: the caller can ask again afterwards.
     transaction.add(query!(
         "operate/forbid_later_send",

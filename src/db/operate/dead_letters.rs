@@ -10,6 +10,7 @@ use crate::db::row::{derive_with, row, words};
 use crate::db::transaction::{TransactionBuilder, read_all, read_first};
 use crate::mail::codes::Cause;
 use crate::mail::explain::INVALID_DATA_CAUSES;
+use crate::mail::owed::Skip;
 use crate::mail::row_budget::{Need, Rank, RowCount};
 use crate::mail::status::Status;
 use crate::mail::string_enum::string_enum;
@@ -29,8 +30,9 @@ string_enum! {
     }
 }
 
-// Lets a database column be read as a `DeadClass`.
+// Lets a database column be read as one of these.
 words!(DeadClass);
+words!(Skip);
 
 /// Optional filters for dead letters.
 pub struct Filter<'a> {
@@ -119,7 +121,7 @@ pub async fn next_dead(
 
 /// Selects purged, failed or bounced mails to retry.
 pub struct Ended<'a> {
-    /// `Canceled` for the purged ones, `Failed`, or `Sent` for those that have bounced for a fault of the set-up.
+    /// `Canceled` for the purged ones, `Failed`, or `Sent` for the scope `bounced`.
     pub status: Status,
     /// Only this family.
     pub family: Option<&'a str>,
@@ -144,8 +146,13 @@ pub struct EndedMail {
     pub id: String,
     /// Its sequence number.
     pub seq: i64,
-    /// The reason code, if the mail must not be retried.
-    pub why_not_retryable: Option<String>,
+    /// Set if the mail must not be retried.
+    pub why_not_retryable: Option<Skip>,
+}
+
+/// Reads whether these mails may be retried.
+pub async fn obstacles(database: &impl Database, ids: &[&str]) -> Result<Vec<EndedMail>, DatabaseError> {
+    read_all(database, query!("operate/obstacles", ids = json(&ids))).await
 }
 
 /// Chooses the next page of those mails, after the mail `after_seq`.

@@ -95,6 +95,8 @@ pub struct IntentRow {
     pub state_of: Option<String>,
     /// Status and delivery result combined into the one word that operators see, such as `delivered`.
     pub state: String,
+    /// When it was canceled or changed, if that came too late to stop it.
+    pub called_off_at: Option<i64>,
     /// When its recipient used its link to unsubscribe.
     pub unsubscribed_at: Option<i64>,
 }

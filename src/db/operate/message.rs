@@ -8,6 +8,7 @@ use crate::db::row::{derive_with, row};
 use crate::db::stored_mail::StoredMail;
 use crate::db::transaction::{Handle, Results, TransactionBuilder};
 use crate::mail::blame::Blame;
+use crate::mail::owed::Skip;
 use crate::mail::recipient_results::RecipientResults;
 use crate::mail::status::Status;
 use crate::ports::database::{Database, DatabaseError, Statement};
@@ -34,6 +35,8 @@ pub struct Original {
     pub not_after: Option<i64>,
     /// The size of its content and attachments together.
     pub content_bytes: usize,
+    /// Set if it is no longer owed.
+    pub not_owed: Option<Skip>,
 }
 
 /// A new mail that was created when an operator sent the original again.

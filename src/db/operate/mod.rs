@@ -4,6 +4,7 @@ pub mod cancel;
 pub mod dead_letters;
 pub mod forget;
 pub mod inspect;
+pub mod lift_bounces;
 pub mod mails;
 pub mod message;
 pub mod once;

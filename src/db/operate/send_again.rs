@@ -22,7 +22,7 @@ pub const ORIGINAL_UNCHANGED: Guard = Guard("as_it_was_read");
 /// Aborts if the original is a dead letter (a mail that was given up) and this recipient already has a copy.
 pub const ONE_COPY_EACH: Guard = Guard("one_copy_each");
 
-/// Aborts if the original must have bounced and have no other copy, and that no longer holds.
+/// Aborts the copy of one of many bounced mails if that is no longer owed.
 pub const FIRST_COPY: Guard = Guard("first_copy");
 
 /// Why a copy is made.

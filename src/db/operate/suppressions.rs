@@ -204,6 +204,14 @@ impl NewSuppressions<'_> {
                 until,
                 exempts_requested = self.spares_requested
             ),
+            query!(
+                "operate/note_second_source",
+                hashes,
+                families,
+                reason = self.reason,
+                until,
+                now
+            ),
         ]
     }
 }

@@ -44,8 +44,8 @@ pub struct Accepted {
     pub reported_at: i64,
     /// Whom its bounce or its deferral blames.
     pub fault: Option<Blame>,
-    /// Whether an operator has sent it again.
-    pub is_repeated: Option<bool>,
+    /// False if it has bounced, but was canceled, has arrived since, or has been sent again.
+    pub is_owed: Option<bool>,
     /// How many mails its provider has delivered between its first and its last recent silent one.
     pub delivered_meanwhile: Option<i64>,
 }
@@ -178,7 +178,7 @@ fn silent<'a>(mails: &[&'a Accepted], facts: &Facts, since: i64) -> Mails<'a> {
 
 /// One finding for all these mails, which may be listed twice. Without a `reason`, it is what most servers object to.
 fn finding(trouble: Trouble, reason: Option<&str>, mails: &[&Accepted], rules: &Rules<'_>) -> Option<Finding> {
-    let mails = among(mails, &|mail| mail.is_repeated != Some(true));
+    let mails = among(mails, &|mail| mail.is_owed != Some(false));
     let count = |mails: &[&Accepted]| different(mails, |mail| &mail.id).len().saturating_as::<i64>();
     let weight = |mail: &Accepted| {
         (

@@ -4,11 +4,13 @@
 //! hash.
 
 mod import;
+mod lift_bounces;
 
 use futures_util::future::try_join;
 use serde::Deserialize;
 
 pub(crate) use self::import::{ADDRESSES_MAX, ImportedSuppressions, import};
+pub(crate) use self::lift_bounces::{LiftedBounces, lift_bounces};
 use super::causes::refused::RefusedMail;
 use super::handler::{Context, Failure, optional_time, time};
 use crate::config::Config;

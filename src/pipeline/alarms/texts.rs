@@ -279,7 +279,7 @@ pub fn outcome(alarm: &EndedAlarm) -> String {
             "No email is overdue for it any more. If the emails have only expired, the fault may still be there."
         }
         (Ending::Cleared, Trouble::MailsBounced) => {
-            "No further email has bounced that way lately, or those emails were sent again."
+            "No further email has bounced that way lately, or those emails were sent again or are no longer wanted."
         }
         (Ending::Cleared, Trouble::MailsDeferred | Trouble::DeliveriesLate) => {
             "Those emails have their results now, or later email has been delivered."

@@ -5,6 +5,6 @@
 SELECT o.id, o.cause = 'purged' AND o.called_off_at IS NULL AS is_purged
 FROM json_each(:ids) j
 CROSS JOIN outbox o ON o.id = j.value
-WHERE o.status = 'canceled' OR o.called_off_at IS NOT NULL
+WHERE o.status = 'canceled' OR (o.called_off_at IS NOT NULL AND o.status <> 'sent')
   -- A canceled mail that may already have been sent has the status 'unknown'. The "producer" is the app.
   OR o.cause IN ('canceled_by_producer', 'canceled_by_operator')

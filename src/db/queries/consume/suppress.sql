@@ -17,11 +17,12 @@ SET
   -- The address already has a suppression, which may be temporary (`until`) or lifted. It becomes permanent and active.
   -- If it is an active spam complaint, it keeps that reason.
   reason = iif(lifted_at IS NULL AND reason = 'complained', reason, 'bounced'),
-  -- It keeps its date only if it was permanent and active already.
-  created_at = iif(lifted_at IS NULL AND until IS NULL, created_at, :now),
-  -- After a mere complaint, `spares_from` and `complained_about` let through mail that the person asks for, such as a
-  -- password reset. An address that does not exist cannot receive that either.
-  until = NULL, lifted_at = NULL, spares_from = NULL, complained_about = NULL, fact_at = :now, news_at = :now,
+  -- It keeps its date only if it stopped all mail for good already.
+  created_at = iif(lifted_at IS NULL AND until IS NULL AND spares_from IS NULL, created_at, :now),
+  -- After a mere complaint, `spares_from` lets through mail that the person asks for, such as a password reset. An
+  -- address that does not exist cannot receive that either.
+  until = NULL, lifted_at = NULL, spares_from = NULL, fact_at = :now, news_at = :now,
+  complained_about = iif(lifted_at IS NULL, complained_about, NULL),
   outbox_id = excluded.outbox_id
 -- Leave the suppression alone if it already reflects a report that is at least as recent.
 WHERE coalesce(news_at, 0) < :now

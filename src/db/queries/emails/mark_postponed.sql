@@ -1,6 +1,6 @@
 -- An app wants its mail :id at the time :at, so an undo must not send it at another.
 --
--- {forbid_undo} marks the mails in `changed` that were purged or have failed.
+-- {forbid_undo} marks the mails in `changed` that did not arrive.
 WITH changed (id) AS (
   SELECT id
   FROM outbox

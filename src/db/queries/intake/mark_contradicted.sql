@@ -1,7 +1,7 @@
 -- An app has used a mail's key for another recipient or time. That is refused, but an undo must not send the
 -- mail as it was.
 --
--- {forbid_undo} marks the mails in `changed` that were purged or have failed.
+-- {forbid_undo} marks the mails in `changed` that did not arrive.
 WITH changed (id) AS (
   SELECT existing.id
   FROM json_each(:intents) requested

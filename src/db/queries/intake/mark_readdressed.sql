@@ -1,7 +1,7 @@
 -- An app has submitted a higher revision of a mail for another address, so an undo must not send it to the old one.
 -- Each item of :revised is a pair: a new mail's id, and the keys of its lower revisions.
 --
--- {forbid_undo} marks the mails in `changed` that were purged or have failed.
+-- {forbid_undo} marks the mails in `changed` that did not arrive.
 WITH changed (id) AS (
   SELECT existing.id
   FROM json_each(:revised) item

@@ -44,7 +44,10 @@ FROM
     SELECT count(*) AS mails, count(*) FILTER (WHERE fault = 'set_up') AS unreached_for_set_up
     -- 86400000 is a day in ms.
     FROM (
-      SELECT * FROM (SELECT {fault} AS fault FROM unreached_mails o WHERE settled_at > :now - 86400000 LIMIT :rows_max)
+      SELECT {fault} AS fault
+      FROM (SELECT seq FROM unreached_mails WHERE settled_at > :now - 86400000 LIMIT :rows_max) recent
+      CROSS JOIN outbox o ON o.seq = recent.seq
+      WHERE {is_missed}
       UNION ALL
       SELECT {fault} FROM ({put_off_mails}) o WHERE updated_at > :now - 86400000
     )

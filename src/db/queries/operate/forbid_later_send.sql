@@ -1,7 +1,7 @@
 -- Makes the cancellation of the mail :id hold even if its status cannot change to `canceled`. The mail gets a mark
 -- instead (`called_off_at`), which forbids sending it later. There are two cases:
 --
--- - The mail has already ended, but an operator could retry it: it has failed, or was part of a bulk cancellation.
+-- - The mail has already ended, but an operator could retry it: it has failed, was purged, or may yet bounce.
 -- - An app replaces the mail with a new one (:also_claimed is true) just while a Worker is sending it. If that Worker
 --   does not send it, the next one sees the mark and cancels it. A mail in a batch gets no mark, because the batch may
 --   have to be retried unchanged.

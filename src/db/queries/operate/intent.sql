@@ -2,7 +2,7 @@
 -- mail.)
 SELECT
   id, seq, family, revision, status, cause, dead_class, delivery, delivery_at, delivery_detail, resend,
-  replay_batch, resolved_at, attempt_count, publish_count, claim_count, pruned_at, app_tokens,
+  replay_batch, resolved_at, attempt_count, publish_count, claim_count, pruned_at, app_tokens, called_off_at,
   not_before, not_after, provider, provider_message_id, last_error, created_at, updated_at, settled_at, app,
   -- `doubts` counts the attempts that the provider may have accepted, as after a timeout. With `at_least_once`, such a
   -- mail is also sent through the fallback provider, at the risk of a duplicate. These two sends of one mail are its

@@ -8,4 +8,4 @@ INSERT INTO operator_log (at, operator, action, subject, was, result, note, sele
 SELECT :now, :operator, 'dead_letter_retried', o.id, o.status, d.value ->> 'result', :note, :selection
 FROM json_each(:decisions) d
 JOIN outbox o ON o.id = d.value ->> 'id'
-WHERE o.status = d.value ->> 'was' AND {why_not_retryable} IS NULL
+WHERE o.status = d.value ->> 'was' AND (d.value ->> 'result' <> 'retried' OR {why_not_retryable} IS NULL)

@@ -1,32 +1,46 @@
--- Selects the next mails when an operator sends again what has bounced for a fault of the set-up. The newest come
--- first, so that a run never meets its own copies if they bounce too. :after_seq is the previous page's last mail.
+-- Selects the next mails when an operator sends again what has bounced for a fault of the set-up, or by a server's
+-- mistake. The newest come first, so that a run never meets its own copies if they bounce too. :after_seq is the
+-- previous page's last mail.
 --
 -- `why_not_retryable` is NULL if the mail can be sent again.
-SELECT id, seq, CASE
-    WHEN {has_been_sent_again} THEN 'already_sent_again'
+SELECT id, seq, coalesce({why_not_owed}, CASE
     -- Another recipient, or the other of two copies, may have arrived.
-    WHEN EXISTS (SELECT 1 FROM outbox_recipients WHERE outbox_id = o.id) THEN 'several_recipients'
+    WHEN o.status = 'sent' AND EXISTS (SELECT 1 FROM outbox_recipients WHERE outbox_id = o.id) THEN 'several_recipients'
     WHEN o.first_copy_provider IS NOT NULL OR o.resend_of IS NOT NULL THEN 'was_unknown'
-    WHEN o.called_off_at IS NOT NULL THEN 'called_off'
     WHEN {may_be_replaced} THEN 'maybe_replaced'
     -- A person who has asked for another link or code needs only the newest.
     WHEN {is_urgent} AND EXISTS (
       SELECT 1 FROM (SELECT * FROM outbox WHERE recipient_hash = o.recipient_hash AND seq > o.seq LIMIT 100) newer
       WHERE newer.family = o.family AND newer.copy_of IS NULL
-        AND newer.status NOT IN ('failed', 'suppressed', 'expired', 'canceled')
+        AND (
+          newer.status NOT IN ('failed', 'suppressed', 'expired', 'canceled') OR newer.cause = 'recipient_suppressed'
+        )
     ) THEN 'maybe_replaced'
-  END AS why_not_retryable
+  END) AS why_not_retryable
 FROM unreached_mails o
 WHERE +pruned_at IS NULL
-  AND (
-    +delivery = 'bounced' AND fault GLOB 'set_up*'
-    -- After such a bounce, the provider's own list may have dropped the person's next mails.
-    OR (+delivery = 'suppressed' OR fault = 'unclear.suppressed') AND +copy_of IS NULL AND EXISTS (
-      SELECT 1
-      FROM (SELECT * FROM outbox WHERE recipient_hash = o.recipient_hash AND seq < o.seq ORDER BY seq DESC LIMIT 100)
-      WHERE delivery = 'bounced' AND fault GLOB 'set_up*'
-    )
-  )
+  AND CASE
+    WHEN delivery = 'bounced' AND fault GLOB 'set_up*' THEN true
+    -- The provider's own list has dropped it, on which such a bounce may have put the person. For a copy that was
+    -- dropped or stopped, its original is sent again.
+    WHEN delivery = 'suppressed' OR fault = 'unclear.suppressed' OR cause = 'suppressed_by_provider'
+      THEN copy_of IS NULL AND (
+        EXISTS (
+          SELECT 1
+          FROM (
+            SELECT * FROM outbox WHERE recipient_hash = o.recipient_hash AND seq < o.seq ORDER BY seq DESC LIMIT 100
+          )
+          WHERE delivery = 'bounced' AND fault GLOB 'set_up*'
+        )
+        OR EXISTS (SELECT 1 FROM ({lifted_bounces}) WHERE bounced_at <= o.settled_at)
+      )
+    -- It has caused a block that is lifted now, or was stopped by one.
+    WHEN delivery_detail = 'permanent' OR cause = 'recipient_unknown'
+      THEN EXISTS (SELECT 1 FROM ({lifted_bounces}) WHERE lifted_at >= o.settled_at)
+    WHEN cause = 'recipient_suppressed'
+      THEN copy_of IS NULL
+        AND EXISTS (SELECT 1 FROM ({lifted_bounces}) WHERE o.settled_at BETWEEN bounced_at AND lifted_at)
+  END
   AND (settled_at, seq) < (
     iif(:after_seq = 0, :ended_until, (SELECT settled_at FROM outbox WHERE seq = :after_seq)),
     iif(:after_seq = 0, 9223372036854775807, :after_seq)

@@ -1,5 +1,3 @@
--- Aborts the transaction unless the mail :id is still bounced or dropped, and nobody has sent it again. Any row
--- inserted into `guards` violates a constraint.
+-- Aborts the transaction unless the mail :id is still owed. Any row inserted into `guards` violates a constraint.
 INSERT INTO guards (broken)
-SELECT 'copied' FROM outbox o
-WHERE id = :id AND (coalesce(delivery, '') NOT IN ('bounced', 'suppressed') OR {has_been_sent_again})
+SELECT 'copied' FROM outbox o WHERE id = :id AND {why_not_owed} IS NOT NULL

@@ -28,7 +28,8 @@ FROM (
   CROSS JOIN outbox o ON o.id = d.value ->> 'id'
   -- A mail that has changed since the decision is skipped.
   -- {why_not_retryable} is NULL if the mail can be retried, or else a code for the obstacle, such as deleted content.
-  WHERE d.value ->> 'status' IS NOT NULL AND o.status = d.value ->> 'was' AND {why_not_retryable} IS NULL
+  WHERE d.value ->> 'status' IS NOT NULL AND o.status = d.value ->> 'was'
+    AND (d.value ->> 'status' <> 'retry' OR {why_not_retryable} IS NULL)
 ) AS decided
 WHERE outbox.id = decided.id
 RETURNING id

@@ -9,9 +9,7 @@ WHERE (settled_at, seq) < (:after, :after_seq)
   AND settled_at BETWEEN :from AND :until
   AND {passes_list_filter}
   AND (:fault IS NULL OR {fault} = :fault)
-  -- Leave out a mail that an operator has replaced. {from_reported_mail} is a FROM and WHERE that find `reported`: the
-  -- mail to the same person whose state is reported for `o`.
-  AND NOT EXISTS (SELECT 1 {from_reported_mail} AND reported.seq <> o.seq)
+  AND {is_missed}
 UNION ALL
 SELECT id, seq, family, status, cause, delivery, created_at, next_attempt_at, settled_at, created_at, {bounce_type}
 FROM ({put_off_mails}) o

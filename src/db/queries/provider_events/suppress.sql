@@ -74,7 +74,13 @@ SET
   END,
   -- These five columns change only for a newer event, which renews a block that was lifted or given an end. So a
   -- repeated or older event cannot undo an operator's change. No block in force is shortened: max() of a NULL is NULL.
-  created_at = iif({is_newer_event} AND (lifted_at IS NOT NULL OR until IS NOT NULL), :now, created_at),
+  --
+  -- A bounce that ends a complaint's exemption renews the date too, by which an operator can take it back.
+  created_at = iif(
+    {is_newer_event}
+      AND (lifted_at IS NOT NULL OR until IS NOT NULL OR (excluded.reason = 'bounced' AND spares_from IS NOT NULL)),
+    :now, created_at
+  ),
   outbox_id = iif({is_newer_event}, excluded.outbox_id, outbox_id),
   until = iif({is_newer_event}, iif({suppression_in_force}, max(until, excluded.until), excluded.until), until),
   lifted_at = iif({is_newer_event}, NULL, lifted_at),
@@ -95,10 +101,10 @@ SET
     WHEN excluded.until IS NOT NULL THEN max(spares_from, excluded.until)
     ELSE max(coalesce(spares_from, until), excluded.spares_from)
   END,
-  -- A complaint adds its families to the list of a block in force, and otherwise starts a new list. For a dead address
-  -- nothing is exempt, so no list is needed: `excluded.complained_about` is NULL, which makes the result NULL.
+  -- A complaint adds its families to the list of a block in force, and otherwise starts a new list. A bounce keeps the
+  -- list, which applies again if an operator takes the bounce back.
   complained_about = CASE
-    WHEN {suppression_in_force} AND excluded.until IS NOT NULL THEN complained_about
+    WHEN {suppression_in_force} AND excluded.complained_about IS NULL THEN complained_about
     WHEN {suppression_in_force} AND complained_about IS NOT NULL
       THEN complained_about || ',' || excluded.complained_about
     ELSE excluded.complained_about

@@ -1,6 +1,6 @@
 -- Lists the mails of the newest bounces since :day_ago that may be the set-up's fault, as `Accepted`. Those that blame
 -- it have a sample of their own, so that a newsletter's out-of-office replies do not hide them.
-SELECT {accepted_columns}, {has_been_sent_again} AS is_repeated
+SELECT {accepted_columns}, {why_not_owed} IS NULL AS is_owed
 FROM (
   SELECT * FROM (
     SELECT outbox_id FROM receipts INDEXED BY receipts_for_set_up

@@ -16,7 +16,7 @@ fn codes(people: i64, domain: Option<&str>, delivery: Option<EventKind>, fault: 
         delivery,
         reported_at: at(-19),
         fault,
-        is_repeated: None,
+        is_owed: None,
         delivered_meanwhile: None,
     };
     (0..people).map(code).collect()

@@ -1,0 +1,76 @@
+//! `sealpost lift-suppression --bounced-from`: lifts all blocks that bounces have set in a span of time.
+
+use clap::{ArgMatches, Command};
+use jiff::Timestamp;
+use serde_json::{Value, json};
+
+use super::command_line::arg;
+use super::host::Host;
+use super::invocation::Invocation;
+use super::pages::Total;
+use super::response::text;
+use super::settings::target_flag;
+use sealpost::operate::catalogue::Operation;
+
+/// The operation that lifts one page.
+pub(super) const OPERATION: &str = "lift_bounces";
+const FROM: &str = "bouncedFrom";
+
+/// Gives `lift-suppression` the operation's arguments.
+pub(super) fn with_arguments(command: Command, others: &[&'static str]) -> Command {
+    let Some(operation) = Operation::named(OPERATION) else {
+        return command;
+    };
+    let own = operation.arguments.iter().filter(|argument| argument.name != "note");
+    command.args(own.map(|argument| {
+        let arg = arg(operation, argument).required(false).conflicts_with_all(others);
+        match argument.name {
+            FROM => arg,
+            name => arg.requires(FROM).hide(name == "after"),
+        }
+    }))
+}
+
+/// The operation that a subcommand's arguments ask for in place of its own, if any.
+pub(super) fn requested(operation: &Operation, matches: &ArgMatches) -> Option<&'static Operation> {
+    Operation::named(OPERATION).filter(|_| operation.name == "lift_suppression" && matches.contains_id(FROM))
+}
+
+/// The blocks of all pages.
+#[derive(Default)]
+pub(super) struct Lifts {
+    lifted: usize,
+    kept: usize,
+    ended_from: Option<Timestamp>,
+}
+
+impl Total for Lifts {
+    const ENTRIES: &str = "suppressions";
+
+    fn add(&mut self, _: &impl Host, page: &Value) {
+        let count = |name| {
+            page.get(name)
+                .and_then(Value::as_u64)
+                .and_then(|count| usize::try_from(count).ok())
+        };
+        self.lifted += count("lifted").unwrap_or_default();
+        self.kept += count("kept").unwrap_or_default();
+        self.ended_from = self.ended_from.into_iter().chain(text(page, "endedFrom").parse()).min();
+    }
+
+    fn counts(&self) -> (usize, usize) {
+        (self.lifted, self.kept)
+    }
+
+    fn into_body(self, invocation: &Invocation<'_, impl Host>, is_dry_run: bool) -> Value {
+        let target = target_flag(invocation.matches);
+        let ended_from = self.ended_from.filter(|_| self.lifted > 0 && !is_dry_run);
+        let next_step = ended_from.map(|at| {
+            format!(
+                "Remove these addresses from your provider's own suppression list too, and then send the emails again: npx sealpost retry-dead --scope bounced --ended-from {at:.0}{target}"
+            )
+        });
+        let note = (self.kept > 0).then_some("The kept ones were also suppressed by an operator or an import.");
+        json!({ "dryRun": is_dry_run, "lifted": self.lifted, "kept": self.kept, "note": note, "nextStep": next_step })
+    }
+}

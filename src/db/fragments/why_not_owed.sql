@@ -1,0 +1,58 @@
+-- Expression: a code for why the mail `o` is no longer owed to its recipient, or NULL if it still is. This is the one
+-- rule for `retry-dead`, "Send again", the lists of mails that did not arrive, and the alarm about bounces.
+--
+-- - 'called_off': it was canceled, except by a purge, or its app has tried to change it.
+-- - 'arrived': it is known to have arrived.
+-- - 'already_sent_again': another copy has arrived or still may, or has taken its place.
+--
+-- A copy that was dropped counts for nothing, so `o` is then owed again. Each related mail `m` gives a code or NULL,
+-- and max() prefers the codes in the order above.
+(
+  WITH RECURSIVE originals (id, first_id, parent_id) AS (
+    -- `o`, the mail that it repeats, and so on. The copy of a mail that went out and did not come back is meant as a
+    -- second mail, so the chain ends there.
+    SELECT o.id, o.first_id, coalesce(o.copy_of, o.resend_of)
+    UNION ALL
+    SELECT parent.id, parent.first_id, coalesce(parent.copy_of, parent.resend_of)
+    FROM originals
+    CROSS JOIN outbox parent ON parent.id = originals.parent_id
+    WHERE +parent.first_id = originals.first_id OR +parent.status NOT IN ('sent', 'external', 'shadowed')
+      OR +parent.delivery IN ('failed', 'suppressed', 'bounced')
+  ),
+  related (id, is_own) AS (
+    -- Those mails with all their copies. `is_own` marks `o` and the copies that descend from it.
+    SELECT id, id = o.id FROM originals
+    UNION
+    SELECT child.id, is_own FROM related CROSS JOIN outbox child ON child.copy_of = related.id
+    UNION
+    SELECT child.id, is_own FROM related CROSS JOIN outbox child ON child.resend_of = related.id
+  )
+  SELECT max(CASE
+    -- A copy that an operator makes after a cancellation is wanted. An operator who cancels a waiting copy takes back
+    -- only that copy.
+    WHEN m.called_off_at IS NOT NULL AND (m.seq >= o.seq OR m.called_off_at >= o.created_at) THEN 'called_off'
+    WHEN m.seq >= o.seq AND m.cause = 'canceled_by_producer' THEN 'called_off'
+    WHEN m.seq = o.seq AND m.status = 'canceled' AND m.cause NOT IN ('purged', 'replaced_by_copy', 'first_was_sent')
+      THEN 'called_off'
+    WHEN {has_arrived} THEN iif(m.seq = o.seq, 'arrived', 'already_sent_again')
+    WHEN m.seq = o.seq THEN NULL
+    -- It waits, or may have gone out and has not come back.
+    WHEN m.relay_at IS NOT NULL
+      OR (m.status = 'unknown' AND (m.resolved_at IS NULL OR m.seq > o.seq))
+      OR (m.status = 'sent' AND coalesce(m.delivery, '') NOT IN ('failed', 'suppressed', 'bounced'))
+      THEN 'already_sent_again'
+    -- A newer copy stands for `o` if it waits for an operator, or a server has bounced it. So it does if both have
+    -- failed or were purged, because one statement would otherwise retry both.
+    WHEN m.seq > o.seq AND (
+      m.status = 'dead_letter'
+      OR (m.delivery = 'bounced' AND m.fault IS NOT 'unclear.suppressed')
+      OR (m.status = 'failed' AND o.status = 'failed')
+      OR (m.cause = 'purged' AND o.cause = 'purged')
+    ) THEN 'already_sent_again'
+  END)
+  FROM related
+  CROSS JOIN outbox m ON m.id = related.id
+  -- Ann's copy of a mail says nothing about Bob's.
+  WHERE is_own OR +m.recipient_hash = o.recipient_hash
+    OR EXISTS (SELECT 1 FROM outbox_recipients WHERE outbox_id = m.id AND recipient_hash = o.recipient_hash)
+)

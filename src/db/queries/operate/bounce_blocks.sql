@@ -1,0 +1,2 @@
+-- Lists the blocks that lift_bounces.sql is about to consider.
+SELECT recipient_hash, created_at, sent_at, is_liftable FROM ({bounce_blocks})

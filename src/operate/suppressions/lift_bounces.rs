@@ -1,0 +1,98 @@
+//! `POST /v1/suppressions/lift-bounces`: lifts the blocks that bounces of Sealpost's own mails have set in a span of
+//! time. It sends nothing: `retry-dead` with the scope `bounced` then takes the mails.
+
+use serde::Deserialize;
+use serde_json::json;
+
+use crate::db::operate::lift_bounces::{self, BouncePage, PAGE_BLOCKS};
+use crate::http::lists::{is_sha256, selection};
+use crate::http::responses::{Time, responses};
+use crate::mail::message::address;
+use crate::mail::proof::keys::domain_hash;
+use crate::mail::time::Millis;
+use crate::operate::handler::{Context, Failure, optional_time, time};
+use crate::ports::World;
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+struct Arguments {
+    bounced_from: String,
+    bounced_until: Option<String>,
+    domain: Option<String>,
+    after: Option<String>,
+    note: Option<String>,
+}
+
+/// Lifts one page of blocks.
+pub(crate) async fn lift_bounces(context: Context<'_, impl World>) -> Result<LiftedBounces, Failure> {
+    let arguments: Arguments = context.request.json_body()?;
+    let attribution = context.attribution(arguments.note.as_deref())?;
+    let invalid_span = || {
+        Failure::invalid_selection(
+            "Send bouncedFrom as an RFC 3339 time with an offset that has passed, and any bouncedUntil as a later one.",
+        )
+    };
+    let from = Millis::parse_rfc3339(&arguments.bounced_from).map_err(|_| invalid_span())?;
+    let asked_until = optional_time(arguments.bounced_until.as_deref(), invalid_span)?;
+    // A request that reaches the database late must not lift a block that was set meanwhile.
+    let until = asked_until.map_or(attribution.now, |at| at.min(attribution.now));
+    if until < from {
+        return Err(invalid_span());
+    }
+    let domain = match &arguments.domain {
+        Some(name) => {
+            let address = address::parse(&format!("a@{}", name.strip_prefix('@').unwrap_or(name))).map_err(|_| {
+                Failure::invalid_selection("Send domain as one name such as gmail.com, or leave it out.")
+            })?;
+            Some(domain_hash(&context.config.recipient_secret, &address))
+        }
+        None => None,
+    };
+    let after = match &arguments.after {
+        Some(cursor) => parse_cursor(cursor).ok_or_else(|| {
+            Failure::invalid_selection("Send after as the previous response's next, or leave it out.")
+        })?,
+        None => (i64::MAX, ""),
+    };
+    let page = BouncePage {
+        from,
+        after: after.min((until.get().saturating_add(1), "")),
+        domain: domain.as_deref(),
+    };
+    // A domain can be a person's name, so the log does not get it.
+    let logged = selection(json!({
+        "bouncedFrom": Time(from), "bouncedUntil": Time(until), "oneDomain": domain.is_some(),
+    }));
+    let by = attribution.with_selection(&logged);
+    let blocks = lift_bounces::lift_bounces(context.world.database(), &page, &by, context.is_dry_run).await?;
+
+    let lifted = Vec::from_iter(blocks.iter().filter(|block| block.is_liftable));
+    let sent_at = lifted.iter().filter_map(|block| block.sent_at);
+    let last_of_full_page = blocks.last().filter(|_| blocks.len() == PAGE_BLOCKS);
+    Ok(LiftedBounces {
+        lifted: lifted.len(),
+        kept: blocks.len() - lifted.len(),
+        ended_from: time(sent_at.fold(from.get(), i64::min)),
+        next: last_of_full_page.map(|last| format!("{}.{}", last.created_at, last.recipient_hash)),
+    })
+}
+
+/// A cursor is `CREATED_AT.HASH`.
+fn parse_cursor(cursor: &str) -> Option<(i64, &str)> {
+    let (at, hash) = cursor.split_once('.').filter(|(_, hash)| is_sha256(hash))?;
+    Some((at.parse().ok()?, hash))
+}
+
+responses! {
+    /// The result for one page of the blocks that bounces have set.
+    struct LiftedBounces {
+        /// How many people get email again. One who has also complained gets only requested email.
+        lifted: usize,
+        /// How many stay blocked, because an operator or an import has blocked them too.
+        kept: usize,
+        /// With this `endedFrom`, `retry-dead` also finds the emails that have caused these blocks.
+        ended_from: Time,
+        /// Send it as `after` to go on. Null on the last page.
+        next: Option<String>,
+    }
+}
