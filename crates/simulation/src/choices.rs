@@ -60,6 +60,8 @@ pub enum RandomStream {
     Limits,
     /// Junk addresses, loops and mailings, which must not delay legitimate mail.
     Bystander,
+    /// Mails that bounce, and are sent again together.
+    Bounces,
 }
 
 /// The names of the tapes in saved runs (`finds/*.txt`), in the order of `RandomStream`.
@@ -87,10 +89,11 @@ pub const TAPE_NAMES: [&str; STREAMS] = [
     "rush",
     "limits",
     "bystander",
+    "bounces",
 ];
 
 /// How many streams there are.
-pub const STREAMS: usize = 23;
+pub const STREAMS: usize = 24;
 
 /// The tapes of one run.
 pub type Tapes = [Vec<u32>; STREAMS];

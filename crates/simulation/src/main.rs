@@ -16,6 +16,7 @@
 
 mod after_response;
 mod apps;
+mod bounced_mails;
 mod bystander;
 mod callers;
 mod campaign;

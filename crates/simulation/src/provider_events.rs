@@ -32,6 +32,10 @@ const HOUR_MS: i64 = 3_600_000;
 /// Identifies Cloudflare's events, which arrive through a queue and not by HTTP.
 const CLOUDFLARE_EVENT_PREFIX: &str = "cf.email.sending.message.";
 
+/// Stands for the type of an event: a permanent bounce with this reply, which suppresses nobody.
+pub const BOUNCED_FOR_SENDER: &str = "bounced for the sender";
+const DMARC_REPLY: &str = "smtp; 550 5.7.26 Unauthenticated email is not accepted due to the domain's DMARC policy";
+
 /// How the provider's events behave in one run.
 pub struct Webhooks {
     /// Whether newly accepted mails get random events.
@@ -120,6 +124,13 @@ fn bounce(kind: &str) -> PlannedEvent {
     }
 }
 
+fn bounce_for_sender() -> PlannedEvent {
+    let mut planned = bounce("Permanent");
+    planned.extra["bounce"]["diagnosticCode"] = json!([DMARC_REPLY]);
+    planned.suppresses = false;
+    planned
+}
+
 fn full_mailbox() -> PlannedEvent {
     let mut planned = bounce("Transient");
     planned.extra["bounce"]["subType"] = json!("MailboxFull");
@@ -187,18 +198,27 @@ pub fn send_provider_events<const N: usize>(sim: &Rc<Sim>, fact: &Fact, draw_typ
     let Some(row) = sim.oracle.row_of(&fact.name) else {
         return;
     };
-    if !gets_provider_events(sim, fact) {
-        return;
+    if gets_provider_events(sim, fact) {
+        send_events_about(sim, &row.id, &fact.to, draw_types);
     }
+}
+
+/// Makes the provider send these events about what it has accepted of one row.
+pub fn send_events_about<const N: usize>(
+    sim: &Rc<Sim>,
+    row_id: &str,
+    to: &str,
+    draw_types: impl Fn() -> [&'static str; N],
+) {
     // Look up each accepted message in all provider accounts.
     let scopes = Vec::from_iter(sim.providers.borrow().keys().cloned());
-    for id in sim.oracle.accepted_message_ids(&row.id) {
+    for id in sim.oracle.accepted_message_ids(row_id) {
         for scope in scopes
             .iter()
             .filter(|scope| sim.with_provider(scope, |model| model.ledger().find(&id).is_some()))
         {
             for event_type in draw_types() {
-                send_event(sim, scope, &id, &fact.to, event_type, MailId::Included);
+                send_event(sim, scope, &id, to, event_type, MailId::Included);
             }
         }
     }
@@ -206,10 +226,10 @@ pub fn send_provider_events<const N: usize>(sim: &Rc<Sim>, fact: &Fact, draw_typ
 
 /// Sends one event immediately.
 pub fn send_event(sim: &Rc<Sim>, scope: &str, message_id: &str, to: &str, event_type: &'static str, mail_id: MailId) {
-    let planned = if event_type == "bounced" {
-        bounce("Permanent")
-    } else {
-        plain(event_type)
+    let planned = match event_type {
+        "bounced" => bounce("Permanent"),
+        BOUNCED_FOR_SENDER => bounce_for_sender(),
+        _ => plain(event_type),
     };
     let Some((body, reported)) = build_event(sim, scope, message_id, &planned, to, mail_id) else {
         panic!("the provider knows {message_id}");

@@ -104,6 +104,7 @@ pub const REQUIRED_SITUATIONS: &[&str] = &[
     "per_day: repeated in doubt",
     // Too many mails bounced.
     "bounces: a family was paused",
+    "bounces: the copies were counted",
     // Runs that check that problematic mail does not delay legitimate mail.
     "bystander: a junk address was refused",
     "bystander: a mail went to the others",

@@ -12,6 +12,7 @@ use std::rc::Rc;
 use sealpost::mail::envelope::Envelope;
 
 use super::apps;
+use super::bounced_mails;
 use super::bystander;
 use super::callers;
 use super::campaign;
@@ -121,6 +122,9 @@ fn play(sim: &Rc<Sim>) {
     deploys::end(sim);
     full_messages::end(sim);
     apps::end(sim);
+    if !is_bug_caught(sim) {
+        bounced_mails::play(sim);
+    }
 }
 
 /// Runs everything that happens before a time.
