@@ -22,8 +22,11 @@ const CONTENT: &str = "virus|malware|infected|phishing|content |attachment|field
 
 /// Stock phrases whose words would blame the wrong party, and their replacements. For example, "the account you tried
 /// to reach" and "mailbox size limit exceeded" are about the recipient's account and limit, not ours. And Postfix
-/// writes "recipient address rejected" whatever the reason is.
-const IDIOMS: [(&str, &str); 7] = [
+/// writes "recipient address rejected" whatever the reason is. A name server's answer is "authoritative", and Microsoft
+/// 365 calls all mail from outside "received as unauthenticated": neither objects to our authentication.
+const IDIOMS: [(&str, &str); 9] = [
+    (" authoritative ", " "),
+    (" received as unauthenticated ", " received "),
     (" your account ", " client "),
     (" mailbox size limit exceeded ", " mailbox full "),
     (" account you tried to reach ", " mailbox "),
@@ -35,9 +38,38 @@ const IDIOMS: [(&str, &str); 7] = [
 
 /// A text in lower case, with one space around each word. It has no `Debug`, because it may be personal data.
 #[derive(Clone)]
-pub(super) struct Words(String);
+pub(super) struct Words {
+    text: String,
+    /// The [`initials`] of all words. An import reads up to a million replies, and most keywords fail this quick test.
+    initials: u128,
+}
+
+/// A bit that stands for the first two bytes of a word.
+fn initials(word: &[u8]) -> Option<u128> {
+    let [first, second] = *word.first_chunk::<2>()?;
+    Some(1 << (first.wrapping_mul(27).wrapping_add(second) % 128))
+}
 
 impl Words {
+    fn new(text: String) -> Self {
+        let starts = text.as_bytes().windows(3).filter_map(|bytes| bytes.strip_prefix(b" "));
+        let initials = starts.filter_map(initials).fold(0, |all, bit| all | bit);
+        Self { text, initials }
+    }
+
+    /// False if no word begins as the phrase does.
+    fn may_contain(&self, phrase: &[u8]) -> bool {
+        initials(phrase).is_none_or(|bit| self.initials & bit != 0)
+    }
+
+    /// Those of the `|`-separated phrases that the text may contain. Splitting bytes is faster than splitting a string.
+    fn candidates<'a>(&self, phrases: &'a str) -> impl Iterator<Item = &'a str> {
+        let phrases = phrases.as_bytes().split(|byte| *byte == b'|');
+        phrases
+            .filter(|phrase| self.may_contain(phrase))
+            .filter_map(|phrase| str::from_utf8(phrase).ok())
+    }
+
     /// Normalises a text. Addresses, host names and links are dropped, because they may contain keywords by chance. An
     /// IP address becomes the word "ip".
     pub(super) fn of(text: &str) -> Self {
@@ -55,35 +87,42 @@ impl Words {
                 words.extend(parts.filter(|word| !word.is_empty()).flat_map(|word| [word, " "]));
             }
         }
-        Self(words.to_ascii_lowercase()).replacing(&IDIOMS)
+        Self::new(words.to_ascii_lowercase()).replacing(&IDIOMS)
     }
 
     /// Replaces phrases, in their order. Each phrase and its replacement have a space at both ends.
     pub(super) fn replacing(self, idioms: &[(&str, &str)]) -> Self {
-        let replace = |words: String, (idiom, replacement): &(&str, &str)| words.replace(idiom, replacement);
-        Self(idioms.iter().fold(self.0, replace))
+        idioms.iter().fold(self, |words, (idiom, replacement)| {
+            if words.may_contain(idiom.trim_start().as_bytes()) && words.text.contains(idiom) {
+                Self::new(words.text.replace(idiom, replacement))
+            } else {
+                words
+            }
+        })
     }
 
     /// Whether the text contains one of the `|`-separated keywords.
     pub(super) fn contains_any(&self, phrases: &str) -> bool {
-        phrases.split('|').any(|phrase| self.0.contains(&format!(" {phrase}")))
+        let mut candidates = self.candidates(phrases);
+        candidates.any(|phrase| self.text.contains(&[" ", phrase].concat()))
     }
 
     /// Whether one of the `subjects` stands next to one of the `claims`, as in "user unknown" or "unknown user". Both
     /// are lists of whole words.
     pub(super) fn says_of(&self, subjects: &str, claims: &str) -> bool {
-        let are_adjacent = |first: &str, second: &str| self.0.contains(&format!(" {first} {second} "));
-        let mut subjects = subjects.split('|').filter(|subject| self.contains_any(subject));
+        let are_adjacent = |first: &str, second: &str| self.text.contains(&format!(" {first} {second} "));
+        let mut subjects = self.candidates(subjects).filter(|subject| self.contains_any(subject));
         subjects.any(|subject| {
-            let mut claims = claims.split('|');
+            let mut claims = self.candidates(claims);
             claims.any(|claim| are_adjacent(subject, claim) || are_adjacent(claim, subject))
         })
     }
 
     /// Removes the words that start with one of the `|`-separated prefixes.
     pub(super) fn without(&self, prefixes: &str) -> Self {
-        let stays = |word: &&str| !prefixes.split('|').any(|prefix| word.starts_with(prefix));
-        Self(self.0.split_inclusive(' ').filter(stays).collect())
+        let prefixes = Vec::from_iter(self.candidates(prefixes));
+        let stays = |word: &&str| !prefixes.iter().any(|prefix| word.starts_with(prefix));
+        Self::new(self.text.split_inclusive(' ').filter(stays).collect())
     }
 
     /// Whether the text mentions our account, sender, IP address or limits. If so, it is no evidence against the mail.
@@ -101,7 +140,7 @@ impl Words {
     pub(super) fn blames_mail(&self) -> bool {
         // "Spam" also appears when an account is suspended, in any language. So it counts only alone, or beside a word
         // about the message.
-        let is_spam = self.0 == " spam "
+        let is_spam = self.text == " spam "
             || (self.contains_any("spam ") && self.contains_any("message|mail |email |score|reject|like"));
         self.blames_size() || ((is_spam || self.contains_any(CONTENT)) && !self.may_blame_our_account())
     }
@@ -121,8 +160,14 @@ mod tests {
         }
 
         #[test]
+        fn the_quick_test_hides_no_keyword(text in "[a-dé ]{0,30}", keyword in "[a-dé][a-dé ]{0,3}") {
+            let words = Words::of(&text);
+            prop_assert_eq!(words.contains_any(&keyword), words.text.contains(&format!(" {keyword}")));
+        }
+
+        #[test]
         fn addresses_links_and_hosts_are_ignored(name in "(<(spam|quota)@[a-zA-Z]{1,9}>:|https://[a-zA-Z]{1,9}/virus|spam\\.[a-z]{2,9}\\.?)") {
-            prop_assert_eq!(Words::of(&format!("No, {name} thanks")).0, " no thanks ");
+            prop_assert_eq!(Words::of(&format!("No, {name} thanks")).text, " no thanks ");
         }
     }
 }

@@ -13,7 +13,8 @@ use crate::provider::keywords::Words;
 
 /// Phrases whose words would blame the wrong party, and their replacements. "Unknown address error" is what Cisco's
 /// gateways put before any reply.
-const IDIOMS: [(&str, &str); 8] = [
+const IDIOMS: [(&str, &str); 9] = [
+    (" mail exchanger or ip address ", " mx "),
     (" in reply to ", " "),
     (" while sending ", " "),
     (" unknown address error ", " "),
@@ -29,6 +30,11 @@ const ADVICE: &str = "recipient s email provider|bounce message|hard bounce|supp
 const BLOCK_LISTS: &str = "spamhaus|spamcop|barracudacentral|.sorbs.|dnsbl|blocklist|blacklist|/reputation";
 /// Keywords for a limit on the sender. They outrank a dead address, as in "too many unknown recipients".
 const RATE: &str = "too many|rate limit|ratelimit|throttl|frequency|connection limit";
+/// Keywords by which a sending server says that it was refused at another step than that of the recipient.
+const OTHER_STEP: &str = "initial connection|refused to talk|not accepting connection|name was rejected|end of data|\
+    data command";
+/// Keywords of a domain whose mail is set up wrongly or not at all. Its owner may mend that.
+const NO_MAIL_SERVICE: &str = "domain does not accept mail|host does not accept mail|no mail enabled";
 
 /// Words that may stand between a subject and what is said of it.
 const FILLERS: &str = "is |was |has |been |be |does |could |can |a |an |the |this |that |such |now |currently |\
@@ -61,8 +67,7 @@ pub fn of_bounce(details: &Details) -> Blame {
         let Some(text) = detail(name).filter(|text| !text.trim().is_empty()) else {
             continue;
         };
-        // `Words` drops an address with all that clings to it, and some servers write "(ada@example.com:blocked)".
-        let text = text.replace('>', "> ").replace(':', ": ").replace(": //", "://");
+        let text = spaced(text);
         let said = Said::of(&text);
         // A diagnostic code starts with its type, such as "smtp;" (RFC 3464).
         let has_type = text.split_once(';').is_some_and(|(first, _)| !first.contains(' '));
@@ -87,6 +92,13 @@ pub fn of_bounce(details: &Details) -> Blame {
         (None | Some(Blame::Unclear | Blame::Address), Some(blame)) | (Some(blame), _) => blame,
         (None, None) => Blame::Unstated,
     }
+}
+
+/// `Words` drops an address with all that clings to it, and some servers write "(ada@example.com:blocked)" or
+/// "unknown user<ada@example.com>".
+pub(super) fn spaced(text: &str) -> String {
+    let text = text.replace('<', " <").replace('>', "> ");
+    text.replace(':', ": ").replace(": //", "://")
 }
 
 /// Some replies give no other reason than such a link, which `Words` drops.
@@ -124,7 +136,7 @@ fn blame_of(mut said: Said<'_>) -> Blame {
         Blame::MailboxFull
     } else if let Some(blame) = dead_by_words(&said) {
         said.if_final(blame)
-    } else if is_about_relaying {
+    } else if is_about_relaying || words.contains_any(NO_MAIL_SERVICE) {
         Blame::Address
     } else if cause == "4.1" && words.contains_any("access denied") {
         // Exchange Online refuses an unknown user so.
@@ -135,15 +147,22 @@ fn blame_of(mut said: Said<'_>) -> Blame {
         Blame::Policy
     } else if said.has_status_of_bad_address() || words.contains_any("address rejected") {
         said.if_final(Blame::NoSuchAddress)
-    } else if cause == "2.1" || words.contains_any(SOME_ADDRESS) || words.contains_any("user |account|lookup dns") {
+    } else if matches!(cause, "2.1" | "4.4")
+        || words.contains_any(SOME_ADDRESS)
+        || words.contains_any("user |account|lookup dns")
+    {
+        // The status x.4.4 means that there is no route to the recipient.
         Blame::Address
+    } else if words.contains_any(OTHER_STEP) && !said.may_pass() {
+        Blame::Policy
     } else {
         Blame::Unclear
     }
 }
 
 fn is_full(words: &Words) -> bool {
-    words.contains_any("mailbox|user |recipient|account") && words.contains_any("full |quota")
+    (words.contains_any("mailbox|user |recipient|account") && words.contains_any("full |quota"))
+        || words.contains_any("disk quota|mailbox exceed")
 }
 
 /// Whether the words say that the address or its domain is gone. They must say it of the recipient, because much else
@@ -153,8 +172,11 @@ fn dead_by_words(said: &Said<'_>) -> Option<Blame> {
     // A server that misses a domain may mean ours. Without a reply code, it is the provider that has looked it up.
     let is_providers = said.code == 0 && said.status.is_none();
     let is_recipients_domain = is_providers || said.cause().starts_with("4.") || words.contains_any("recipient");
-    let is_domain_gone =
-        words.says_of(DOMAIN, MISSING) || words.contains_any("no domain|no mx |null mx|service not known");
+    // Cloudflare calls the domain's mail server an "upstream". One that does not respond still exists.
+    let has_no_server = words.contains_any("no available upstream") && !words.contains_any("connect|timeout|timed out");
+    let is_domain_gone = words.says_of(DOMAIN, MISSING)
+        || words.contains_any("no domain|no mx |null mx|nxdomain|service not known")
+        || has_no_server;
     // Yahoo refuses a sender with a bare "Mailbox unavailable", so it needs RFC 5321's words or the status x.2.1.
     let is_standard = words.contains_any("not taken") || said.cause() == "2.1";
     let is_unavailable = is_standard && words.says_of("mailbox", "unavailable|not available");

@@ -2,6 +2,7 @@
 //! stores it.
 
 mod bounce;
+mod listed;
 mod objection;
 mod own_refusal;
 mod reply;
@@ -9,6 +10,7 @@ mod reply;
 mod tests;
 
 pub use bounce::of_bounce;
+pub use listed::{ListedReply, Verdict, of_listed};
 pub use own_refusal::of_own_refusal;
 pub(super) use reply::{GREYLISTING, NO_SUCH_USER, Said, US_OR_THE_SERVER};
 

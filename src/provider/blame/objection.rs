@@ -28,6 +28,8 @@ impl Said<'_> {
         let (words, cause) = (&self.words, self.cause());
         // RFC 7372 and RFC 7505 assign x.7.20 to x.7.28. Those with three digits are Microsoft's.
         let policy_detail = cause.strip_prefix("7.").and_then(|detail| detail.parse::<u16>().ok());
+        // The relay of "Sign in with Apple" says this of a good address if the sender is not registered with Apple.
+        let is_from_apples_relay = cause == "1.1" && words.contains_any("bad mailbox name");
         Some(if words.blames_size() || ["2.3", "3.4"].contains(&cause) {
             Blame::TooLarge
         } else if words.contains_any(REPUTATION) || matches!(policy_detail, Some(28 | 500 | 606..=708)) {
@@ -41,7 +43,7 @@ impl Said<'_> {
         } else if cause == "1.8" {
             // The sender's domain does not resolve.
             Blame::Authentication
-        } else if words.contains_any(SENDER) || cause == "1.7" {
+        } else if words.contains_any(SENDER) || cause == "1.7" || is_from_apples_relay {
             Blame::Policy
         } else {
             return None;

@@ -29,6 +29,10 @@ const SENDING_POLICY: &str = "send|spam|block|polic|denied";
 
 /// Stock replies of cPanel's Exim for an unknown domain and for greylisting, whose other words would blame us.
 const STOCK_REPLIES: &str = "account or domain may not exist|temporarily unable to process your email";
+/// Keywords of a refusal that may pass, whatever its code.
+const PASSING: &str = "temporar|transient|try again later|message expired";
+/// What may stand around a reply code. Cloudflare passes it on as "permanent error (550): …".
+const AROUND_CODE: [char; 10] = [' ', ';', ':', '-', ',', '(', ')', '[', '<', '\''];
 /// Keywords for a limit on what one mailbox may receive.
 const RECEIVING_LIMIT: &str = "receiving mail at a rate|receiving mail too|recipient has exceeded";
 pub(super) const FULL_MAILBOX: &str = "mailboxfull|mailbox full|mailbox is full|inbox full|inbox is full|full mailbox|\
@@ -59,19 +63,25 @@ impl<'a> Said<'a> {
     /// Reads a text in which the code and the status may stand anywhere.
     ///
     /// A server that passes on a reply puts a status of its own first, such as 4.4.7 for "expired". So the most telling
-    /// one counts: a policy, then any other cause, then those general ones. The status x.0.0 says nothing.
+    /// one counts: a policy, then any other cause, then those general ones. The status 5.0.0 says nothing, and 4.0.0
+    /// only that the refusal may pass.
     pub(super) fn of(text: &'a str) -> Self {
         let tokens = text.split(|character: char| !character.is_ascii_digit() && character != '.');
         let rank = |token: &str| match *Vec::from_iter(token.split('.')) {
+            ["4", "0", "0"] => Some(3),
             ["4" | "5", "4", "7"] | ["4" | "5", "1", "0"] => Some(2),
             ["4" | "5", subject, detail] if subject != "0" && subject.len() == 1 && (1..=3).contains(&detail.len()) => {
                 Some(u8::from(subject != "7"))
             }
             _ => None,
         };
-        let tokens = tokens.map(|token| token.trim_end_matches('.'));
+        let tokens = tokens
+            .filter(|token| !token.is_empty())
+            .map(|token| token.trim_end_matches('.'));
         let statuses = tokens.filter_map(|token| Some((rank(token)?, token)));
-        let mut codes = text.split([' ', ';', ':', '-']).filter_map(|word| word.parse().ok());
+        // A time zone such as "-0400" is no code.
+        let words = text.split(AROUND_CODE).filter(|word| word.len() == 3);
+        let mut codes = words.filter_map(|word| word.parse().ok());
         Self {
             code: codes.find(|code| (400..600).contains(code)).unwrap_or_default(),
             status: statuses.min_by_key(|(rank, _)| *rank).map(|(_, status)| status),
@@ -106,13 +116,22 @@ impl<'a> Said<'a> {
         self.code / 100 != 4 && !self.status.is_some_and(|status| status.starts_with('4'))
     }
 
+    /// Whether the codes or the words say that a later mail may be accepted.
+    pub(super) fn may_pass(&self) -> bool {
+        !self.is_final() || self.words.contains_any(PASSING) || self.is_told_to_wait()
+    }
+
+    /// Whether the reply is greylisting, or names a limit on what the mailbox may receive.
+    fn is_told_to_wait(&self) -> bool {
+        // x.2.121 and x.2.122 are Microsoft's statuses for a receiving limit.
+        self.words.contains_any(GREYLISTING)
+            || self.words.contains_any(RECEIVING_LIMIT)
+            || ["2.121", "2.122"].contains(&self.cause())
+    }
+
     /// The blame for a dead address, or the general one if the refusal may pass.
     pub(super) fn if_final(&self, dead: Blame) -> Blame {
-        if self.is_final() && !self.words.contains_any("temporar|try again later|message expired") {
-            dead
-        } else {
-            Blame::Address
-        }
+        if self.may_pass() { Blame::Address } else { dead }
     }
 
     /// For a 4xx, "temporary" and "later" are removed, because they do not indicate a cause.
@@ -171,11 +190,9 @@ impl<'a> Said<'a> {
     /// The blame for a reply about the address whose words would otherwise blame us.
     pub(super) fn stock_blame(&self) -> Option<Blame> {
         let words = &self.words;
-        // x.2.121 and x.2.122 are Microsoft's statuses for a receiving limit.
-        let is_receiving_limit = words.contains_any(RECEIVING_LIMIT) || ["2.121", "2.122"].contains(&self.cause());
         // Exim also says of a sender that its "account or domain may not exist".
         let is_stock_reply = words.contains_any(STOCK_REPLIES) && !words.contains_any("sender verif");
-        if is_receiving_limit || is_stock_reply || words.contains_any(GREYLISTING) {
+        if is_stock_reply || self.is_told_to_wait() {
             return Some(Blame::Address);
         }
         let is_closed = self.code == MAILBOX_CLOSED && words.contains_any("blocked|inactive");

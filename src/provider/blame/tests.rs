@@ -77,6 +77,7 @@ fn a_bounce_shows_a_dead_address_only_by_a_final_reply_about_the_recipient() {
         ("554 5.2.122 Hourly limit reached", Address),
         ("451 4.7.1 Your IP is greylisted", Address),
         ("552 Account is over its quota", MailboxFull),
+        ("550 Mailbox exceeds its size", MailboxFull),
         ("554 4.4.7 Message expired.<452 4.2.2 Postfach voll>", MailboxFull),
         ("554 4.4.7 Message expired.<421 4.4.0 Unable to lookup DNS>", Address),
         ("554 4.4.7 Message expired.<421 4.7.28 Slow down>", Reputation),
@@ -93,6 +94,29 @@ fn a_bounce_shows_a_dead_address_only_by_a_final_reply_about_the_recipient() {
         ("550 Domain not found", Unclear),
         ("550 Certificate not found", Unclear),
         ("451 4.7.1 Try again later", Unclear),
+        // These words only resemble an objection to the sender.
+        ("451 4.4.4 Mail received as unauthenticated, for a tenant with no mail-enabled subscriptions", Address),
+        ("554 4.4.7 Message expired.<451 4.4.4 Mail received as unauthenticated>", Address),
+        ("550 5.1.2 Host unknown (non-authoritative answer)", NoSuchAddress),
+        ("550 5.7.1 Unauthenticated email is refused", Authentication),
+        ("550 5.1.1 Not authorized", Policy),
+        ("521 This domain does not accept mail", Address),
+        ("550 This domain does not accept mail from you", Policy),
+        // Cloudflare's forms.
+        ("Permanent Unknown error: permanent error (550): 5.1.1 No such user", NoSuchAddress),
+        ("Permanent Unknown error: permanent error (550): Domain not found", Unclear),
+        ("Permanent Unknown error: permanent error (556): No mail here", NoSuchAddress),
+        ("Unknown error: error (450): User unknown", Address),
+        ("Permanent: no available upstream: unknown public suffix: example.invalid", NoSuchAddress),
+        ("Transient: no available upstream", Address),
+        ("Permanent: no available upstream: timed out", Unclear),
+        // Apple's relay.
+        ("550 5.1.1 bad mailbox name", Policy),
+        ("550 5.1.1 <a@privaterelay.appleid.com>: unauthorized sender", Policy),
+        ("550 5.1.1 <a@privaterelay.appleid.com>: user not found", NoSuchAddress),
+        ("Error after initial connection: 554 Go away", Policy),
+        ("Error after initial connection: 421 Busy", Unclear),
+        ("550 No such user<ada@example.com>", NoSuchAddress),
     ];
     for (text, blame) in replies {
         assert_eq!(bounce(&[("message", text)]), blame, "{text}");
@@ -162,6 +186,29 @@ fn a_bounce_is_blamed_by_the_servers_words_and_not_by_the_providers_advice() {
 }
 
 #[test]
+fn a_listed_reply_has_the_blame_of_a_bounce_and_shows_whether_it_is_soft() {
+    use Verdict::*;
+    for (text, verdict, has_code) in [
+        ("smtp; 550 5.7.1 User unknown", Dead, true),
+        ("Unknown domain", Dead, false),
+        ("550 DMARC failure", Sender, true),
+        ("5.7.1 listed", Sender, true),
+        ("Too many emails", Sender, false),
+        ("552 Over quota", Full, true),
+        ("smtp;450 User unknown", Temporary, true),
+        ("4.0.0 No", Temporary, true),
+        ("550 5.2.1 The user is receiving mail too fast", Temporary, true),
+        ("See ticket 451", Temporary, false),
+        ("554 5.7.1 Relay access denied", Other, true),
+        ("550 Refused, ask <ada@example.com>", Other, true),
+        ("2026-01-05 10:00:00 -0400", Other, false),
+        ("", Other, false),
+    ] {
+        assert_eq!(of_listed(text), ListedReply { verdict, has_code }, "{text}");
+    }
+}
+
+#[test]
 fn the_address_is_blamed_for_several_recipients_only_if_it_is_for_each() {
     use Blame::{Address, MailboxFull, NoSuchAddress, Policy};
     for (blames, expected) in [
@@ -201,6 +248,15 @@ proptest! {
         prop_assert!(of_text(&fault).is_address() && !of_text(&text).is_address());
         prop_assert!(bounce(&[("message", &fault)]).is_address());
         prop_assert_eq!(bounce(&[("subType", "NoEmail"), ("message", &text)]).fault(), "set_up");
+    }
+
+    #[test]
+    fn cloudflares_form_of_a_reply_has_the_same_blame(
+        code in 400..600_u16,
+        words in "(5\\.[0-7]\\.[0-3] )?((user|domain|mailbox|unknown|not found|full|blocked|inactive|spam|no) ){0,4}",
+    ) {
+        let passed_on = format!("Permanent Unknown error: permanent error ({code}): {words}");
+        prop_assert_eq!(bounce(&[("message", &passed_on)]), bounce(&[("message", &format!("{code} {words}"))]));
     }
 
     #[test]

@@ -69,10 +69,14 @@ pub(super) fn read(body: &[u8]) -> ParsedEvent {
     })
 }
 
-/// Returns (detail name, JSON pointer) pairs for an event type. A failure's reason can be in either of two places.
+/// Returns (detail name, JSON pointer) pairs for an event type. A reason can be in either of two places, of which the
+/// second counts if both are there.
 pub(super) const fn detail_pointers(event_type: EventKind) -> &'static [(&'static str, &'static str)] {
     match event_type {
-        EventKind::Bounced | EventKind::Delayed => &[("message", "/payload/bounce/reason")],
+        EventKind::Bounced | EventKind::Delayed => &[
+            ("message", "/payload/delivery/smtpResponse"),
+            ("message", "/payload/bounce/reason"),
+        ],
         EventKind::Failed => &[
             ("reason", "/payload/failure/reason"),
             ("reason", "/payload/rejection/reason"),
