@@ -53,6 +53,8 @@ pub struct RecipientEvent {
     is_refusal: u8,
     /// For a bounce: 1 if its text reports a full mailbox.
     is_full: u8,
+    /// For a bounce: 1 if it blames the sender or the content.
+    is_set_up: u8,
     at: i64,
 }
 
@@ -156,6 +158,10 @@ impl RecipientResults {
         });
         match worst {
             Some(event) if event.is_full == 1 => Some(BounceType::MailboxFull),
+            // As in `bounce_type.sql`: the provider may call the sender's fault permanent, but the address is not dead.
+            Some(event) if event.is_set_up == 1 && event.detail.as_deref() == Some("permanent") => {
+                Some(BounceType::Undetermined)
+            }
             // A bounce without a kind is known only from the suppression that it caused.
             Some(event) => event
                 .detail

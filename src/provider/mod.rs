@@ -37,6 +37,7 @@ use self::webhook::{EventChannels, ForeignEvent, Trust, Verified, Webhook, Webho
 use crate::mail::blame::Blame;
 use crate::mail::codes::RefusalCode;
 use crate::mail::delivery::{Details, EventKind, ParsedEvent, details_in};
+use crate::mail::message::address::Address;
 use crate::mail::message::head::Head;
 use crate::mail::problem::FieldError;
 use crate::mail::rates::Tolerance;
@@ -228,8 +229,9 @@ pub trait Provider: Debug + Sync {
         ParsedEvent::NotAboutAMail
     }
 
-    /// Extracts an event's details, such as a bounce message, for the app and for support.
-    fn event_details(&self, _body: &[u8], _event_type: EventKind) -> Details {
+    /// Extracts an event's details, such as a bounce message, for the app and for support. If the event has a reply
+    /// for each of several recipients, it is that for `recipient`.
+    fn event_details(&self, _body: &[u8], _event_type: EventKind, _recipient: Option<&Address>) -> Details {
         Details::new()
     }
 

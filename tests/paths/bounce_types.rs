@@ -51,6 +51,11 @@ async fn each_providers_stored_bounce_shows_a_full_mailbox() {
         ("ses", ses(json!({ "bounceSubType": "MailboxFull" })), "mailbox_full"),
         ("ses", ses(json!({ "bounceSubType": "ContentRejected" })), "transient"),
         ("cloudflare", cloudflare("452-4.2.2 Postfach voll"), "mailbox_full"),
+        (
+            "cloudflare",
+            json!({ "payload": { "delivery": { "smtpResponse": "552 Mailbox full" } } }),
+            "mailbox_full",
+        ),
         ("cloudflare", cloudflare("552 User is Over Quota"), "mailbox_full"),
         (
             "cloudflare",
@@ -59,7 +64,7 @@ async fn each_providers_stored_bounce_shows_a_full_mailbox() {
         ),
     ] {
         let provider = sealpost::provider::named(provider).unwrap();
-        let details = provider.event_details(event.to_string().as_bytes(), EventKind::Bounced);
+        let details = provider.event_details(event.to_string().as_bytes(), EventKind::Bounced, None);
         let fault = sealpost::provider::blame::of_bounce(&details).as_str();
         world.sql("UPDATE outbox SET fault = ?1", vec![fault.into()]).await;
         assert_eq!(types_found(&world).await, expected, "{event}");

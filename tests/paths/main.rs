@@ -100,6 +100,7 @@ mod rows_read;
 mod search;
 mod send_again;
 mod sensitive;
+mod ses_events;
 mod shared_calls;
 mod silence;
 mod sleeping;

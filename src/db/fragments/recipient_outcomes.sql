@@ -20,7 +20,10 @@ o.provider IS 'smtp' AND o.left_out IS NOT NULL AND o.first_copy_provider IS NUL
 -- `provider_events`: {recipient_reports} selects the provider's latest report of each type about each recipient.
 (
   SELECT json_group_array(
-    json_object('hash', hash, 'news', news, 'detail', detail, 'is_refusal', is_refusal, 'at', at, 'is_full', is_full)
+    json_object(
+      'hash', hash, 'news', news, 'detail', detail, 'is_refusal', is_refusal, 'at', at, 'is_full', is_full,
+      'is_set_up', is_set_up
+    )
   )
   FROM ({recipient_reports})
 ) AS provider_events

@@ -6,7 +6,7 @@
 
 -- The reports that are still stored, in `receipts`. Of repeated reports, only the latest is returned.
 SELECT r.recipient_hash AS hash, r.news, r.detail, r.is_refusal, max(r.at) AS at,
-  r.fault IS 'address.full' AS is_full
+  r.fault IS 'address.full' AS is_full, (r.fault GLOB 'set_up*') IS 1 AS is_set_up
 FROM outbox_recipients addressee
 -- A mail may have gone out twice. {counts_for_delivery} leaves out the reports that then do not affect its result, such
 -- as the failure of one copy when the other was delivered.
@@ -19,7 +19,8 @@ GROUP BY hash, news, detail, is_refusal
 UNION ALL
 -- Old reports are deleted. But if a bounce or complaint blocked an address, the history of blocked addresses still
 -- shows which recipient it was about.
-SELECT history.recipient_hash, history.reason AS news, NULL AS detail, 0 AS is_refusal, history.at, 0 AS is_full
+SELECT history.recipient_hash, history.reason AS news, NULL AS detail, 0 AS is_refusal, history.at, 0 AS is_full,
+  0 AS is_set_up
 FROM outbox_recipients addressee
 CROSS JOIN suppression_history history ON history.recipient_hash = addressee.recipient_hash
 WHERE addressee.outbox_id = o.id AND history.outbox_id = o.id AND history.change = 'suppressed'

@@ -155,10 +155,11 @@ async fn match_and_store(
         // An event from the future would outrank every later one.
         return Ok(EventOutcome::Unreadable("receipt_time_invalid"));
     }
-    let hash = match &event.recipients {
-        EventRecipients::One(address) => Some(recipient_hash(&config.recipient_secret, address)),
+    let recipient = match &event.recipients {
+        EventRecipients::One(address) => Some(address),
         EventRecipients::Each(_) | EventRecipients::Unclear | EventRecipients::Nobody => None,
     };
+    let hash = recipient.map(|address| recipient_hash(&config.recipient_secret, address));
     // With `delete_after`, old mails are deleted, and a complaint about one can still arrive. Step 0 could take it for
     // proof that a newer mail with the same recipient and subject was sent, so such complaints skip that step.
     let mail_may_be_deleted = config.timing.delete_after.is_some() && event.event_type == EventKind::Complained;
@@ -180,7 +181,7 @@ async fn match_and_store(
 
     // Step 1.
     // Further fields of the event, which are passed on to the app.
-    let details = provider.event_details(body, event.event_type);
+    let details = provider.event_details(body, event.event_type, recipient);
     // Resend does not say why a mail is put off.
     let is_refusal = event.bounce.is_some() || (event.event_type == EventKind::Delayed && !details.is_empty());
     let fault = is_refusal.then(|| blame::of_bounce(&details));
@@ -231,8 +232,9 @@ fn skipped(world: &impl World, reason: &'static str) -> EventOutcome {
 }
 
 fn log_event(world: &impl World, event: &DeliveryEvent, fault: Option<Blame>, recorded: &StoredEvent) {
-    let suppresses = event.event_type == EventKind::Complained
-        || (event.bounce == Some(BounceKind::Permanent) && !fault.is_some_and(Blame::is_set_up));
+    let spares_address = fault.is_some_and(|fault| fault.is_set_up() || fault == Blame::OnProvidersList);
+    let suppresses =
+        event.event_type == EventKind::Complained || (event.bounce == Some(BounceKind::Permanent) && !spares_address);
     let log = world.log();
     let event_type = ("news", Field::Code(event.event_type.as_str()));
     if recorded.known {

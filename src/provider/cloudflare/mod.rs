@@ -23,7 +23,7 @@ use super::summary::{MailSummary, leading_members, one_or_list, summarize_member
 use super::webhook::{EventChannels, Trust, Verified, Webhook, WebhookRefusal};
 use super::{Call, Provider, ProviderSettings, resend};
 use crate::mail::delivery::{Details, EventKind, ParsedEvent, details_in};
-use crate::mail::message::address;
+use crate::mail::message::address::{self, Address};
 use crate::mail::message::attachment::Attachment;
 use crate::mail::message::headers::MESSAGE_ID;
 use crate::mail::message::recipients::Role;
@@ -256,7 +256,7 @@ impl Provider for Cloudflare {
         events::read(body)
     }
 
-    fn event_details(&self, body: &[u8], event_type: EventKind) -> Details {
+    fn event_details(&self, body: &[u8], event_type: EventKind, _recipient: Option<&Address>) -> Details {
         details_in(body, events::detail_pointers(event_type))
     }
 }

@@ -248,7 +248,7 @@ impl Provider for Resend {
         events::read(body, environment)
     }
 
-    fn event_details(&self, body: &[u8], event_type: EventKind) -> Details {
+    fn event_details(&self, body: &[u8], event_type: EventKind, _recipient: Option<&Address>) -> Details {
         details_in(body, events::detail_pointers(event_type))
     }
 

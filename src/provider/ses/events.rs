@@ -7,12 +7,18 @@ use serde_json::Value as Json;
 
 use crate::mail::delivery::{BounceKind, DeliveryEvent, Details, EventKind, EventRecipients, ParsedEvent, details_in};
 use crate::mail::id::{is_outbox_id, is_provider_message_id};
-use crate::mail::message::address;
+use crate::mail::message::address::{self, Address};
 use crate::mail::message::recipients::RECIPIENTS_MAX;
 use crate::mail::message::tags::{self, ENVIRONMENT_TAG, OUTBOX_ID_TAG};
 use crate::mail::time::Millis;
 use crate::provider::json::{array_at, text_at};
 use crate::provider::webhook::{TIME_INVALID, TYPE_UNKNOWN, WITHOUT_MAIL};
+
+/// The subtype of a bounce for SES's global suppression list. SES counts such a bounce towards the account's bounce
+/// rate, unlike one for the account's or a tenant's list, or for its validation of addresses.
+///
+/// Source: <https://docs.aws.amazon.com/ses/latest/dg/sending-email-global-suppression-list.html>.
+const ON_GLOBAL_LIST: &str = "Suppressed";
 
 /// The event's JSON, if the body is a message of SNS.
 fn message(body: &[u8]) -> Option<String> {
@@ -41,7 +47,9 @@ pub(super) fn read(body: &[u8], environment: &str) -> ParsedEvent {
         "Send" => (EventKind::Sent, "mail", ""),
         "Delivery" => (EventKind::Delivered, "delivery", "recipients"),
         "DeliveryDelay" => (EventKind::Delayed, "deliveryDelay", "delayedRecipients"),
-        "Bounce" if subtype.contains("Suppress") => (EventKind::Suppressed, "bounce", "bouncedRecipients"),
+        "Bounce" if subtype.contains("Suppress") && subtype != ON_GLOBAL_LIST => {
+            (EventKind::Suppressed, "bounce", "bouncedRecipients")
+        }
         "Bounce" => (EventKind::Bounced, "bounce", "bouncedRecipients"),
         // The recipient marked the mail as not spam, so this is no complaint.
         "Complaint" if text("/complaint/complaintFeedbackType") == Some("not-spam") => {
@@ -93,10 +101,7 @@ pub(super) fn read(body: &[u8], environment: &str) -> ParsedEvent {
 /// Finds whom an event is about, from its list of recipients. `Each` applies the event to every address, while
 /// `Unclear` means that the affected recipient is unknown.
 fn affected_recipients(entries: &[Json], event_type: EventKind) -> EventRecipients {
-    let addresses = entries
-        .iter()
-        .take(RECIPIENTS_MAX)
-        .filter_map(|entry| address::parse(entry.get("emailAddress").unwrap_or(entry).as_str()?).ok());
+    let addresses = entries.iter().take(RECIPIENTS_MAX).filter_map(address_of);
     let addresses = Vec::from_iter(addresses);
     match (addresses.as_slice(), entries.len()) {
         ([], 0) => EventRecipients::Nobody,
@@ -109,13 +114,36 @@ fn affected_recipients(entries: &[Json], event_type: EventKind) -> EventRecipien
     }
 }
 
-/// Extracts an event's details, such as a bounce message, for the app and for support.
-pub(super) fn details(body: &[u8], event_type: EventKind) -> Details {
+/// The address in an entry of an event's list of recipients.
+fn address_of(entry: &Json) -> Option<Address> {
+    address::parse(entry.get("emailAddress").unwrap_or(entry).as_str()?).ok()
+}
+
+/// The JSON pointers to the status and the reply for `recipient` in the event's `list`, or else to its first ones.
+fn reply_pointers(event: &[u8], list: &str, recipient: Option<&Address>) -> [String; 2] {
+    let position = recipient.and_then(|recipient| {
+        let event: Json = serde_json::from_slice(event).ok()?;
+        let mut entries = array_at(&event, list).iter().take(RECIPIENTS_MAX);
+        entries.position(|entry| address_of(entry).is_some_and(|listed| listed.email == recipient.email))
+    });
+    ["status", "diagnosticCode"].map(|member| format!("{list}/{}/{member}", position.unwrap_or(0)))
+}
+
+/// Extracts an event's details, such as the bounce message for `recipient`, for the app and for support.
+pub(super) fn details(body: &[u8], event_type: EventKind, recipient: Option<&Address>) -> Details {
+    let event = message(body).unwrap_or_default().into_bytes();
+    let refusal = |subtype, list| {
+        // Without a reply, the status alone may still show that the sender is to blame.
+        let [status, reply] = reply_pointers(&event, list, recipient);
+        let pointers = [
+            ("subType", subtype),
+            ("message", status.as_str()),
+            ("message", reply.as_str()),
+        ];
+        details_in(&event, &pointers)
+    };
     let pointers: &[_] = match event_type {
-        EventKind::Bounced => &[
-            ("subType", "/bounce/bounceSubType"),
-            ("message", "/bounce/bouncedRecipients/0/diagnosticCode"),
-        ],
+        EventKind::Bounced => return refusal("/bounce/bounceSubType", "/bounce/bouncedRecipients"),
         EventKind::Suppressed => &[
             ("type", "/bounce/bounceSubType"),
             ("type", "/complaint/complaintSubType"),
@@ -132,11 +160,8 @@ pub(super) fn details(body: &[u8], event_type: EventKind) -> Details {
             ("ipAddress", "/click/ipAddress"),
             ("userAgent", "/click/userAgent"),
         ],
-        EventKind::Delayed => &[
-            ("subType", "/deliveryDelay/delayType"),
-            ("message", "/deliveryDelay/delayedRecipients/0/diagnosticCode"),
-        ],
+        EventKind::Delayed => return refusal("/deliveryDelay/delayType", "/deliveryDelay/delayedRecipients"),
         EventKind::Scheduled | EventKind::Sent | EventKind::Delivered | EventKind::Complained => &[],
     };
-    details_in(message(body).unwrap_or_default().as_bytes(), pointers)
+    details_in(&event, pointers)
 }

@@ -21,6 +21,7 @@ use super::summary::MailSummary;
 use super::webhook::{EventChannels, Trust, Verified, Webhook, WebhookRefusal};
 use super::{Call, Provider, ProviderSettings, unverified_sender};
 use crate::mail::delivery::{Details, EventKind, ParsedEvent};
+use crate::mail::message::address::Address;
 use crate::mail::message::tags::{self, ENVIRONMENT_TAG, OUTBOX_ID_TAG};
 use crate::mail::problem::FieldError;
 use crate::mail::rates::Tolerance;
@@ -201,8 +202,8 @@ impl Provider for Ses {
         events::read(body, environment)
     }
 
-    fn event_details(&self, body: &[u8], event_type: EventKind) -> Details {
-        events::details(body, event_type)
+    fn event_details(&self, body: &[u8], event_type: EventKind, recipient: Option<&Address>) -> Details {
+        events::details(body, event_type, recipient)
     }
 }
 

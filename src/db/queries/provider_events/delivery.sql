@@ -100,7 +100,9 @@ worst AS (
       PARTITION BY id ORDER BY failure_rank DESC, detail IS 'permanent' DESC,
         -- One copy's progress does not undo the other's delivery, and a mere acceptance undoes no result.
         (is_delivery AND is_other_copy) DESC, news IN ('scheduled', 'sent'),
-        at DESC, rank DESC, detail DESC
+        at DESC, rank DESC, detail DESC,
+        -- One event may have a reply for each recipient. A fault of the set-up must not hide behind a dead address.
+        fault GLOB 'set_up*' DESC
     ) AS place
   FROM judged
   WHERE NOT is_disproved
@@ -116,4 +118,7 @@ WHERE outbox.id = worst.id
   -- This condition is redundant, but without it the planner scans the whole outbox.
   AND outbox.id IN (SELECT id FROM touched)
   -- Write only if something has changed.
-  AND (outbox.delivery, outbox.delivery_at, outbox.delivery_detail) IS NOT (worst.state, worst.at, worst.detail)
+  AND (
+    (outbox.delivery, outbox.delivery_at, outbox.delivery_detail) IS NOT (worst.state, worst.at, worst.detail)
+    OR (worst.fault GLOB 'set_up*' AND outbox.fault NOT GLOB 'set_up*')
+  )
