@@ -160,6 +160,6 @@ async fn render(context: &PageContext<'_, impl World>, name: &str) -> Result<(Ma
         | OperationResponse::Dismiss(_) | OperationResponse::Tick(_)
         | OperationResponse::AcceptMissing(_) | OperationResponse::Find(_) | OperationResponse::File(_)
         | OperationResponse::LiftBounces(_)
-        | OperationResponse::ImportSuppressions(_) => (html! {}, None),
+        | OperationResponse::ImportSuppressions(_) | OperationResponse::ExportSuppressions(_) => (html! {}, None),
     })
 }

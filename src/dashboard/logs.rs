@@ -90,6 +90,7 @@ fn action_text(entry: &LogEntry) -> (String, Markup) {
         "unknown_resolve" => ("Sent an unknown email again", mail),
         "recipient_suppressed" => ("Suppressed a recipient", suppression),
         "suppressions_imported" => ("Imported suppressions", plain(&format!("{result} {subject}"))),
+        "suppressions_exported" => ("Exported suppressions", plain(&format!("Of {result} addresses"))),
         "import_undone" => ("Took back an import", plain(&format!("{result} of its addresses"))),
         "suppression_lifted" => ("Lifted a suppression", suppression),
         "bounces_lifted" => (

@@ -154,6 +154,12 @@ async fn route(context: &PageContext<'_, impl World>, name: &str) -> Response {
         "find" => search::show_word_search(context).await,
         "refused" => refused::show(context).await,
         "export" => export::download(context).await,
+        // An export needs a file of addresses, which only the command reads.
+        "export_suppressions" => notice(
+            200,
+            "Export suppressions",
+            "Sealpost stores only hashes of addresses. Give a file of yours to the command sealpost suppressions --file.",
+        ),
         "file" => message::download_file(context).await,
         // With `which` or `cause`, the URL means one of the fixed lists below, such as the waiting mails.
         "mails" if !visit.params.has_any(&["which", "cause"]) => search::show(context).await,

@@ -185,7 +185,7 @@ pub(super) fn describe(visit: &Visit<'_>, response: &OperationResponse, tense: T
             // These operations only read, so there is no result to describe.
             OperationResponse::Alarms(_) | OperationResponse::Causes(_) | OperationResponse::Queues(_)
             | OperationResponse::Stats(_) | OperationResponse::Mails(_) | OperationResponse::Search(_)
-            | OperationResponse::RevealMails(_) | OperationResponse::Rates(_) | OperationResponse::DeadLetters(_)
+            | OperationResponse::RevealMails(_) | OperationResponse::ExportSuppressions(_) | OperationResponse::Rates(_) | OperationResponse::DeadLetters(_)
             | OperationResponse::Explain(_) | OperationResponse::Intent(_) | OperationResponse::Reveal(_)
             | OperationResponse::Timeline(_) | OperationResponse::Message(_) | OperationResponse::Unknown(_)
             | OperationResponse::Suppressions(_) | OperationResponse::Recipient(_) | OperationResponse::Quarantine(_)

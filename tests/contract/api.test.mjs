@@ -201,6 +201,7 @@ describe('the HTTP surface', () => {
     await done('POST /v1/pauses/report_test/lift', { note: NOTE });
     const { recipientHash } = await done('POST /v1/suppressions', { address: known.to, family: 'campaign', reason: 'manual', until: soon, note: NOTE });
     await done('POST /v1/suppressions/import', { addresses: ['imported@example.org', 'nobody'], reason: 'bounced', family: 'campaign', note: NOTE });
+    await done('POST /v1/suppressions/export', { addresses: [known.to, 'imported@example.org', 'nobody'], note: NOTE });
     await done('GET /v1/suppressions?limit=100');
     await done('POST /v1/suppressions/look-up', { address: known.to });
     await done('POST /v1/suppressions/lift', { recipientHash, family: 'campaign' });

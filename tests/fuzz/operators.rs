@@ -60,6 +60,7 @@ fn path() -> impl Strategy<Value = String> {
     prop_oneof![
         prop::sample::select(vec![
             "/v1/suppressions",
+            "/v1/suppressions/export",
             "/v1/suppressions/import",
             "/v1/suppressions/lift",
             "/v1/suppressions/lift-bounces",

@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use sealpost_testkit::internals::MIGRATIONS;
 use sealpost_testkit::{
-    APP, HOUR, SECOND, TestWorld, lift_suppression, message_ids, notice_with_key, operator_post, policy_with,
+    APP, DAY, HOUR, SECOND, TestWorld, lift_suppression, message_ids, notice_with_key, ok, operator_post, policy_with,
     post_provider_event,
 };
 use serde_json::{Value as Json, json};
@@ -119,6 +119,25 @@ impl Person {
         );
         let again = operator_post(&self.world, "/v1/suppressions/import", &body).await.body;
         assert_eq!(again[if undo { "undone" } else { "suppressed" }], 0);
+    }
+
+    /// Returns the person's suppressions as an export has them.
+    async fn export(&self) -> Vec<Json> {
+        let body = json!({ "addresses": ["Ada@example.com"] });
+        let exported = ok(operator_post(&self.world, "/v1/suppressions/export", &body).await);
+        exported["items"].as_array().unwrap().clone()
+    }
+
+    /// Imports the entries of an export, as the list `name`.
+    async fn import_entries(&self, name: &str, entries: &[Json]) {
+        for entry in entries {
+            let body = json!({
+                "addresses": ["ada@example.com"], "reason": entry["reason"], "family": entry["family"],
+                "until": entry["until"].as_str().map(|until| [until]), "stopsRequested": entry["sparesRequested"] == false,
+                "importId": format!("the-list-{name}"),
+            });
+            ok(operator_post(&self.world, "/v1/suppressions/import", &body).await);
+        }
     }
 
     /// Imitates an upgrade from schema 7: clears the two columns that exempt requested families, and lets the next
@@ -303,5 +322,74 @@ async fn an_undo_takes_back_its_import_and_nothing_else() {
             }
         }
         assert_eq!(person.receives().await, receives, "{steps}");
+    }
+}
+
+#[tokio::test]
+async fn an_export_and_its_import_stop_the_same_mail_for_as_long_and_can_be_taken_back() {
+    // `full` is a permanent bounce for a full mailbox, which blocks for a week. The other words are an event, or an
+    // operator's reason, with the index of its family.
+    for steps in [
+        "full",
+        "email.bounced",
+        "email.complained",
+        "email.complained:1 email.complained:1",
+        "email.complained email.bounced",
+        "full email.complained:2",
+        "unsubscribed:0",
+        "unsubscribed",
+        "manual:1 for-an-hour",
+    ] {
+        let (old, new) = (Person::new().await, Person::new().await);
+        for step in steps.split(' ') {
+            let (word, family) = step.split_once(':').unzip();
+            let family = family.map(|index| index.parse::<usize>().unwrap());
+            match word.unwrap_or(step) {
+                "for-an-hour" => old.suppress_by_operator(Some(HOUR)).await,
+                "full" => {
+                    let data = json!({ "bounce": { "type": "Permanent", "subType": "MailboxFull" } });
+                    post_provider_event(&old.world, "full", &message_ids(&old.world)[1], "email.bounced", data).await;
+                }
+                kind if kind.starts_with("email.") => old.report_event(kind, family.unwrap_or(NEWSLETTER)).await,
+                reason => {
+                    let family = family.map(|index| FAMILIES[index]);
+                    let body = json!({ "address": "ada@example.com", "reason": reason, "family": family });
+                    ok(operator_post(&old.world, "/v1/suppressions", &body).await);
+                }
+            }
+        }
+        let mut entries = old.export().await;
+        new.import_entries("a", &entries).await;
+        assert_ne!(new.receives().await, ALL, "{steps}");
+        new.named_import("a", "manual", UNDO).await;
+        assert_eq!(new.receives().await, ALL, "{steps}, taken back");
+        // Neither the order of the entries matters, nor another import that is taken back.
+        entries.reverse();
+        new.import_entries("a", &entries).await;
+        new.named_import("b", "manual", IMPORT).await;
+        new.named_import("b", "manual", UNDO).await;
+        for wait in [SECOND, DAY, 7 * DAY] {
+            old.world.clock.advance(wait);
+            new.world.clock.advance(wait);
+            assert_eq!(new.receives().await, old.receives().await, "{steps} {wait:?}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn an_import_with_an_end_weakens_nothing_and_a_longer_complaint_keeps_its_exemption() {
+    let person = Person::new().await;
+    let entry = |reason: &str, hours: u32| {
+        let until = person.world.clock.now().plus(hours * HOUR).to_string();
+        [json!({ "reason": reason, "family": "*", "until": until, "sparesRequested": reason == "complained" })]
+    };
+    let (short, long, longest) = (entry("bounced", 1), entry("complained", 2), entry("complained", 3));
+    person.import_entries("a", &long).await;
+    person.import_entries("b", &longest).await;
+    assert_eq!(person.receives().await, BOTH_REQUESTED);
+    person.import_entries("c", &short).await;
+    for receives in [NONE, BOTH_REQUESTED, BOTH_REQUESTED, ALL] {
+        assert_eq!(person.receives().await, receives);
+        person.world.clock.advance(HOUR);
     }
 }

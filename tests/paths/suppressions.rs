@@ -289,3 +289,59 @@ async fn the_list_is_newest_first_but_an_older_releases_cursor_still_pages_by_ha
             .is_sorted()
     );
 }
+
+#[tokio::test]
+async fn each_imported_address_has_its_own_end_and_an_export_is_one_line_of_the_log() {
+    let world = TestWorld::new().await;
+    let addresses = [
+        "a@example.com",
+        "nobody",
+        "b@example.com",
+        "c@example.com",
+        "A@example.com",
+    ];
+    let until = [3, 1, 0, 2, 1].map(|minutes| world.clock.now().plus(minutes * MINUTE).to_string());
+    let mut list = json!({ "addresses": addresses, "reason": "bounced", "until": until[..4] });
+    let refusal = operator_post(&world, "/v1/suppressions/import", &list).await;
+    assert_eq!(refusal.body["code"], "until_invalid");
+    list["until"] = json!(until);
+    assert_eq!(
+        operator_post(&world, "/v1/suppressions/import", &list).await.body,
+        json!({ "families": ["*"], "suppressed": 2, "unchanged": 0, "lifted": [], "invalid": [1], "ended": [2] })
+    );
+    // This ends c's suppression.
+    world.clock.advance(2 * MINUTE);
+    let entry = |position: usize| json!({ "position": position, "reason": "bounced", "family": "*", "until": until[0], "sparesRequested": false });
+    let exported = operator_post(&world, "/v1/suppressions/export", &json!({ "addresses": addresses })).await;
+    assert_eq!(exported.body, json!({ "items": [entry(0), entry(4)], "invalid": [1] }));
+    let log = operator_get(&world, "/v1/audit").await.body;
+    let lines = log["items"].as_array().unwrap().iter();
+    let lines = Vec::from_iter(lines.map(|line| json!([line["action"], line["result"]])));
+    assert_eq!(
+        json!(lines),
+        json!([["suppressions_exported", "4"], ["suppressions_imported", "2"]])
+    );
+    assert!(
+        !world
+            .dump_database()
+            .await
+            .iter()
+            .any(|row| row.contains("@example.com"))
+    );
+}
+
+#[tokio::test]
+async fn an_undo_names_the_imports_that_remain_for_its_addresses() {
+    let world = TestWorld::new().await;
+    let post = async |id: &str, undo: bool| {
+        let addresses = ["a@example.com", "b@example.com"];
+        let list = json!({ "addresses": addresses, "reason": "bounced", "importId": id, "undo": undo });
+        operator_post(&world, "/v1/suppressions/import", &list).await.body["otherImports"].take()
+    };
+    post("the-list", false).await;
+    assert_eq!(
+        post("another-list", true).await,
+        json!([{ "importId": "the-list", "addresses": 2 }])
+    );
+    assert_eq!(post("the-list", true).await, Json::Null);
+}

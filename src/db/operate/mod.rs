@@ -2,6 +2,7 @@
 
 pub mod cancel;
 pub mod dead_letters;
+pub mod export;
 pub mod forget;
 pub mod inspect;
 pub mod lift_bounces;

@@ -117,6 +117,7 @@ pub const VIEWS: &[&str] = &[
     "message_revealed",
     "parking_shown",
     "recipient_revealed",
+    "suppressions_exported",
 ];
 
 /// Lists lines of the log, leaving out the actions in `without`.

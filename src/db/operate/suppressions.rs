@@ -7,6 +7,8 @@
 //!
 //! `by` says who acts, when and why, for the operator log.
 
+use std::collections::BTreeMap;
+
 use super::mails::RecentMail;
 use super::operator_log::Attribution;
 use crate::db::query::json;
@@ -151,22 +153,27 @@ pub async fn suppress(
         family = key.family,
         until
     ));
+    let mut ends = Ends::new();
+    ends.insert(key.recipient_hash, until.map(Millis::get));
     let list = NewSuppressions {
-        hashes: &[key.recipient_hash],
+        ends: &ends,
         families: &[key.family],
         reason,
         spares_requested: false,
         overrides_lifts: true,
     };
-    transaction.add_all(list.statements(until, None, by.now));
+    transaction.add_all(list.statements(None, by.now));
     let entry = transaction.fetch(entry_of(key));
     transaction.run(database).await?.one(&entry)
 }
 
+/// The hashes of recipients, each with the end of their suppression (Unix ms); `None` for never.
+pub type Ends<'a> = BTreeMap<&'a str, Option<i64>>;
+
 /// Recipients who are suppressed for one reason.
 pub struct NewSuppressions<'a> {
-    /// Their hashes.
-    pub hashes: &'a [&'a str],
+    /// Their hashes, and until when.
+    pub ends: &'a Ends<'a>,
     /// The families; `*` for all.
     pub families: &'a [&'a str],
     /// `bounced`, `complained`, `unsubscribed` or `manual`.
@@ -178,19 +185,18 @@ pub struct NewSuppressions<'a> {
 }
 
 impl NewSuppressions<'_> {
-    /// Returns the statements that suppress these recipients. For an import that can be undone, `import_entry` is the
-    /// ground to record, as JSON.
-    fn statements(&self, until: Option<Millis>, import_entry: Option<&str>, now: Millis) -> Vec<Statement> {
-        let (hashes, families) = (&json(&self.hashes), &json(&self.families));
+    /// Returns the statements that suppress these recipients. For an import that can be undone, `ground` is the key of
+    /// the ground to record.
+    fn statements(&self, ground: Option<&str>, now: Millis) -> Vec<Statement> {
+        let (ends, families) = (&json(self.ends), &json(&self.families));
         vec![
             query!(
                 "operate/suppress",
-                hashes,
+                ends,
                 families,
                 reason = self.reason,
-                until,
                 exempts_requested = self.spares_requested,
-                import_entry,
+                ground,
                 undoes_lift = self.overrides_lifts,
                 now
             ),
@@ -199,19 +205,11 @@ impl NewSuppressions<'_> {
             // postpones its exemption until Friday.
             query!(
                 "operate/postpone_exemption",
-                hashes,
+                ends,
                 families,
-                until,
                 exempts_requested = self.spares_requested
             ),
-            query!(
-                "operate/note_second_source",
-                hashes,
-                families,
-                reason = self.reason,
-                until,
-                now
-            ),
+            query!("operate/note_second_source", ends, families, reason = self.reason, now),
         ]
     }
 }
@@ -228,25 +226,23 @@ pub struct ImportCounts {
     pub lifted: String,
 }
 
-/// Suppresses a list of recipients permanently. With an `id`, the import can be [undone](undo_import).
+/// Suppresses a list of recipients. With a `ground`, which begins with the import's id and a space, the import can be
+/// [undone](undo_import). A row keeps one entry for each ground.
 ///
 /// Repeating an import changes nothing. A dry run only counts, since rows that are rolled back are billed too.
 pub async fn import(
     database: &impl Database,
     list: NewSuppressions<'_>,
-    id: Option<&str>,
+    ground: Option<&str>,
     by: &Attribution<'_>,
     is_dry_run: bool,
 ) -> Result<ImportCounts, DatabaseError> {
-    let (hashes, families) = (&json(&list.hashes), &json(&list.families));
+    let (ends, families) = (&json(list.ends), &json(&list.families));
     let mut transaction = TransactionBuilder::write();
-    transaction.can_wait(
-        Rank::Large,
-        IMPORTED.times(list.hashes.len()).times(list.families.len()),
-    );
+    transaction.can_wait(Rank::Large, IMPORTED.times(list.ends.len()).times(list.families.len()));
     let counts = transaction.fetch(query!(
         "operate/import_counts",
-        hashes,
+        ends,
         families,
         exempts_requested = list.spares_requested
     ));
@@ -256,40 +252,43 @@ pub async fn import(
     transaction.add(log_query!(
         "operate/log_import",
         by,
-        hashes,
+        ends,
         families,
         exempts_requested = list.spares_requested,
         reason = list.reason
     ));
-    // A ground has the form `{"ID REASON": [reason, until, exempt_from]}`: the values that the row would have if this
-    // import were its only ground. An import never expires. `exempt_from` is the time from which requested mail is
-    // exempt, so 0 means always and `None` never.
-    let until = None::<i64>;
-    let exempt_from = list.spares_requested.then_some(0);
-    let columns = (list.reason, until, exempt_from);
-    let import_entry = id.map(|id| serde_json::json!({ format!("{id} {}", list.reason): columns }).to_string());
     // Add the ground to the existing rows first, while they still have the values that an undo must bring back.
-    if let Some(import_entry) = import_entry.as_deref() {
+    if let Some(ground) = ground {
         transaction.add(query!(
             "operate/add_import_source",
-            hashes,
+            ends,
             families,
+            reason = list.reason,
             exempts_requested = list.spares_requested,
-            import_entry,
+            ground,
             grounds_max = GROUNDS_MAX
         ));
     }
-    transaction.add_all(list.statements(None, import_entry.as_deref(), by.now));
+    transaction.add_all(list.statements(ground, by.now));
     transaction.run(database).await?.one(&counts)
 }
 
-/// Undoes an import for these recipients. Returns how many were affected, and how many are still suppressed.
+/// An import that can be undone.
+#[allow(missing_docs, reason = "the fields are the columns of other_imports.sql")]
+#[derive_with(row)]
+pub struct UndoableImport {
+    pub import_id: String,
+    pub addresses: i64,
+}
+
+/// Undoes an import for these recipients. Returns how many were affected, how many are still suppressed, and the
+/// imports that remain for most of them.
 pub async fn undo_import(
     database: &impl Database,
     hashes: &[&str],
     id: &str,
     by: &Attribution<'_>,
-) -> Result<(i64, i64), DatabaseError> {
+) -> Result<(i64, i64, Vec<UndoableImport>), DatabaseError> {
     let mut transaction = TransactionBuilder::write();
     transaction.can_wait(Rank::Large, IMPORTED.times(hashes.len()));
     let hashes = &json(&hashes);
@@ -299,8 +298,10 @@ pub async fn undo_import(
     transaction.add(query!("operate/undo_import_alone", hashes, import = id));
     transaction.add(query!("operate/undo_import_shared", hashes, import = id));
     let still_suppressed = transaction.fetch(query!("operate/count_suppressed", hashes, now = by.now));
+    let others = transaction.fetch(query!("operate/other_imports", hashes, rows_max = GROUNDS_MAX));
     let results = transaction.run(database).await?;
-    Ok((results.first(&undone)?.unwrap_or(0), results.one(&still_suppressed)?))
+    let undone = results.first(&undone)?.unwrap_or(0);
+    Ok((undone, results.one(&still_suppressed)?, results.all(&others)?))
 }
 
 fn entry_of(key: SuppressionKey<'_>) -> Statement {

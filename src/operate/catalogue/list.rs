@@ -181,6 +181,9 @@ operations! {
             optional("until", Time, "When it ends by itself"),
             NOTE,
         ]),
+    shows(Admin, "export_suppressions", "/v1/suppressions/export", suppressions::export => ExportSuppressions(suppressions::ExportedSuppressions),
+        "Says which of these addresses are suppressed, with each reason, family and end.",
+        [required("addresses", Texts(suppressions::ADDRESSES_MAX), "The addresses to look up"), NOTE]).by_post().reveals(),
     // A requested family is one that people ask for themselves, such as a password reset.
     changes(Admin, "import_suppressions", "/v1/suppressions/import", suppressions::import => ImportSuppressions(suppressions::ImportedSuppressions),
         "Imports a former provider's suppressions, except those that were lifted here.",
@@ -189,6 +192,8 @@ operations! {
             required("reason", Word(&["bounced", "complained", "unsubscribed", "manual"]),
                 "A complaint spares requested families, and an unsubscription stops only families with an unsubscribe link"),
             optional("family", Text, "Only for this family"),
+            optional("until", Texts(suppressions::ADDRESSES_MAX), "For each address, the time at which its suppression ends"),
+            optional("stopsRequested", Flag, "A complaint stops requested families too"),
             optional("importId", Text, "Your name for the import, by which it can be taken back"),
             optional("undo", Flag, "Take back what the import importId did to these addresses, whatever its reason and family"),
             NOTE,

@@ -3,19 +3,16 @@
 
 use serde::Deserialize;
 
+use super::addresses::{Addresses, positions};
 use super::{ALL_FAMILIES, Reason, known_family};
 use crate::config::Config;
-use crate::db::operate::suppressions::{self, NewSuppressions};
+use crate::db::operate::suppressions::{self, Ends, NewSuppressions};
 use crate::http::responses::responses;
 use crate::mail::codes::RefusalCode;
-use crate::mail::message::address;
-use crate::mail::proof::keys::recipient_hash;
+use crate::mail::time::Millis;
 use crate::operate::dry_run::is_operation_id;
 use crate::operate::handler::{Context, Failure};
 use crate::ports::World;
-
-/// The most addresses of one request.
-pub(crate) const ADDRESSES_MAX: usize = 1_000;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
@@ -23,6 +20,8 @@ struct Arguments {
     addresses: Vec<String>,
     reason: Reason,
     family: Option<String>,
+    until: Option<Vec<String>>,
+    stops_requested: Option<bool>,
     import_id: Option<String>,
     undo: Option<bool>,
     note: Option<String>,
@@ -33,12 +32,7 @@ struct Arguments {
 pub(crate) async fn import<W: World>(context: Context<'_, W>) -> Result<ImportedSuppressions, Failure> {
     let Context { world, config, .. } = context;
     let arguments: Arguments = context.request.json_body()?;
-    if !(1..=ADDRESSES_MAX).contains(&arguments.addresses.len()) {
-        return Err(Failure::refused(
-            RefusalCode::RecipientRequired,
-            "Send 1 to 1000 addresses.",
-        ));
-    }
+    let addresses = Addresses::of(config, &arguments.addresses)?;
     let (id, is_undo) = (arguments.import_id.as_deref(), arguments.undo == Some(true));
     // The caller may give an import an id. An undo needs that id, to tell which suppressions to revert.
     let is_id_missing = is_undo && id.is_none();
@@ -49,48 +43,103 @@ pub(crate) async fn import<W: World>(context: Context<'_, W>) -> Result<Imported
         ));
     }
     let attribution = context.attribution(arguments.note.as_deref())?;
-    let (mut hashes, mut invalid) = (Vec::new(), Vec::new());
-    for (position, text) in (0..).zip(&arguments.addresses) {
-        match address::parse(text) {
-            Ok(address) => hashes.push((position, recipient_hash(&config.recipient_secret, &address))),
-            Err(_) => invalid.push(position),
-        }
-    }
-    let valid = Vec::from_iter(hashes.iter().map(|(_, hash)| hash.as_str()));
+    let invalid = positions(&addresses.invalid);
     if is_undo && let Some(id) = id {
-        let (undone, unchanged) = suppressions::undo_import(world.database(), &valid, id, &attribution).await?;
+        let (undone, unchanged, others) =
+            suppressions::undo_import(world.database(), &addresses.hashes(), id, &attribution).await?;
+        let others = others.into_iter().map(|other| OtherImport {
+            import_id: other.import_id,
+            addresses: other.addresses,
+        });
         return Ok(ImportedSuppressions {
             undone: Some(undone),
             unchanged,
             invalid,
+            other_imports: unless_empty(others.collect()),
             ..ImportedSuppressions::default()
         });
     }
     let families = families(config, &arguments)?;
+    let (ends, ended) = ends(&addresses, &times(&arguments)?, attribution.now);
     let list = NewSuppressions {
-        hashes: &valid,
+        ends: &ends,
         families: &families,
         reason: arguments.reason.as_str(),
         // A complaint that covers all families still lets through mail that the person requests, such as a password
         // reset. A complaint for one named family blocks it without exception.
-        spares_requested: matches!(arguments.reason, Reason::Complained) && families == [ALL_FAMILIES],
+        spares_requested: matches!(arguments.reason, Reason::Complained)
+            && families == [ALL_FAMILIES]
+            && arguments.stops_requested != Some(true),
         // An address may have been unblocked in Sealpost (its suppression was *lifted*) since the list was exported.
         // The import must not block it again, so it skips the address and reports it as `lifted`.
         overrides_lifts: false,
     };
-    let counts = suppressions::import(world.database(), list, id, &attribution, context.is_dry_run).await?;
+    let ground = id.map(|id| ground(id, &arguments));
+    let counts = suppressions::import(
+        world.database(),
+        list,
+        ground.as_deref(),
+        &attribution,
+        context.is_dry_run,
+    )
+    .await?;
     let lifted_hashes: Vec<&str> = counts.lifted.split(',').collect();
+    let lifted = addresses.valid.iter();
+    let lifted = lifted.filter_map(|(position, hash)| lifted_hashes.contains(&hash.as_str()).then_some(*position));
     Ok(ImportedSuppressions {
         families: families.into_iter().map(str::to_owned).collect(),
         suppressed: counts.suppressed,
         unchanged: counts.unchanged,
-        lifted: hashes
-            .iter()
-            .filter_map(|(position, hash)| lifted_hashes.contains(&hash.as_str()).then_some(*position))
-            .collect(),
+        lifted: positions(&Vec::from_iter(lifted)),
         invalid,
-        undone: None,
+        ended: unless_empty(positions(&ended)),
+        ..ImportedSuppressions::default()
     })
+}
+
+fn unless_empty<T>(list: Vec<T>) -> Option<Vec<T>> {
+    Some(list).filter(|list| !list.is_empty())
+}
+
+/// The key under which the suppressions remember this request. One import may have several requests for a person, such
+/// as a complaint for good and a block of all mail until Friday. Each needs its own key, or it would replace the
+/// other's ground, and the undo of another import would bring back too little.
+fn ground(id: &str, arguments: &Arguments) -> String {
+    let mark = |applies: bool, word| if applies { word } else { "" };
+    let timed = mark(arguments.until.is_some(), " timed");
+    let strict = mark(arguments.stops_requested == Some(true), " strict");
+    format!("{id} {}{timed}{strict}", arguments.reason.as_str())
+}
+
+/// Parses `until`, which has a time for each address. Without it, the list is empty.
+fn times(arguments: &Arguments) -> Result<Vec<Millis>, Failure> {
+    let Some(texts) = &arguments.until else {
+        return Ok(Vec::new());
+    };
+    let times: Option<Vec<Millis>> = texts.iter().map(|text| Millis::parse_rfc3339(text).ok()).collect();
+    let times = times.filter(|times| times.len() == arguments.addresses.len());
+    times.ok_or_else(|| {
+        Failure::refused(
+            RefusalCode::UntilInvalid,
+            "Send until as a list with an RFC 3339 time for each address, or leave it out.",
+        )
+    })
+}
+
+/// Returns each recipient's latest end, and the positions of the addresses whose end has passed.
+fn ends<'a>(addresses: &'a Addresses, times: &[Millis], now: Millis) -> (Ends<'a>, Vec<usize>) {
+    let (mut ends, mut ended) = (Ends::new(), Vec::new());
+    for (position, hash) in &addresses.valid {
+        let until = times.get(*position).map(|until| until.get());
+        if until.is_some_and(|until| until <= now.get()) {
+            ended.push(*position);
+        } else {
+            // Either all addresses have a time or none has, so `None` is never compared with one.
+            let latest = ends.entry(hash.as_str()).or_insert(until);
+            *latest = until.max(*latest);
+        }
+    }
+    (ends, ended)
 }
 
 /// The families to block: the named one, or else all. An unsubscription blocks by default only the families that have
@@ -113,7 +162,7 @@ fn families<'a>(config: &Config, arguments: &'a Arguments) -> Result<Vec<&'a str
 }
 
 responses! {
-    /// The result of an import. `lifted` and `invalid` are positions in `addresses`, from 0.
+    /// The result of an import. `lifted`, `invalid` and `ended` are positions in `addresses`, from 0.
     #[derive(Default)]
     struct ImportedSuppressions {
         families: Vec<String>,
@@ -122,8 +171,21 @@ responses! {
         unchanged: i64,
         lifted: Vec<i64>,
         invalid: Vec<i64>,
+        /// Those whose `until` has passed, if there are any.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        ended: Option<Vec<i64>>,
         /// After `undo`: for how many recipients the import was reverted.
         #[serde(skip_serializing_if = "Option::is_none")]
         undone: Option<i64>,
+        /// After `undo`: the imports that still have the most of these addresses, if there are any.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        other_imports: Option<Vec<OtherImport>>,
+    }
+
+    /// An import that can be taken back.
+    struct OtherImport {
+        import_id: String,
+        /// How many of the request's addresses it has.
+        addresses: i64,
     }
 }

@@ -3,13 +3,17 @@
 //! An address is personal data. It is accepted only in a request body, never in a URL, and responses contain only its
 //! hash.
 
+mod addresses;
+mod export;
 mod import;
 mod lift_bounces;
 
 use futures_util::future::try_join;
 use serde::Deserialize;
 
-pub(crate) use self::import::{ADDRESSES_MAX, ImportedSuppressions, import};
+pub(crate) use self::addresses::ADDRESSES_MAX;
+pub(crate) use self::export::{ExportedSuppressions, export};
+pub(crate) use self::import::{ImportedSuppressions, import};
 pub(crate) use self::lift_bounces::{LiftedBounces, lift_bounces};
 use super::causes::refused::RefusedMail;
 use super::handler::{Context, Failure, optional_time, time};

@@ -368,6 +368,8 @@ impl Tour {
         for path in ["/v1/suppressions", "/v1/suppressions/look-up", "/v1/suppressions/lift"] {
             self.operator_post(path, recipient.clone()).await;
         }
+        self.operator_post("/v1/suppressions/export", json!({ "addresses": ["bo@example.com"] }))
+            .await;
         for undo in [false, true] {
             let list =
                 json!({ "addresses": ["bo@example.com"], "reason": "bounced", "importId": "the-list", "undo": undo });

@@ -1,5 +1,5 @@
--- Suppresses (blocks) the kinds of mail :families for the recipients :hashes, for an operator or an imported list. A
--- NULL :until means for good.
+-- Suppresses (blocks) the kinds of mail :families for some recipients, for an operator or an imported list. :ends is a
+-- JSON object of each recipient's hash and the end of their block, where null means for good.
 --
 -- :exempts_requested is set for imported spam complaints. Somebody who has complained still gets the mail that they ask
 -- for, such as a password reset.
@@ -10,7 +10,7 @@ INSERT INTO suppressions (
   recipient_hash, family, reason, until, created_at, fact_at, spares_from, complained_about, grounds
 )
 SELECT
-  recipient.value, family.value, :reason, :until, :now,
+  listed.key, family.value, :reason, listed.value, :now,
   -- When the suppression's cause occurred.
   :now AS fact_at,
   -- When the exemption begins: at once (0), or never (NULL).
@@ -18,8 +18,8 @@ SELECT
   -- The list of families that stay blocked despite the exemption, which is empty.
   iif(:exempts_requested, '', NULL) AS complained_about,
   -- The import behind the suppression, if any, so that it can be undone.
-  :import_entry AS grounds
-FROM json_each(:hashes) recipient
+  iif(:ground IS NULL, NULL, {import_ground}) AS grounds
+FROM json_each(:ends) listed
 CROSS JOIN json_each(:families) family
 -- `WHERE true` lets SQLite parse ON CONFLICT after a SELECT.
 WHERE true
@@ -30,7 +30,9 @@ SET
   outbox_id = NULL,
   -- The exemption must not weaken a suppression in force. If that blocks everything until Friday, password resets go
   -- out only from Friday on.
-  spares_from = iif(:exempts_requested AND {suppression_in_force}, suppressions.until, excluded.spares_from),
+  spares_from = iif(
+    :exempts_requested AND {suppression_in_force}, coalesce(spares_from, until), excluded.spares_from
+  ),
   complained_about = excluded.complained_about
 -- Whether the new suppression replaces the existing one.
 WHERE CASE
@@ -38,6 +40,6 @@ WHERE CASE
   -- its list may be older than the decision to lift.
   WHEN lifted_at IS NOT NULL THEN :undoes_lift
   -- Any other is replaced only if it would end sooner.
-  WHEN :until IS NULL THEN until IS NOT NULL
-  ELSE until < :until
+  WHEN excluded.until IS NULL THEN until IS NOT NULL
+  ELSE until < excluded.until
 END

@@ -1,0 +1,89 @@
+//! `POST /v1/suppressions/export`: says which of a list of addresses are suppressed. The database has only hashes, so
+//! the caller supplies the addresses, and the response names them by position.
+
+use serde::Deserialize;
+
+use super::Reason;
+use super::addresses::{Addresses, positions};
+use crate::config::Config;
+use crate::db::operate::export::{InForce, suppressions_of};
+use crate::http::responses::{Time, responses};
+use crate::mail::sorting::distinct;
+use crate::mail::time::Millis;
+use crate::operate::handler::{Context, Failure, time};
+use crate::ports::World;
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Arguments {
+    addresses: Vec<String>,
+    note: Option<String>,
+}
+
+/// Logs the request, and responds with the suppressions that are in force.
+pub(crate) async fn export<W: World>(context: Context<'_, W>) -> Result<ExportedSuppressions, Failure> {
+    let arguments: Arguments = context.request.json_body()?;
+    let addresses = Addresses::of(context.config, &arguments.addresses)?;
+    let attribution = context.attribution(arguments.note.as_deref())?;
+    let stored = suppressions_of(context.world.database(), &addresses.hashes(), &attribution).await?;
+    let mut items = Vec::new();
+    for (position, hash) in &addresses.valid {
+        let first = stored.partition_point(|row| row.recipient_hash < *hash);
+        for row in stored.iter().skip(first).take_while(|row| row.recipient_hash == *hash) {
+            items.extend(entries_of(row, *position, context.config, attribution.now));
+        }
+    }
+    Ok(ExportedSuppressions {
+        items,
+        invalid: positions(&addresses.invalid),
+    })
+}
+
+/// Splits a stored suppression into entries that an import can restore, and that together stop the same mail.
+///
+/// Most give one. But the row of a complaint also holds what limits its exemption for requested mail: a block of all
+/// mail that has yet to end, and the requested families that the person has complained about.
+fn entries_of(row: &InForce, position: usize, config: &Config, now: Millis) -> Vec<ExportedSuppression> {
+    let entry = |reason: &str, family: &str, until: Option<i64>, spares_requested| ExportedSuppression {
+        position: az::saturating_cast(position),
+        reason: reason.to_owned(),
+        family: family.to_owned(),
+        until: until.map(time),
+        spares_requested,
+    };
+    let Some(spares_from) = row.spares_from else {
+        return vec![entry(&row.reason, &row.family, row.until, false)];
+    };
+    let complained = Reason::Complained.as_str();
+    let mut entries = vec![entry(complained, &row.family, row.until, true)];
+    if spares_from > now.get() {
+        entries.push(entry(&row.reason, &row.family, Some(spares_from), false));
+    }
+    let families = distinct(row.complained_about.iter().flat_map(|list| list.split(',')));
+    let is_requested = |name: &&str| config.policy.family(name).is_some_and(|family| family.requested);
+    let requested = families.into_iter().filter(is_requested);
+    entries.extend(requested.map(|family| entry(complained, family, row.until, false)));
+    entries
+}
+
+responses! {
+    /// The suppressions that are in force for a list of addresses.
+    struct ExportedSuppressions {
+        /// In the order of the addresses. An address may have several.
+        items: Vec<ExportedSuppression>,
+        /// The positions of the addresses that are not valid.
+        invalid: Vec<i64>,
+    }
+
+    /// One suppression, in the terms of an import.
+    struct ExportedSuppression {
+        /// The address's position in `addresses`, from 0.
+        position: i64,
+        reason: String,
+        /// `*` for all.
+        family: String,
+        until: Option<Time>,
+        /// Whether it lets requested families through, as a complaint does.
+        spares_requested: bool,
+    }
+}
