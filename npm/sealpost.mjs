@@ -29,6 +29,7 @@ const verbs = {
   backup: verbOf('backup', 'backup'),
   restore: verbOf('backup', 'restore'),
   suppress: verbOf('suppress', 'suppress'),
+  suppressions: verbOf('suppress', 'exportSuppressions'),
   'lift-suppression': verbOf('suppress', 'undoImport'),
   database: verbOf('local', 'runDatabase'),
   provider: verbOf('local', 'runProvider'),

@@ -13,17 +13,28 @@ export function* jsonRows(text: string): Iterable<Row | LeftOut> {
   refuseTooMany(entries.length);
   for (const entry of entries) {
     const isObject = typeof entry === 'object' && entry !== null;
-    const names = isObject && !Array.isArray(entry) ? Object.keys(entry).map(normalise) : [];
-    const cells = (isObject ? Object.values(entry) : [entry]).map((value) =>
-      typeof value === 'string' ? value.trim() : JSON.stringify(value),
-    );
+    const members = isObject && !Array.isArray(entry) ? membersOf(entry) : undefined;
+    const names = members?.map(([name]) => name) ?? [];
+    const values = members?.map(([, value]) => value) ?? (isObject ? Object.values(entry) : [entry]);
+    const cells = values.map((value) => (typeof value === 'string' ? value.trim() : JSON.stringify(value)));
     at += 1;
     yield { at, names, cells };
   }
   // Providers' APIs announce a further page with one of these fields.
   const lastPage = Object(pages.at(-1));
-  if (lastPage.has_more || lastPage.NextToken || lastPage.TotalCount > at)
+  if (lastPage.has_more || lastPage.NextToken || lastPage.TotalCount > at || lastPage.count > at)
     yield { at: at + 1, why: 'the export goes on in another page: fetch and import that too' };
+}
+
+/**
+ * An entry's members by their normalised names. Each part of a nested reason, as Brevo has it, is a reason of its own.
+ */
+function membersOf(entry: object): [string, unknown][] {
+  return Object.entries(entry).flatMap(([key, value]) => {
+    const name = normalise(key);
+    const isNested = typeof value === 'object' && value !== null && COLUMNS.reason.test(name);
+    return (isNested ? Object.values(value) : [value]).map((part): [string, unknown] => [name, part]);
+  });
 }
 
 function parsedJson(text: string): unknown[] | undefined {

@@ -3,10 +3,12 @@
 // wrong suppression loses mail, so an ambiguous row is left out and reported.
 import { WrongArguments } from '../lib/say.mjs';
 import { decodeFile, rowsOf } from './file.ts';
+import { isType, type Limits, limitsOf } from './limits.ts';
 import { isOwnExport, suppressedIn } from './own-export.ts';
-import { type Field, judgeRow, NO_REASON, REACTIVATED } from './reason.ts';
+import { type Field, type FileHints, judgeRow, NO_REASON, REACTIVATED } from './reason.ts';
+import { type ReplyReader, replyReader } from './replies.ts';
 import { type LeftOut, type Row, refuseTooMany } from './rows.ts';
-import { COLUMNS, FILES, MENTIONED_REASON, normalise, REASONS, REPLIES, type Reason } from './words.ts';
+import { COLUMNS, FILES, MENTIONED_REASON, normalise, REASONS, type Reason } from './words.ts';
 
 /** Captures an address, loosely: the Worker validates it. */
 const EMAIL = String.raw`(?:mailto:)?([^\s<>@,;:"]{1,254}@[^\s<>@,;"'’”]{1,254})`;
@@ -16,7 +18,7 @@ const BARE_EMAIL = `["'‘“]?${EMAIL}["'’”]?`;
 /** Matches either form, and the separator after it. */
 const MAILBOX = new RegExp(String.raw`(?:${NAMED_EMAIL}|${BARE_EMAIL})(?:[\s,;]+|$)`, 'giy');
 
-export interface Entry {
+export interface Entry extends Limits {
   /** The number of the line or JSON entry, from 1. `List.unit` says which. */
   at: number;
   address: string;
@@ -26,7 +28,7 @@ export interface Entry {
 export interface List {
   unit: string;
   entries: Entry[];
-  /** How many addresses came again with the same reason. */
+  /** How many addresses came again with the same reason and limits. */
   repeated: number;
   leftOut: LeftOut[];
 }
@@ -40,22 +42,23 @@ export interface List {
  * - It says that its address was reactivated: the provider has lifted the suppression. Then all rows for that address
  *   are left out, because an old bounce would suppress it again.
  */
-export function readList(bytes: Buffer, fileName: string, defaultReason?: Reason): List {
+export function readList(bytes: Buffer, fileName: string, defaultReason?: Reason, readReply = replyReader()): List {
   const text = decodeFile(bytes);
   const { unit, rows } = rowsOf(text);
   const mentionsReason = MENTIONED_REASON.test(text);
   const list: List = { unit, entries: [], repeated: 0, leftOut: [] };
   const candidateEntries: Entry[] = [];
   const reactivated = new Set<string>();
-  let layout = layoutOf([], fileName, mentionsReason);
+  let layout = layoutOf([], fileName, mentionsReason, defaultReason);
   for (const row of rows) {
     if ('why' in row) {
       list.leftOut.push(row);
       continue;
     }
     // The columns may change within a file.
-    if (String(row.names) !== String(layout.names)) layout = layoutOf(row.names, fileName, mentionsReason);
-    const found = isOwnExport(row) ? suppressedIn(row) : readRow(row, layout, defaultReason, reactivated);
+    if (String(row.names) !== String(layout.names))
+      layout = layoutOf(row.names, fileName, mentionsReason, defaultReason);
+    const found = isOwnExport(row) ? suppressedIn(row) : readRow(row, layout, readReply, reactivated);
     if ('why' in found) list.leftOut.push({ at: row.at, why: found.why });
     else for (const entry of found) candidateEntries.push({ at: row.at, ...entry });
     refuseTooMany(candidateEntries.length);
@@ -69,20 +72,32 @@ export function readList(bytes: Buffer, fileName: string, defaultReason?: Reason
 }
 
 /** Reads a row of a provider's export or a hand-written list, and adds to `reactivated` if the row says so. */
-function readRow(row: Row, layout: Layout, defaultReason: Reason | undefined, reactivated: Set<string>) {
-  const addresses = layout.names.length > 0 ? addressesByHeader(row, layout) : addressesWithoutHeader(row);
+function readRow(row: Row, layout: Layout, readReply: ReplyReader, reactivated: Set<string>) {
+  const addresses = layout.names.length > 0 ? addressesByHeader(row, layout) : addressesWithoutHeader(row, readReply);
   if ('why' in addresses) return addresses;
-  const verdict = judgeRow(fieldsOf(row, layout), defaultReason ?? layout.reason, layout.isPlain);
-  if ('reason' in verdict) return addresses.map((address) => ({ address, reason: verdict.reason }));
-  if (verdict.why === REACTIVATED) for (const address of addresses) reactivated.add(address);
-  return verdict;
+  const fields = fieldsOf(row, layout, readReply);
+  // A line of our own export means the same, whatever `--reason` and the file's name say.
+  const others = fields.filter((field) => !isType(field));
+  const isExported = others.length < fields.length;
+  const verdict = judgeRow(others, isExported ? { isPlain: false } : layout, readReply);
+  if ('why' in verdict) {
+    if (isExported && verdict.why === NO_REASON) return { why: `its reason must be one of ${REASONS.join(', ')}` };
+    if (verdict.why === REACTIVATED) for (const address of addresses) reactivated.add(address);
+    return verdict;
+  }
+  const limits = limitsOf(fields, verdict.reason);
+  return 'why' in limits ? limits : addresses.map((address) => ({ address, reason: verdict.reason, ...limits }));
 }
+
+/** Equal for entries that have the same effect. Imports' ids are made of it, so it must stay as it is. */
+export const keyOf = ({ reason, address, family, until, stopsRequested }: Entry): string =>
+  [reason, address, family, until, stopsRequested].filter(Boolean).join(' ');
 
 /** Adds each entry once, unless any row of the file, even a later one, reactivates its address. */
 function addEntries(list: List, candidateEntries: Entry[], reactivated: Set<string>): void {
   const seen = new Set<string>();
   for (const entry of candidateEntries) {
-    const key = `${entry.reason} ${entry.address}`;
+    const key = keyOf(entry);
     if (reactivated.has(entry.address)) list.leftOut.push({ at: entry.at, why: REACTIVATED });
     else if (seen.has(key)) list.repeated += 1;
     else list.entries.push(entry);
@@ -90,19 +105,15 @@ function addEntries(list: List, candidateEntries: Entry[], reactivated: Set<stri
   }
 }
 
-/** The information that the header and the file's name give about all rows. */
-interface Layout {
+/** The information that the header, the file's name and `--reason` give about all rows. */
+interface Layout extends FileHints {
   /** The normalised column names. Empty if the file has no header. */
   names: string[];
   /** What each column holds, such as `address` or `remark`. Undefined if its name is not recognised. */
   roles: (string | undefined)[];
-  /** The reason that the file's name or columns imply, as in "bounces.csv", if they imply exactly one. */
-  reason?: Reason;
-  /** Whether this is a plain list of addresses, in which nothing suggests a reason other than `manual`. */
-  isPlain: boolean;
 }
 
-function layoutOf(names: string[], fileName: string, mentionsReason: boolean): Layout {
+function layoutOf(names: string[], fileName: string, mentionsReason: boolean, defaultReason?: Reason): Layout {
   const roles = names.map((name) => Object.entries(COLUMNS).find(([, column]) => column.test(name))?.[0]);
   const sortedNames = names.filter(Boolean).sort().join(' ');
   const title = fileName.toLowerCase().replace(/[_\d]/g, ' ');
@@ -115,7 +126,17 @@ function layoutOf(names: string[], fileName: string, mentionsReason: boolean): L
     !mentionsReason &&
     kinds.length === 0 &&
     roles.every((role, column) => !names[column] || role === 'address' || role === 'remark');
-  return { names, roles, isPlain, reason: REASONS.find((reason) => kinds.length === 1 && kinds[0] === reason) };
+  // The columns of a provider's unsubscriptions are the rows' own word, so they outrank `--reason`.
+  const hasColumnsOfUnsubscribers = FILES.some(
+    ({ kind, columns }) => kind === 'unsubscribed' && columns?.test(sortedNames),
+  );
+  const implied = REASONS.find((reason) => kinds.length === 1 && kinds[0] === reason);
+  return {
+    names,
+    roles,
+    isPlain,
+    reason: hasColumnsOfUnsubscribers && defaultReason ? 'unsubscribed' : (defaultReason ?? implied),
+  };
 }
 
 /** A row's addresses, or why the row is left out. */
@@ -127,8 +148,8 @@ function addressesByHeader({ cells }: Row, { roles }: Layout): Addresses {
   return agreedAddresses(cells.filter((_, column) => roles[column] === 'address').map(mailboxes));
 }
 
-function addressesWithoutHeader({ cells }: Row): Addresses {
-  const addressesByCell = cells.filter(Boolean).map(mailboxes);
+function addressesWithoutHeader({ cells }: Row, readReply: ReplyReader): Addresses {
+  const addressesByCell = cells.filter(Boolean).map((cell) => mailboxesUnlessReply(cell, readReply));
   const isOnlyAddresses = addressesByCell.length > 0 && addressesByCell.every((list) => list.length > 0);
   if (isOnlyAddresses) return addressesByCell.flat();
   const addresses = agreedAddresses(addressesByCell);
@@ -151,16 +172,26 @@ function mailboxes(cell: string): string[] {
   // Remove invisible characters, a list bullet and a trailing comment.
   const text = cell.replace(/[\u200b\u200e\u200f\u202a-\u202e\ufeff]|^([-*•]|\d+[.)]) |\s#[^@]*$/g, '').trim();
   const matches = [...text.matchAll(MAILBOX)];
-  // The matches must cover the whole cell, and it must not be a server's reply such as "user unknown <a@b>".
-  if (matches.map(([whole]) => whole).join('') !== text || REPLIES.noSuchAddress.test(text)) return [];
+  // The matches must cover the whole cell.
+  if (matches.map(([whole]) => whole).join('') !== text) return [];
   return matches.map(([, named, bare]) =>
     (named ?? bare ?? '').replace(/[A-Z]+/g, (capitals) => capitals.toLowerCase()),
   );
 }
 
+/** Without a header, what looks like a name and an address may be a server's reply, such as "user unknown <a@b>". */
+function mailboxesUnlessReply(cell: string, readReply: ReplyReader): string[] {
+  const addresses = mailboxes(cell);
+  if (addresses.length === 0 || !cell.includes('<')) return addresses;
+  const { verdict, hasCode } = readReply(cell);
+  return hasCode || verdict === 'dead' || verdict === 'full' ? [] : addresses;
+}
+
 /** Labels each cell with its column. Without a header, every cell that is not an address may state a reason. */
-function fieldsOf({ cells }: Row, { names, roles }: Layout): Field[] {
+function fieldsOf({ cells }: Row, { names, roles }: Layout, readReply: ReplyReader): Field[] {
   const field = (name: string, role?: string, text = ''): Field => ({ name, role, text, word: normalise(text) });
   if (names.length > 0) return names.map((name, column) => field(name, roles[column], cells[column]));
-  return cells.filter((text) => text && mailboxes(text).length === 0).map((text) => field('', 'reason', text));
+  return cells
+    .filter((text) => text && mailboxesUnlessReply(text, readReply).length === 0)
+    .map((text) => field('', 'reason', text));
 }

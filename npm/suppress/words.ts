@@ -18,8 +18,13 @@ export const COLUMNS = {
   sender: oneOf('((ab)?sender|(mail)?from|replyto)(email)?(address)?'),
   /** Holds one of a fixed set of values. An unknown value may mean that the address is fine, so its row is skipped. */
   state: oneOf('.*status state (last)?event (bounce|event|record|suppression|notification)?type severity kind result'),
-  /** Holds a keyword or free text. */
-  reason: oneOf('.*reason origin source cause category grund error (error|diagnostic|smtp)?code'),
+  /** Holds a keyword or free text, which may be a server's reply. */
+  reason: oneOf('.*reason(code|message|text|type|other)? cause category grund error (error|diagnostic|smtp)?code'),
+  /** Holds a keyword, or says in other words where the entry came from. */
+  origin: oneOf('origin source'),
+  /** Holds a server's reply, or a provider's account of it. */
+  reply: oneOf(`(smtp|bounce|error|server|diagnostic|status)(response|reply|message|text|details?|description)
+    response reply details? diagnostics? description`),
   /** A flag holds yes or no, and a date counts as yes. This one says whether the event in its name has happened. */
   eventFlag: oneOf('(is|has)?(unsubscribed|opt(ed)?out|(hard)?bounced|complained)(at|on)?'),
   suppressedFlag: oneOf('(is)?(suppressed|inactive|blocked) suppresssending'),
@@ -31,15 +36,24 @@ export const COLUMNS = {
   detail: oneOf('created(at)? lastupdatetime id ip tags? domain'),
 };
 
+/** Columns beside which `state` is a part of a postal address. */
+export const POSTAL_COLUMN = oneOf('city town street zip(code)? post(al)?code country region');
+
 export const REASON_WORDS: Record<Reason, RegExp> = {
   unsubscribed: oneOf('(global|group)?unsubscri(be[ds]?|ption) unsub opt(ed)?out'),
-  complained: oneOf('(spam)?complain(ts?|ed) spam(reports?)? markedasspam abuse'),
+  complained: oneOf(
+    '(spam|abuse)?complain(ts?|ed) (spam|abuse)(report(s|ed)?)? (contact|user|recipient)?(marked|flagged|reported)(as)?spam',
+  ),
   bounced: oneOf('(hard|permanent)?bounce[ds]? hard permanent invalid(emails?)? bademailaddress'),
-  manual: oneOf('manual(suppression|lydeactivated)?'),
+  manual: oneOf('manual(suppression|lydeactivated)? adminblocked'),
 };
 
 /** A reason anywhere in a text, except within an address. */
 export const MENTIONED_REASON = /(unsub|opt(ed)?.?out|complain|spam|bounce)(?![\w.+=-]{0,64}@)(?<!@[\w.-]{0,254})/i;
+
+/** A mention of unsubscribing, unless it is denied, names the header `List-Unsubscribe`, or is within an address. */
+export const UNSUBSCRIBING =
+  /(?<!(?:^|[\W_])(?:no|not|never)[\W_]?)(?:unsub|opt(?:ed)?.?out|abgemeldet|abmeld|d[eé]sabonn|d[eé]sinscri)(?!\w*\W+header|[\w.+=-]{0,64}@)(?<!@[\w.-]{0,254})/i;
 
 export const WORDS = {
   no: oneOf('false no n f 0 null none'),
@@ -52,17 +66,6 @@ export const WORDS = {
   harmless:
     oneOf(`(soft|transient|temporary)(bounce[ds]?|failure)? undetermined block(s|ed)? deferred delayed mailboxfull autoresponder
     deliver(y|ed) sent open(ed)? click(ed)? subscribed? active`),
-};
-
-/**
- * Replies of mail servers (RFC 3463). `softBounce` is a temporary failure, a full mailbox or a refusal of the sender,
- * after which the address may still be good. `noSuchAddress` is a hard bounce.
- */
-export const REPLIES = {
-  softBounce:
-    /^(smtp; *)?(4\d\d\b|(5\d\d[ -]+#?)?(4\.\d\.\d{1,3}|5\.7\.\d{1,3}|5\.2\.[23]|5\.1\.[78])\b)|mailbox (is )?full|over quota|\bsender (address|verif|rejected|domain)|mail from/i,
-  noSuchAddress:
-    /^(smtp; *)?(5\d\d[ -]+#?)?5\.(1\.([1236]|10)|2\.1)\b|user unknown|unknown user|no such (user|mailbox)|(mailbox|user) (not found|does not exist)/i,
 };
 
 /**

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { mkdtempSync, readdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { before, describe, test } from 'node:test';
@@ -208,6 +208,64 @@ describe('the command', () => {
     assert.match((await asProcess(`${undo} --family campaign --yes`)).out, / 0 taken back, 600 still.*the same name/s);
     assert.match((await asProcess(`${undo} --dry-run`)).out, / 600 would be taken back, 0 still/);
     assert.match((await asProcess(`${undo} --yes`)).out, / 600 taken back, 0 still/);
+  });
+
+  test("suppress --file judges replies with the Worker's reader, and an import can be taken back by its id", async () => {
+    const file = join(stack.home, 'bounces.csv');
+    const rows = ['email,reason', 'reply-dead@example.org,550 5.7.1 User unknown', 'reply-ours@example.org,550 DMARC failure', 'reply-soft@example.org,450 Busy'];
+    writeFileSync(file, rows.join('\n'));
+    assert.match((await asProcess(`suppress --file ${file} --yes`)).out, /^line 3 .*blames the sender.*^line 4 .*soft bounce.*^bounced: 1 suppressed/ms);
+    // An earlier release may have found other entries in the same file.
+    writeFileSync(file, [...rows, 'reply-more@example.org,550 No'].join('\n'));
+    const { out } = await asProcess(`lift-suppression --file ${file} --yes`);
+    const [, undo] = out.match(/ 0 taken back.*has 1 of these addresses.*`npx sealpost (.*?)`/s);
+    assert.match((await asProcess(`${undo} --yes`)).out, / 1 taken back, 0 still/);
+  });
+
+  test('suppressions --file exports what an import restores, and an earlier Worker gets no wider block', async () => {
+    const [users, list, saved] = ['users.csv', 'blocks.csv', 'saved.csv'].map((name) => join(stack.home, name));
+    const until = new Date(Date.now() + 86_400_000).toISOString();
+    const lines = [
+      'email,reason,family,until,suppression_type',
+      `'=along-0@example.org,bounced,*,${until},no_exception`,
+      'along-1@example.org,unsubscribed,campaign,,no_exception',
+      'along-2@example.org,complained,*,,except_requested',
+      'along-3@example.org,complained,*,,no_exception',
+    ];
+    const skipped = ['along-4@example.org,bounced,*,2020-01-01T00:00:00Z,no_exception', 'along-5@example.org,manual,gone,,no_exception'];
+    writeFileSync(list, [...lines, ...skipped].join('\n'));
+    writeFileSync(users, ['login,status', ...Array.from({ length: 1_500 }, (_, number) => `${number ? '' : '='}along-${number}@example.org,active`)].join('\n'));
+    const flags = `--file ${list} --reason manual --family notice --yes`;
+    const imported = await asProcess(`suppress ${flags}`);
+    assert.match(imported.out, /^line 6 is left out: its end has passed\nline 7 is left out: the Worker has no family gone/);
+    const csv = `\ufeff${lines.join('\r\n')}\r\n`;
+    const exported = await asProcess(`suppressions --file ${users}`);
+    assert.deepEqual([exported.code, exported.out], [0, csv]);
+    assert.match(exported.err, /^1,500 checked: 4 suppressed, 0 left out$/m);
+    assert.equal((await asProcess(`suppressions --file ${users} --output ${users}`)).code, 2);
+
+    // It knows none of the newer arguments, and refuses the second request of an export.
+    const requests = [];
+    const earlier = createServer(async (request, response) => {
+      const body = JSON.parse(Buffer.concat(await request.toArray()));
+      const isRefused = body.until || body.stopsRequested || body.addresses.length === 500;
+      if (!isRefused) requests.push(body);
+      response.writeHead(isRefused ? 422 : 200).end(JSON.stringify({ code: 'order_invalid', items: [], families: [], suppressed: 1, unchanged: 0, lifted: [], invalid: [] }));
+    });
+    await new Promise((resolve) => earlier.listen(0, '127.0.0.1', resolve));
+    try {
+      const url = `--url http://127.0.0.1:${earlier.address().port}`;
+      const { leftOut } = JSON.parse((await asProcess(`suppress ${flags} ${url} --json`)).out);
+      assert.deepEqual(leftOut.map(({ at }) => at), [2, 5, 6]);
+      assert.deepEqual(requests.map(({ family, importId }) => importId && family), ['campaign', '*', 'gone']);
+      assert.equal((await asProcess(`suppressions --file ${users} --output ${saved} ${url}`)).code, 3);
+      assert.ok(!existsSync(saved));
+    } finally {
+      earlier.close();
+    }
+    assert.equal((await asProcess(`suppressions --file ${users} --output ${saved}`)).code, 0);
+    assert.equal(readFileSync(saved, 'utf8'), csv);
+    assert.match((await asProcess(`lift-suppression ${flags}`)).out, / 4 taken back, 0 still/);
   });
 
   test('the undo that purge prints goes through all pages, and brings each mail back once', async () => {

@@ -2,17 +2,43 @@
 // exports or hand-written lists. tests/contract/command.test.mjs tests the import against the Worker.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { readList } from '../../npm/suppress/list.ts';
+import { linesWithout, readAddresses } from '../../npm/suppress/addresses.ts';
+import { csvOf } from '../../npm/suppress/limits.ts';
+import { keyOf, readList } from '../../npm/suppress/list.ts';
 import { ADDRESSES_MAX } from '../../npm/suppress/rows.ts';
 
 /**
- * Parses a file, and summarises the result in one string: each entry as `local part:reason`, followed by the line or
- * item numbers that were skipped. For example, "a:bounced 3" means that a@x.example was read and line 3 was skipped.
+ * Stands in for the Worker's reader of replies, because these tests run without Wasm. src/provider/blame/tests.rs tests
+ * the reader, and tests/contract/command.test.mjs that the command uses it.
+ */
+function readReply(text) {
+  const verdicts = {
+    sender: /DMARC|Sender address|listed|spam|too many|blocked|header/i,
+    full: /over quota/i,
+    temporary: /4\.2\.2|ticket 451/,
+    dead: /5\.1\.1|user unknown|no longer|unknown domain/i,
+  };
+  const verdict = Object.keys(verdicts).find((name) => verdicts[name].test(text)) ?? 'other';
+  return { verdict, hasCode: /^[45]\d\d\b|[45]\.\d\.\d/.test(text) };
+}
+
+/** A Lehmer random number generator with a fixed seed, so every run tests the same cases. */
+function picker() {
+  let seed = 1;
+  return (...choices) => {
+    seed = (seed * 48_271) % 2_147_483_647;
+    return choices[seed % choices.length];
+  };
+}
+
+/**
+ * Parses a file, and summarises the result in one string: each entry as `local part:reason` with any limits, followed
+ * by the line or item numbers that were skipped. For example, "a:bounced 3" means that a@x.example was read and line 3 was skipped.
  */
 function parseSummary(content, fileName = 'list.csv', reason = undefined) {
-  const { entries, leftOut } = readList(Buffer.from(content), fileName, reason);
+  const { entries, leftOut } = readList(Buffer.from(content), fileName, reason, readReply);
   return [
-    ...entries.map((entry) => `${entry.address.replace('@x.example', '')}:${entry.reason}`),
+    ...entries.map(({ at, address, ...rest }) => [address.replace('@x.example', ''), ...Object.values(rest)].join(':')),
     ...leftOut.map(({ at }) => at),
   ].join(' ');
 }
@@ -20,6 +46,9 @@ function parseSummary(content, fileName = 'list.csv', reason = undefined) {
 const [A, B, C, D] = [...'abcd'].map((letter) => `${letter}@x.example`);
 /** A's row spans lines 2 and 3. B was refused temporarily (4.2.2) and C by policy (5.7.1), so neither is imported. */
 const SENDGRID = `status,reason,email,created\n550,"Refused,\nask <${D}>",${A},1\n4.2.2,later,${B},1\n5.7.1,listed,${C},1`;
+const EXPORT_HEADER = 'email,reason,family,until,suppression_type';
+const END = '2026-01-08T10:00:00.000Z';
+const brevo = (email, code, message) => ({ email, senderEmail: D, reason: { code, message }, blockedAt: END });
 const sesPage = (EmailAddress, Reason, NextToken) =>
   JSON.stringify({ SuppressedDestinationSummaries: [{ EmailAddress, Reason }], NextToken }, null, 2);
 
@@ -110,6 +139,90 @@ const READABLE_FILES = [
     expected: '2',
   },
   {
+    title: 'hard bounces, unless their reply blames the sender or is soft',
+    content: `email,type,details\n${A},HardBounce,550 DMARC failure\n${B},HardBounce,Blocked as spam\n${C},HardBounce,550 No\n${D},HardBounce,Over quota`,
+    expected: 'c:bounced 2 3 5',
+  },
+  {
+    title: 'a reply that mentions unsubscribing',
+    content: `email,reason\n${A},550 DMARC: let people unsubscribe\n${B},No List-Unsubscribe header\n${C},550 No`,
+    expected: 'c:bounced 2 3',
+    reason: 'bounced',
+  },
+  {
+    title: "people's reasons for leaving, which are no replies",
+    content: `email,reason\n${A},Too many emails\n${B},Address no longer used\n${C},550 5.1.1 No`,
+    expected: 'a:unsubscribed b:unsubscribed c:bounced',
+    fileName: 'unsubscribes.csv',
+  },
+  {
+    title: "an operator's reasons, which are no replies",
+    content: `email,reason\n${A},A spammer\n${B},See ticket 451\n${C},550 DMARC failure\n${D},Over quota`,
+    expected: 'a:manual b:manual 4 5',
+    reason: 'manual',
+  },
+  { title: 'a reply that looks like a name', content: `${A},User unknown <${B}>`, expected: 'a:bounced' },
+  {
+    title: "Brevo's nested reasons",
+    content: JSON.stringify({
+      contacts: [
+        brevo(A, 'unsubscribedViaEmail'),
+        brevo(B, 'contactFlaggedAsSpam', 'Flagged the email as spam'),
+        brevo(C, 'adminBlocked', 'Blocked by an admin'),
+        brevo(D, 'hardBounce'),
+      ],
+      count: 5,
+    }),
+    expected: 'a:unsubscribed b:complained c:manual d:bounced 5',
+    reason: 'bounced',
+  },
+  {
+    title: "Mailchimp's unsubscribers, with columns of the team's own",
+    content: `Email Address,State,Type,UNSUB_TIME,UNSUB_REASON\n${A},OR,Donor,2026-01-05,\n${B},Oregon,,,No longer interested\n${C},WA,,2026-01-05,SPAM`,
+    expected: 'a:unsubscribed b:unsubscribed c:complained',
+    reason: 'bounced',
+  },
+  {
+    title: 'a state that is a place, or may not be one',
+    content: `email,state\n${A},OR\n${B},queued\nemail,state,reason,city\n${C},Ohio,,Kent`,
+    expected: 'a:bounced c:bounced 3',
+    reason: 'bounced',
+  },
+  {
+    title: 'unsubscribers in other words, whatever --reason says',
+    content: [
+      `email,severity,reason\n${A},permanent,suppress-unsubscribe`,
+      `email,source,unsubscribed\n${B},manual,true`,
+      `email,notes,id\n${C},opted out by phone,1`,
+      `address,tags,created_at\n${D},*,`,
+    ].join('\n'),
+    expected: 'a:unsubscribed b:unsubscribed c:unsubscribed d:unsubscribed',
+    reason: 'manual',
+  },
+  {
+    title: 'what only resembles an unsubscription',
+    content: `email,status,unsubscribe_url\n${A},not_unsubscribed,\nunsubscribe.${B},,https://x.example/unsubscribe/1234`,
+    expected: 'unsubscribe.b:bounced 2',
+    reason: 'bounced',
+  },
+  {
+    title: 'a table with families and ends',
+    content: `email,reason,family,end\n${A},bounced,,2026-01-08 10:00\n${B},unsubscribed,*,\n${C},manual,news,2026-01-08T11:00:00+0100\n${D},manual,,2026-02-31\n${D},manual,,1/8/2026\n${D},manual,a b,`,
+    expected: `a:bounced:${END} b:unsubscribed c:manual:${END}:news 5 6 7`,
+  },
+  {
+    title: 'damaged lines of our export',
+    content: `${EXPORT_HEADER}\n${A},bounced,,,no_exception\n${B},bounced,*,,except_requested\n${C},bounced,*\n${D},gone,*,,no_exception`,
+    expected: '2 3 4 5',
+    reason: 'bounced',
+  },
+  { title: 'our export without its header', content: `${A},bounced,*,${END},no_exception`, expected: '1' },
+  {
+    title: 'our export without its ends',
+    content: `email,reason,family,suppression_type\n${A},bounced,*,no_exception`,
+    expected: '2',
+  },
+  {
     title: 'an unsubscription that was entered by hand',
     content: `email,source\n${A},manual`,
     expected: 'a:unsubscribed',
@@ -184,12 +297,7 @@ for (const { title, content, expectedError, fileName, reason } of REFUSED_FILES)
   test(`refuses ${title}`, () => assert.throws(() => parseSummary(content, fileName, reason), expectedError));
 
 test('with any delimiter, quoting and encoding, valid rows are read and broken ones are reported by line', () => {
-  let seed = 1;
-  // A Lehmer random number generator with a fixed seed, so every run tests the same cases.
-  const pick = (...choices) => {
-    seed = (seed * 48_271) % 2_147_483_647;
-    return choices[seed % choices.length];
-  };
+  const pick = picker();
   for (let round = 0; round < 300; round += 1) {
     const delimiter = pick(',', ';', '\t');
     const quote = pick('', '"');
@@ -240,4 +348,60 @@ test("the dashboard's export gives only those whom Sealpost suppresses, whatever
     assert.equal(read(6), '2 3 4 5 6 7 8');
   }
   assert.equal(parseSummary(rows.slice(1).map(asWritten).join('\n')), '1 2 3 4 5 6 7');
+});
+
+test('our export has no formula, and is read back as it was written, whatever its name and --reason say', () => {
+  const pick = picker();
+  for (let round = 0; round < 300; round += 1) {
+    const lines = Array.from({ length: 6 }, (_, person) => {
+      const reason = pick('unsubscribed', 'complained', 'bounced', 'manual');
+      const family = pick('*', '*', 'news', 'emails', 'spam');
+      const address = `${pick('', '', ...`=+-'#|{`, '//', 'unsub')}p${person}${pick('', "'s", '|')}@${pick('x', 'bücher')}.example`;
+      const sparesRequested = reason === 'complained' && family === '*' && pick(true, false);
+      return { address, reason, family, until: pick(null, END), sparesRequested };
+    });
+    const csv = csvOf(lines);
+    assert.doesNotMatch(csv, /(^|[,;])[=+@-]/m);
+    const saved = csv.replaceAll(',', pick(',', ';', '\t'));
+    const [name, reason] = [
+      pick('list.csv', 'unsubscribes.csv', 'bounces.csv'),
+      pick(undefined, 'unsubscribed', 'bounced'),
+    ];
+    const { entries, leftOut } = readList(Buffer.from(saved), name, reason, readReply);
+    const expected = lines.map(({ sparesRequested, ...line }) => {
+      const stopsRequested = line.reason === 'complained' && line.family === '*' && !sparesRequested;
+      return keyOf({ ...line, stopsRequested });
+    });
+    assert.deepEqual([entries.map(keyOf), leftOut], [expected, []], saved);
+  }
+});
+
+test('every address of a file is found for an export, whatever its format and its other columns', () => {
+  const pick = picker();
+  const formats = [
+    (cells) => cells.join(pick(',', ';', '\t', '|', ' | ')),
+    (cells) => `"${cells.join('","')}"`,
+    (cells) => JSON.stringify({ ...cells }).replace('@', pick('@', '\\u0040')),
+    (cells) => `INSERT INTO users VALUES ('${cells.map((cell) => cell.replaceAll("'", "''")).join("', '")}');`,
+  ];
+  for (let round = 0; round < 300; round += 1) {
+    const format = pick(...formats);
+    const addresses = Array.from({ length: 6 }, (_, person) => `${pick('', "o'", '+', '=')}p${person}@x.example`);
+    const other = () => pick('', 'delivered', 'unsubscribed', '#7', '5" disk', '"open', '@ada', 'Email', 'two\nlines');
+    const written = (address) =>
+      pick(address, address.toUpperCase(), `Ada <${address}>`, ` mailto:${address}\u200b`, address.replace('@', '＠'));
+    const rows = addresses.map((address) => format([other(), written(address), other()]));
+    const text = [...pick([], ['Users', format(['id', 'login', 'status'])]), ...rows].join(pick('\n', '\r\n', '\r'));
+    const { distinct } = readAddresses(Buffer.from(`\ufeff${text}`, pick('utf8', 'utf16le')));
+    assert.deepEqual(distinct, addresses, text);
+  }
+});
+
+test('an export names the lines that have an @ and no valid address', () => {
+  const addresses = readAddresses(Buffer.from(`email\n${A},@ada,x@y\nada@\nx@y\n'${B}`));
+  assert.deepEqual(addresses.distinct, [A, 'x@y', B, `'${B}`]);
+  assert.deepEqual(
+    linesWithout(addresses, new Set(['x@y'])).map(({ at }) => at),
+    [3, 4],
+  );
 });

@@ -13,7 +13,7 @@ use super::args::{flag, option};
 use super::exit::EXIT_CODES;
 use super::groups::grouped;
 use super::tools::tools;
-use super::{audit, file, lift_bounces, restored, settings, values};
+use super::{audit, export, file, lift_bounces, restored, settings, values};
 use sealpost::mail::time::Millis;
 use sealpost::operate::catalogue::{Argument, ArgumentType, Effect, Need, OPERATIONS, Operation};
 
@@ -24,8 +24,14 @@ pub(super) const DRY: &str = "dry-run";
 pub(super) const YES: &str = "yes";
 pub(super) const WATCH: &str = "watch";
 /// The operations that the help leaves out, because options of other subcommands run them.
-const HIDDEN: [&str; 3] = ["tokens", "import_suppressions", lift_bounces::OPERATION];
-/// The two subcommands that accept `--file`, a list of addresses to suppress or to allow again.
+const HIDDEN: [&str; 4] = [
+    "tokens",
+    "import_suppressions",
+    "export_suppressions",
+    lift_bounces::OPERATION,
+];
+/// The subcommands that accept `--file`, a list of addresses to look up, to suppress or to allow again.
+pub(super) const SUPPRESSIONS: &str = "suppressions";
 pub(super) const SUPPRESS: &str = "suppress";
 pub(super) const LIFT: &str = "lift-suppression";
 const LIST_FILE: &str = "file";
@@ -94,6 +100,7 @@ fn with_special_arguments(command: Command) -> Command {
                 .required(true),
         ),
         "resolve" => restored::with_arguments(command),
+        SUPPRESSIONS => command.args(export::arguments(LIST_FILE)),
         SUPPRESS => {
             let help = "Import a provider's export or a list of up to 1,000,000 addresses; --reason is for lines that give none";
             command.arg(option(LIST_FILE, "FILE", help).conflicts_with_all(["address", "recipientHash", "until"]))
@@ -113,6 +120,9 @@ fn with_special_arguments(command: Command) -> Command {
                     .requires(LIST_FILE)
                     .conflicts_with_all(single_recipient_args)
                     .value_parser(["bounced", "complained", "unsubscribed", "manual"]),
+                option("import-id", "ID", "The import's id, if the file no longer finds it")
+                    .requires(LIST_FILE)
+                    .conflicts_with_all(single_recipient_args),
             ])
         }
         _ => command,
@@ -197,7 +207,7 @@ pub(super) fn arguments(
 /// Whether `--file` was given with a list of suppressions. That case is left to the Node.js program that runs this
 /// crate as Wasm.
 pub(super) fn has_suppression_file(verb: &str, matches: &ArgMatches) -> bool {
-    matches!(verb, SUPPRESS | LIFT) && matches.contains_id(LIST_FILE)
+    matches!(verb, SUPPRESSIONS | SUPPRESS | LIFT) && matches.contains_id(LIST_FILE)
 }
 
 /// Finds the operation for a subcommand's name.

@@ -12,8 +12,8 @@ pub(super) const BROKEN: u8 = 5;
 /// The operation ran, but had no effect on any of the mails that it named.
 pub(super) const NO_EFFECT: u8 = 6;
 
-/// The codes as the help lists them. Two have no constant here: the argument parser returns 2, and `sealpost suppress
-/// --file`, which is written in TypeScript, returns 7.
+/// The codes as the help lists them. Two have no constant here: the argument parser returns 2, and the subcommands
+/// that read a file of addresses, which are written in TypeScript, return 7.
 pub(super) const EXIT_CODES: &str = "Exit codes:
   0  done
   1  the Worker could not be reached, or the outcome of a change is unknown

@@ -60,7 +60,7 @@ pub const GROUPS: &[(&str, &[(&str, &str)])] = &[
     ("Manage recipients", &[
         ("recipient", "Shows one person's recent emails and suppressions"),
         ("suppress", "Stops email to an address, or to a list from a file"),
-        ("suppressions", "Lists the suppressed recipients"),
+        ("suppressions", "Lists suppressed recipients, or exports them as CSV"),
         ("lift-suppression", "Allows email again, or undoes an import or bounces"),
         ("forget", "Erases one person's personal data"),
     ]),

@@ -6,6 +6,7 @@ mod audit;
 mod command_line;
 mod deployment;
 mod exit;
+mod export;
 mod file;
 mod groups;
 mod host;
@@ -50,7 +51,7 @@ pub async fn run(host: &impl Host, arguments: Vec<String>) -> u8 {
 /// Runs the chosen subcommand (`verb`).
 ///
 /// This crate implements `migrate`, `completions` and the *operations*, which call the Worker's operator API. The
-/// Node.js host runs all others, and also an operation that is given a `--file` of addresses to suppress or unblock.
+/// Node.js host runs all others, and also an operation that is given a `--file` of addresses.
 async fn dispatch(host: &impl Host, matches: &ArgMatches, mut command: Command) -> anyhow::Result<u8> {
     let Some((verb, matches)) = matches.subcommand() else {
         return Ok(DONE);
@@ -88,7 +89,9 @@ async fn run_in_host(host: &impl Host, verb: &str, matches: &ArgMatches) -> anyh
     let mut options: Map<_, _> = matches.ids().filter_map(option_entry).collect();
     // These subcommands call the Worker from Node.js, so pass on its URL and token. For a deployed Worker, also
     // pass hashes of the locally saved secrets, to check that they match those of a backup.
-    if let tools::BACKUP | tools::RESTORE | command_line::SUPPRESS | command_line::LIFT = verb {
+    if let tools::BACKUP | tools::RESTORE | command_line::SUPPRESSIONS | command_line::SUPPRESS | command_line::LIFT =
+        verb
+    {
         let worker = settings::read(host, matches).await?;
         if deployment::SavedDeployment::of_dev_server(host).worker_url.as_ref() != Some(&worker.url) {
             options.insert("secrets".to_owned(), deployment::secrets(host).to_string().into());

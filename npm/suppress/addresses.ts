@@ -1,0 +1,62 @@
+// Finds every address in a file, for `sealpost suppressions --file`. An address that is missed loses its block, while
+// one too many only costs a look-up. So columns, headers and quotation marks are not interpreted, and any text will do:
+// a table of users with other columns, JSON, or a database's dump.
+import { decodeFile } from './file.ts';
+import { type LeftOut, refuseTooMany } from './rows.ts';
+
+/** What ends an address. A local part may have a `|`, but far more often that stands between cells. */
+const BOUNDARY = /[\s,;:|"<>()[\]\\‘’“”„«»]+/;
+const INVISIBLE = /[\u00ad\u200b-\u200f\u202a-\u202e\u2060\ufeff]/g;
+/** An escape of JSON, or of a dump such as Postgres's. */
+const ESCAPE = /\\(?:u([\da-f]{4})|([/'])|[nrt])/gi;
+/** Loosely, since the Worker validates it. Punctuation after it is no part of it. */
+const ADDRESS = /^([^@]{1,254}@[^@]{0,253}[\p{L}\p{M}\d])(['`.!?*}]{0,4})$/u;
+
+export interface Addresses {
+  /** The addresses of each line that has an "@", by the line's number from 1. */
+  byLine: Map<number, string[]>;
+  /** Each address once, with its ASCII letters in lower case. */
+  distinct: string[];
+}
+
+export function readAddresses(bytes: Buffer): Addresses {
+  const byLine = new Map<number, string[]>();
+  const distinct = new Set<string>();
+  for (const [index, line] of decodeFile(bytes)
+    .split(/\r{0,2}\n|\r/)
+    .entries()) {
+    const text = plain(line);
+    if (!text.includes('@')) continue;
+    const addresses = text.split(BOUNDARY).flatMap(addressesOf);
+    byLine.set(index + 1, addresses);
+    for (const address of addresses) distinct.add(address);
+    refuseTooMany(distinct.size);
+  }
+  return { byLine, distinct: [...distinct] };
+}
+
+/** The lines that have an "@", but no address that is valid. An "@" beside a valid address may be anything. */
+export function linesWithout({ byLine }: Addresses, invalid: Set<string>): LeftOut[] {
+  const lines = [...byLine].filter(([, addresses]) => addresses.every((address) => invalid.has(address)));
+  return lines.map(([at]) => ({ at, why: 'it has no valid address' }));
+}
+
+/** Resolves escapes and full-width characters, and removes invisible ones. */
+const plain = (line: string): string =>
+  line
+    .replace(ESCAPE, (_, code?: string, character = ' ') =>
+      code ? String.fromCharCode(Number.parseInt(code, 16)) : character,
+    )
+    .replace(INVISIBLE, '')
+    .normalize('NFKC');
+
+function addressesOf(word: string): string[] {
+  const [, found, after = ''] = (word.includes('@') && word.match(ADDRESS)) || [];
+  if (!found) return [];
+  // SQL doubles an apostrophe between its quotes.
+  const address = found.replace(/[A-Z]+/g, (capitals) => capitals.toLowerCase()).replace(/(?<=.)''/g, "'");
+  const unquoted = address[1] === '@' ? [] : [address.slice(1)];
+  if (/^['`*{]/.test(address) && after !== '') return unquoted;
+  // A leading apostrophe is a spreadsheet's mark for text, or else a part of the address.
+  return address.startsWith("'") ? [...unquoted, address] : [address];
+}

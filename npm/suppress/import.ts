@@ -1,0 +1,210 @@
+// `sealpost suppress --file` imports a list of addresses that must not get mail. They go to the Worker in batches. Each
+// batch is one idempotent transaction, so after a crash the user simply runs the command again.
+import { basename } from 'node:path';
+import type { Worker } from '../backup/worker.ts';
+import { shellWord } from '../lib/shell.mjs';
+import { change, importIdOf, type Outcome } from './change.ts';
+import {
+  bytesOf,
+  EXIT,
+  formatCount,
+  hasCode,
+  type Options,
+  postBatch,
+  printNotice,
+  withResumeAdvice,
+  workerFor,
+} from './job.ts';
+import { ALL_FAMILIES } from './limits.ts';
+import { type Entry, type List, readList } from './list.ts';
+import type { LeftOut } from './rows.ts';
+import { REASONS, type Reason } from './words.ts';
+
+interface Job {
+  list: List;
+  options: Options;
+  /** The HTTP client for Sealpost's Worker. Its `commands` formats commands to suggest to the user. */
+  worker: Worker;
+  /** Stored with each suppression, so that an undo can find it. Undefined if the Worker is too old to accept it. */
+  importId: string | undefined;
+  dryRun: boolean;
+}
+
+/** The entries that can share a request: they differ only in their address, and in the time of their end. */
+interface Group {
+  reason: Reason;
+  family?: string;
+  stopsRequested?: true;
+  hasEnds: boolean;
+  waiting: Entry[];
+}
+
+interface Counts {
+  /** The families that the suppressions stop, or `*` if they are not tied to a family. */
+  families: string[];
+  /** How many addresses were newly suppressed. */
+  suppressed: number;
+  /** How many were suppressed already. */
+  unchanged: number;
+}
+
+/**
+ * The Worker's response to one batch. Its lists have indexes into the batch's addresses. A lifted suppression is one
+ * that was removed in Sealpost earlier; an import does not restore it.
+ */
+interface BatchResponse extends Counts {
+  lifted: number[];
+  invalid: number[];
+  ended?: number[];
+}
+
+interface Report {
+  dryRun: boolean;
+  reasons: Partial<Record<Reason, Counts>>;
+  /** How many addresses the file repeats with the same reason. */
+  repeated: number;
+  /** "line" or "entry": what the positions in `lifted` and `leftOut` count. */
+  unit: string;
+  lifted: number[];
+  leftOut: LeftOut[];
+}
+
+export function suppress(options: Options): Promise<number> {
+  const { file = '' } = options;
+  const list = readList(bytesOf(file), basename(file), options.reason as Reason | undefined);
+  const job = { list, options, worker: workerFor(options), importId: importIdOf(list, options) };
+  return change(options, (dryRun) => sendImport({ ...job, dryRun }));
+}
+
+function groupsOf(entries: Entry[]): Group[] {
+  const byKind = Map.groupBy(
+    entries,
+    (entry) => `${entry.reason} ${entry.family} ${entry.stopsRequested} ${!entry.until}`,
+  );
+  const groups = [...byKind.values()].map((waiting) => {
+    const [{ reason, family, stopsRequested, until }] = waiting as [Entry];
+    // If an address has several ends, the Worker remembers the last one that it gets, for the undo of another import.
+    if (until) waiting.sort((one, other) => Date.parse(one.until ?? '') - Date.parse(other.until ?? ''));
+    return { reason, family, stopsRequested, hasEnds: until !== undefined, waiting };
+  });
+  // Those without a family come first, so that a wrong `--family` is refused before anything is written.
+  const rank = ({ reason, family }: Group) => (family ? REASONS.length : 0) + REASONS.indexOf(reason);
+  return groups.sort((one, other) => rank(one) - rank(other));
+}
+
+/** Whether the group needs arguments that Workers up to 0.10.0 refuse. Without them, it would stop other mail. */
+const needsLimits = ({ hasEnds, stopsRequested }: Group) => hasEnds || stopsRequested === true;
+
+/**
+ * Takes a batch out of the group, and posts it.
+ *
+ * This command may be newer than the deployed Worker, and Workers up to 0.5.0 refuse `importId` with `order_invalid`.
+ * The import then clears `job.importId` and goes on without it, so it cannot be undone later.
+ */
+async function sendNextBatch(job: Job, group: Group): Promise<BatchResponse & { sent: Entry[] }> {
+  const { worker, options, importId, dryRun } = job;
+  const { reason, family = options.family, stopsRequested, hasEnds, waiting } = group;
+  const lists = (entries: Entry[]) => ({
+    addresses: entries.map(({ address }) => address),
+    until: hasEnds ? entries.map(({ until }) => until) : undefined,
+  });
+  const rest = { reason, family, stopsRequested, note: options.note, importId, dryRun };
+  try {
+    return await postBatch<Entry, BatchResponse>(worker, 'suppressions/import', waiting, lists, rest);
+  } catch (error) {
+    const isImportIdRefused = importId && !needsLimits(group) && hasCode(error, 'order_invalid');
+    if (!isImportIdRefused) throw error;
+    printNotice(
+      `The Worker is of an earlier release. Only an import after ${worker.commands.deploy()} can be taken back.`,
+    );
+    job.importId = undefined;
+    return sendNextBatch(job, group);
+  }
+}
+
+/** Why the group's entries are left out after this error. Undefined if the error ends the import. */
+function whyLeftOut(error: unknown, group: Group, { options, worker }: Job): string | undefined {
+  if (needsLimits(group) && hasCode(error, 'order_invalid'))
+    return `the Worker is of an earlier release, which cannot import it as it is: run ${worker.commands.deploy()}, and import the file again`;
+  if (!hasCode(error, 'family_unknown')) return undefined;
+  if (group.family) return `the Worker has no family ${group.family}: deploy it, or change the line's family`;
+  // Without `--family`, an unsubscription applies to the families that allow unsubscribing.
+  return options.family === undefined
+    ? 'it is an unsubscription, and no family has unsubscribe = true: import it with --family'
+    : undefined;
+}
+
+async function sendImport(job: Job): Promise<Outcome> {
+  const { list, options, worker, dryRun } = job;
+  const { entries, leftOut, repeated, unit } = list;
+  const report: Report = { dryRun, reasons: {}, repeated, unit, lifted: [], leftOut: [...leftOut] };
+  const results: string[] = [];
+  let done = 0;
+  for (const group of groupsOf(entries)) {
+    let counts: Counts | undefined;
+    try {
+      while (group.waiting.length > 0) {
+        const response = await sendNextBatch(job, group);
+        counts = sumOf(counts, response);
+        addToReport(report, group.reason, response);
+        done += response.sent.length;
+        worker.progress(
+          dryRun ? 'checked' : 'imported',
+          `${formatCount(done)} of ${formatCount(entries.length)} addresses`,
+        );
+      }
+    } catch (error) {
+      const why = whyLeftOut(error, group, job);
+      if (!why) throw withResumeAdvice(error, done, dryRun);
+      for (const { at } of group.waiting) report.leftOut.push({ at, why });
+    }
+    if (counts) results.push(resultLine(group, counts, dryRun));
+  }
+  report.leftOut.sort((one, other) => one.at - other.at);
+  report.lifted.sort((one, other) => one - other);
+  const lines = reportLines(report, results);
+  if (options.family !== undefined && entries.some(({ family }) => family))
+    lines.push('--family applies only to lines that have no family of their own.');
+  if (job.importId && !dryRun && done > 0) lines.push(`To take it back, keep the file and run ${undoCommand(job)}.`);
+  return { report, lines, code: report.leftOut.length > 0 ? EXIT.linesLeftOut : EXIT.done };
+}
+
+const sumOf = (before: Counts | undefined, more: Counts): Counts => ({
+  families: [...new Set([...(before?.families ?? []), ...more.families])],
+  suppressed: (before?.suppressed ?? 0) + more.suppressed,
+  unchanged: (before?.unchanged ?? 0) + more.unchanged,
+});
+
+function addToReport(report: Report, reason: Reason, response: BatchResponse & { sent: Entry[] }): void {
+  report.reasons[reason] = sumOf(report.reasons[reason], response);
+  for (const [position, { at }] of response.sent.entries()) {
+    if (response.invalid.includes(position)) report.leftOut.push({ at, why: 'its address is not valid' });
+    else if (response.ended?.includes(position)) report.leftOut.push({ at, why: 'its end has passed' });
+    else if (response.lifted.includes(position)) report.lifted.push(at);
+  }
+}
+
+function resultLine(
+  { reason, stopsRequested, hasEnds }: Group,
+  { families, suppressed, unchanged }: Counts,
+  dryRun: boolean,
+): string {
+  // A complaint does not stop mail that the recipient asks for, such as a sign-in code.
+  const all = reason === 'complained' && !stopsRequested ? 'all but requested families' : 'all email';
+  const stopped = `${families.includes(ALL_FAMILIES) ? all : families.join(', ')}${hasEnds ? ', each until its end' : ''}`;
+  return `${reason}: ${formatCount(suppressed)} ${dryRun ? 'would be ' : ''}suppressed, ${formatCount(unchanged)} suppressed before; stops ${stopped}`;
+}
+
+const reportLines = ({ repeated, unit, lifted, leftOut }: Report, results: string[]): string[] => [
+  ...leftOut.map(({ at, why }) => `${unit} ${at} is left out: ${why}`),
+  ...lifted.map((at) => `${unit} ${at}: this suppression was lifted in Sealpost, and stays lifted`),
+  ...(results.length > 0 ? results : ['There is no address to suppress.']),
+  `${formatCount(leftOut.length)} left out, ${formatCount(lifted.length)} lifted before, ${formatCount(repeated)} repeated in the file`,
+];
+
+function undoCommand({ options, worker }: Job): string {
+  const flags = ['file', 'reason', 'family'].flatMap((name) =>
+    options[name] ? [`--${name}`, shellWord(options[name])] : [],
+  );
+  return worker.commands.command(`lift-suppression ${flags.join(' ')}`);
+}
