@@ -57,6 +57,6 @@ function addressesOf(word: string): string[] {
   const address = found.replace(/[A-Z]+/g, (capitals) => capitals.toLowerCase()).replace(/(?<=.)''/g, "'");
   const unquoted = address[1] === '@' ? [] : [address.slice(1)];
   if (/^['`*{]/.test(address) && after !== '') return unquoted;
-  // A leading apostrophe is a spreadsheet's mark for text, or else a part of the address.
-  return address.startsWith("'") ? [...unquoted, address] : [address];
+  // A leading apostrophe is a spreadsheet's mark for text, and a brace opens an array, unless they are a part of the address.
+  return /^['{]/.test(address) ? [...unquoted, address] : [address];
 }

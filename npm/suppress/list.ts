@@ -126,17 +126,13 @@ function layoutOf(names: string[], fileName: string, mentionsReason: boolean, de
     !mentionsReason &&
     kinds.length === 0 &&
     roles.every((role, column) => !names[column] || role === 'address' || role === 'remark');
-  // The columns of a provider's unsubscriptions are the rows' own word, so they outrank `--reason`.
+  const implied = REASONS.find((reason) => kinds.length === 1 && kinds[0] === reason);
+  // A list of unsubscribers outranks `--reason`, or one flag for all of a provider's files would stop their sign-in codes.
   const hasColumnsOfUnsubscribers = FILES.some(
     ({ kind, columns }) => kind === 'unsubscribed' && columns?.test(sortedNames),
   );
-  const implied = REASONS.find((reason) => kinds.length === 1 && kinds[0] === reason);
-  return {
-    names,
-    roles,
-    isPlain,
-    reason: hasColumnsOfUnsubscribers && defaultReason ? 'unsubscribed' : (defaultReason ?? implied),
-  };
+  const isOfUnsubscribers = implied === 'unsubscribed' || (hasColumnsOfUnsubscribers && defaultReason !== undefined);
+  return { names, roles, isPlain, reason: isOfUnsubscribers ? 'unsubscribed' : (defaultReason ?? implied) };
 }
 
 /** A row's addresses, or why the row is left out. */

@@ -46,6 +46,8 @@ const isYes = ({ word }: Field) => WORDS.yes.test(word);
 /** Also true for an unrecognised value, so that a doubtful row does not block somebody who wants mail. */
 const mayBeYes = ({ word }: Field) => word !== '' && !WORDS.no.test(word);
 const reasonNamed = (word: string) => REASONS.find((reason) => REASON_WORDS[reason].test(word));
+/** A word such as "permanent" or "invalid", which names a bounce only if nothing speaks of an unsubscription. */
+const isVagueBounce = ({ word }: Field) => reasonNamed(word) === 'bounced' && !word.includes('bounce');
 const mentionsUnsubscribing = ({ text }: Field) => UNSUBSCRIBING.test(text) && !text.includes('://');
 /** Whether the person has chosen it. They still get their sign-in codes then. */
 const isChosen = (reason?: Reason) => reason === 'unsubscribed' || reason === 'complained';
@@ -58,7 +60,7 @@ const isChosen = (reason?: Reason) => reason === 'unsubscribed' || reason === 'c
  * 2. The row has its own reason: a cell such as "Hard Bounce", or a flag such as "is_bounced".
  * 3. It has such flags, and none is set. It is left out.
  * 4. A cell quotes a server's reply such as "User unknown", which is a bounce.
- * 5. The whole file has a reason, from `--reason` or from a name such as "bounces.csv". If any cell mentions
+ * 5. The whole file has a reason, from `--reason` or from a name such as "bounces.csv". If a remark mentions
  *    unsubscribing, the row is only an unsubscription.
  * 6. The file has only addresses and remarks, as a hand-written list does. The reason is `manual`.
  */
@@ -77,7 +79,7 @@ export function judgeRow(fields: Field[], file: FileHints, readReply: ReplyReade
   if (withRole(fields, 'eventFlag').length > 0) return { why: NOT_SUPPRESSED };
   if (verdict === 'dead') return { reason: 'bounced' };
   if (file.reason) {
-    const hasUnsubscribed = !isChosen(file.reason) && !reply.hasCode && fields.some(mentionsUnsubscribing);
+    const hasUnsubscribed = !isChosen(file.reason) && withRole(fields, 'remark').some(mentionsUnsubscribing);
     return { reason: hasUnsubscribed ? 'unsubscribed' : file.reason };
   }
   return file.isPlain && statements.length === 0 ? { reason: 'manual' } : { why: NO_REASON };
@@ -113,7 +115,7 @@ function objectionTo(fields: Field[], statements: Field[], reason?: Reason, own?
 
   // A list of contacts has columns of the team's own, such as "Marital status", or "State" with "OR" for Oregon.
   const isAboutThePerson = ({ name, text }: Field) =>
-    own === 'unsubscribed' ||
+    (own === 'unsubscribed' && name !== 'status') ||
     (name === 'state' &&
       (reason === 'unsubscribed' ||
         /^(?!OK)[A-Z]{2}$/.test(text) ||
@@ -131,10 +133,12 @@ function objectionTo(fields: Field[], statements: Field[], reason?: Reason, own?
 /** The reason that the row itself gives. If its cells name several, the one that stops the least mail counts. */
 function ownReason(fields: Field[], statements: Field[], reply: Reply, fileReason?: Reason): Reason | undefined {
   const flags = withRole(fields, 'eventFlag');
-  const named = statements.map(({ word }) => reasonNamed(word));
+  const named = statements
+    .filter((field) => fileReason !== 'unsubscribed' || !isVagueBounce(field))
+    .map(({ word }) => reasonNamed(word));
   const isDenied = flags.some((flag) => reasonOfFlag(flag) === 'unsubscribed' && !isYes(flag));
-  if (!isDenied && !reply.hasCode && !named.includes('complained') && describesUnsubscription(fields, statements))
-    return 'unsubscribed';
+  const hasOtherReason = named.includes('complained') || (named.includes('bounced') && !statements.some(isVagueBounce));
+  if (!isDenied && !reply.hasCode && !hasOtherReason && describesUnsubscription(fields)) return 'unsubscribed';
 
   const stated = REASONS.find((reason) => named.includes(reason));
   if (stated && stated !== 'manual') return stated;
@@ -156,11 +160,11 @@ const reasonOfFlag = ({ name }: Field) => reasonNamed(name.replace(/^(is|has)|(a
  * Each provider has its own words for it: a value such as Brevo's "unsubscribedViaEmail", or a filled column such as
  * Mailchimp's "UNSUB_TIME" and "UNSUB_REASON".
  */
-function describesUnsubscription(fields: Field[], statements: Field[]): boolean {
+function describesUnsubscription(fields: Field[]): boolean {
   const isFilled = (field: Field) =>
     field.role !== 'eventFlag' &&
     UNSUBSCRIBING.test(field.name) &&
     !/(url|link|token|key|hash|code|id)$/.test(field.name) &&
     (field.role === 'reason' ? mayBeYes(field) : isYes(field));
-  return statements.some(mentionsUnsubscribing) || fields.some(isFilled);
+  return withRole(fields, 'state', 'reason').some(mentionsUnsubscribing) || fields.some(isFilled);
 }

@@ -56,9 +56,10 @@ export const UNSUBSCRIBING =
   /(?<!(?:^|[\W_])(?:no|not|never)[\W_]?)(?:unsub|opt(?:ed)?.?out|abgemeldet|abmeld|d[eé]sabonn|d[eé]sinscri)(?!\w*\W+header|[\w.+=-]{0,64}@)(?<!@[\w.-]{0,254})/i;
 
 export const WORDS = {
-  no: oneOf('false no n f 0 null none'),
+  /** MySQL writes a missing date with zeros. */
+  no: oneOf('false no n f 0+ null none'),
   /** Four digits in a row are taken as the year of a date. */
-  yes: oneOf('true yes y t x 1 .*\\d{4}.*'),
+  yes: oneOf('true yes y t x 1 (?!0+$).*\\d{4}.*'),
   /** States that give no reason, but do not contradict a suppression. The digits match error codes such as 550. */
   neutral: oneOf('suppress(ed|ion) inactive subscriptionchange null 0?[56]\\d*'),
   reactivated: oneOf('reactivated resubscribed unsuppressed lifted'),

@@ -11,6 +11,7 @@ use crate::db::operate::message::{AppEventRow, TimelineData, timeline_data};
 use crate::http::responses::{Time, responses};
 use crate::mail::app_event::AppEventType;
 use crate::mail::attempt::Outcome;
+use crate::mail::blame::Blame;
 use crate::mail::codes::Cause;
 use crate::mail::delivery::EventKind;
 use crate::mail::numbers::exact_duration;
@@ -22,6 +23,8 @@ use crate::ports::World;
 
 /// The name of the webhook endpoint for apps that have none of their own.
 const SHARED_ENDPOINT: &str = "";
+
+const ON_PROVIDERS_LIST: &str = "The provider did not send it, because the recipient is on its own list.";
 
 const FIELD_NOTES: [(Cause, &str); 3] = [
     (
@@ -303,6 +306,7 @@ fn delivery_steps(history: &MailHistory, left_out: &[usize]) -> Vec<TimelineStep
             at,
             received_at: at,
             is_refusal: false,
+            fault: None,
             position: None,
             recipient_unclear: false,
         });
@@ -323,7 +327,8 @@ fn delivery_step(event: &ProviderEventRow, row: &IntentRow, left_out: &[usize]) 
         (EventKind::Opened, _) => "It was opened.",
         (EventKind::Clicked, _) => "A link in it was clicked.",
         (EventKind::Failed, _) => "The provider could not send it after all.",
-        (EventKind::Suppressed, _) => "The provider did not send it, because the recipient is on its own list.",
+        (EventKind::Suppressed, _) => ON_PROVIDERS_LIST,
+        (EventKind::Bounced, _) if event.fault == Some(Blame::OnProvidersList) => ON_PROVIDERS_LIST,
         (EventKind::Bounced, _) if event.position.is_some_and(|position| left_out.contains(&position)) => {
             "It bounced: the mail server refused this recipient."
         }
@@ -386,7 +391,8 @@ responses! {
     struct TimelineStep {
         at: Time,
         /// `recorded`, `waiting`, `attempt_failed`, a state that the mail ended in, a type of the provider's events,
-        /// `committed`, `reply_to_left_out`, `locale_left_out`, `time_zone_left_out`, `second_copy`, `left_out`, `unsubscribed`, `app_event`, `sent_again` or `pruned`.
+        /// `committed`, `reply_to_left_out`, `locale_left_out`, `time_zone_left_out`, `second_copy`, `left_out`,
+        /// `unsubscribed`, `called_off`, `app_event`, `sent_again` or `pruned`.
         step: &'static str,
         /// A readable description.
         text: String,

@@ -45,7 +45,9 @@ for (const amount of ['199.00', 19.99, '199,00']) {
 }
 const browser = { locale: 'de-DE,de;q=0.9', timeZone: 'Etc/Unknown' };
 assert.match(await refusal(receipt({}, browser)), /timeZone Send the IANA name/);
-await receipt({ total: '19900', tax: -500 });
+await receipt({ total: 19.99 * 100, tax: '0.00' }, { revision: 1 });
+assert.ok(sealpost.mails.at(-1).text.includes('\\nTotal: €19.99\\nTax included: €0.00\\n'));
+await receipt({ total: '19900', tax: -500 }, { revision: 2 });
 assert.ok(sealpost.mails.at(-1).text.includes('\\nTotal: €199.00\\nTax included: -€5.00\\n'));
 await sealpost.send({ family: 'welcome', key: { userId: 'browser' }, to: 'ed@example.com', data: { name: 'Ed', startUrl: 'https://example.com/start' }, ...browser });
 assert.equal(sealpost.mails.at(-1).subject, 'Welcome to Tea & Co, Ed');

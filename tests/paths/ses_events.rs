@@ -72,5 +72,8 @@ async fn only_the_global_list_counts_as_a_bounce_and_no_list_blocks_anybody() {
         let rates = ok(operator_get(&world, "/v1/rates").await);
         assert_eq!(rates["total"]["bounced"], bounces, "{subtype} {rates}");
         assert!(!is_suppressed(&world, "ada@example.com").await, "{subtype}");
+        let id = list_items(&world, "/v1/mails?which=sent").await[0]["id"].take();
+        let timeline = ok(operator_get(&world, &format!("/v1/intents/{}/timeline", id.as_str().unwrap())).await);
+        assert!(timeline.to_string().contains("is on its own list"), "{subtype}");
     }
 }

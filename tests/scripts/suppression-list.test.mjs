@@ -200,6 +200,24 @@ const READABLE_FILES = [
     reason: 'manual',
   },
   {
+    title: 'a list of unsubscribers by its name, whatever --reason says',
+    content: `email,created\n${A},1767600000\nemail,type\n${B},permanent\n${C},hard bounce`,
+    expected: 'a:unsubscribed b:unsubscribed c:bounced',
+    fileName: 'suppression_unsubscribes.csv',
+    reason: 'bounced',
+  },
+  {
+    title: "a row's status beside the date of an unsubscription",
+    content: `email,status,unsubscribe_date\n${A},,0000-00-00 00:00:00\n${B},confirmed,2024-01-05\n${C},bounced,2024-01-05`,
+    expected: 'c:bounced 2 3',
+  },
+  {
+    title: 'a subject or a source that mentions unsubscribing',
+    content: `email,subject,source\n${A},You have been unsubscribed,\n${B},,opt-out popup`,
+    expected: 'a:bounced b:bounced',
+    fileName: 'bounces.csv',
+  },
+  {
     title: 'what only resembles an unsubscription',
     content: `email,status,unsubscribe_url\n${A},not_unsubscribed,\nunsubscribe.${B},,https://x.example/unsubscribe/1234`,
     expected: 'unsubscribe.b:bounced 2',

@@ -6,6 +6,7 @@ use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::{Handle, Results, TransactionBuilder, read_first};
 use crate::mail::attempt::Outcome;
+use crate::mail::blame::Blame;
 use crate::mail::facts::{Conditions, Mail, SendSettings};
 use crate::mail::status::Status;
 use crate::mail::wait::Wait;
@@ -151,6 +152,8 @@ pub struct ProviderEventRow {
     pub received_at: i64,
     /// For a bounce: true if it is certainly a rejection, and not an out-of-office reply.
     pub is_refusal: bool,
+    /// For a bounce: whom it blames.
+    pub fault: Option<Blame>,
     /// The index of the recipient whom the event is about.
     pub position: Option<usize>,
     /// Whether the event may be about any of several recipients.

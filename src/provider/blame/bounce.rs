@@ -12,8 +12,9 @@ use crate::mail::delivery::Details;
 use crate::provider::keywords::Words;
 
 /// Phrases whose words would blame the wrong party, and their replacements. "Unknown address error" is what Cisco's
-/// gateways put before any reply.
-const IDIOMS: [(&str, &str); 9] = [
+/// gateways put before any reply, and one provider names a "PTR record" when it cannot look up the recipient's domain.
+const IDIOMS: [(&str, &str); 10] = [
+    (" get ips from ptr record ", " lookup dns "),
     (" mail exchanger or ip address ", " mx "),
     (" in reply to ", " "),
     (" while sending ", " "),

@@ -97,6 +97,7 @@ fn a_bounce_shows_a_dead_address_only_by_a_final_reply_about_the_recipient() {
         // These words only resemble an objection to the sender.
         ("451 4.4.4 Mail received as unauthenticated, for a tenant with no mail-enabled subscriptions", Address),
         ("554 4.4.7 Message expired.<451 4.4.4 Mail received as unauthenticated>", Address),
+        ("unable to get mx info: failed to get IPs from PTR record: lookup <nil>: unrecognized address", Address),
         ("550 5.1.2 Host unknown (non-authoritative answer)", NoSuchAddress),
         ("550 5.7.1 Unauthenticated email is refused", Authentication),
         ("550 5.1.1 Not authorized", Policy),

@@ -3,7 +3,7 @@
 -- `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce. `news` is their type.
 SELECT
   -- `is_refusal` marks a bounce that is certainly not an out-of-office reply.
-  news AS event_type, detail, at, received_at, is_refusal,
+  news AS event_type, detail, at, received_at, is_refusal, fault,
   -- Which recipient the event is about, if the mail has several.
   (
     SELECT min(addressee.position)
