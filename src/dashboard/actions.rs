@@ -131,7 +131,7 @@ pub(super) const ACTIONS: [OperationPage; 33] = [
     page("lift_suppression", "suppressions", "Lift the suppression", LIFT)
         .form(&[ADDRESS, FAMILY]),
     page("lift_bounces", "suppressions", "Undo bounces",
-        "Use this if a mail server has bounced good addresses. Remove them from the provider's own suppression list too. An admin then sends their emails again with sealpost retry-dead --scope bounced.")
+        "Use this if a mail server has bounced good addresses. Remove them from the provider's own suppression list too. This sends nothing; the result says how to send their emails again.")
         .form(&[required("bouncedFrom", "Bounced from", Input::Time), optional("bouncedUntil", "Bounced until", Input::Time), optional("domain", "Only this domain", Input::Text)]),
     page("forget", "mails", "Erase the person's data", FORGET)
         .when("recipientHash", "*").form(&[CANCEL_WAITING, ERASE_ELSEWHERE]),

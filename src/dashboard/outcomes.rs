@@ -129,6 +129,11 @@ pub(super) fn describe(visit: &Visit<'_>, response: &OperationResponse, tense: T
             OperationResponse::LiftBounces(done) => {
                 (count_sentence(done.lifted.saturating_as(), "suppression", "lifted"))
                 @if done.kept > 0 { " Kept for an operator or an import: " (done.kept) "." }
+                @if tense == Tense::Past && done.next.is_none() {
+                    " To send their emails again, run "
+                    code { "npx sealpost retry-dead --scope bounced --ended-from " (done.ended_from.0) }
+                    " with this environment's " code { "--env" } "."
+                }
             }
             OperationResponse::Forget(done) => {
                 @let kinds = erased(&done.removed);

@@ -214,3 +214,19 @@ async fn a_span_that_cannot_be_meant_is_refused() {
         assert_eq!(status_and_code(&refusal), (422, "selection_invalid"), "{body}");
     }
 }
+
+#[tokio::test]
+async fn a_complaint_after_the_bounce_does_not_hide_it() {
+    let world = world_with(|family| family.requested = true).await;
+    let (newsletter, message_id) = send(&world, ADA).await;
+    let move_to_campaign = "UPDATE outbox SET family = 'campaign' WHERE id = ?1";
+    world.sql(move_to_campaign, vec![newsletter.into()]).await;
+    send_and_report(&world, ADA, DEAD).await;
+    world.clock.advance(MINUTE);
+    report(&world, &message_id.unwrap(), "complained").await;
+
+    assert_eq!(lift(&world, json!({ "domain": "gmail.com" })).await, (1, 0));
+    assert_eq!(retry_bounced(&world, false).await, ["sent_again"]);
+    assert!(gets_mail(&world, ADA).await);
+    assert_eq!(list_items(&world, "/v1/suppressions").await[0]["reason"], "complained");
+}

@@ -269,3 +269,36 @@ async fn copies_that_the_provider_refuses_do_not_end_the_alarm() {
         "{alarms:?}"
     );
 }
+
+#[tokio::test]
+async fn a_dropped_copy_is_sent_again_if_its_original_is_not() {
+    for first_result in ["delivered", FULL] {
+        let world = world_with(|_| {}).await;
+        let invoice = send_and_report(&world, ADA, first_result).await;
+        world.clock.advance(HOUR);
+        operator_post(&world, "/v1/suppressions/lift", &json!({ "address": ADA })).await;
+        world.clock.advance(HOUR);
+        let incident = json!({ "scope": "bounced", "endedFrom": world.clock.now().to_string() });
+        send_and_report(&world, ADA, DMARC).await;
+        request_copy(&world, &invoice, json!({})).await;
+        posts_within(&world, MINUTE).await;
+        report(&world, &message_ids(&world)[2], "suppressed").await;
+        for _ in ["at first", "repeated"] {
+            ok(operator_post(&world, "/v1/queues/main/retry-dead", &incident).await);
+            posts_within(&world, MINUTE).await;
+            assert_eq!(message_ids(&world).len(), 5, "{first_result}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn an_operator_who_cancels_a_waiting_copy_calls_the_mail_off_unless_it_was_for_another_address() {
+    for (to, why) in [(ADA, "called_off"), ("typo@example.com", "sent_again")] {
+        let world = world_with(|_| {}).await;
+        let id = send_and_report(&world, ADA, DMARC).await;
+        let copy = request_copy(&world, &id, json!({ "to": to })).await.body["id"].take();
+        let cancel = format!("/v1/intents/{}/cancel", copy.as_str().unwrap());
+        ok(operator_post(&world, &cancel, &json!({})).await);
+        assert_eq!(retry_bounced(&world, false).await, [why]);
+    }
+}

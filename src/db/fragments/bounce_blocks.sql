@@ -3,7 +3,7 @@
 --
 -- `is_liftable` is false if an operator or an import has blocked the address too, and that still holds. The row shows
 -- only its latest source, so the history is asked. An imported complaint is a complaint like any other.
-SELECT s.recipient_hash, s.reason, s.outbox_id, s.created_at, bounced.settled_at AS sent_at,
+SELECT s.recipient_hash, s.reason, bounced.id AS bounced_id, s.created_at, bounced.settled_at AS sent_at,
   NOT EXISTS (
     SELECT 1 FROM suppression_history other
     WHERE other.recipient_hash = s.recipient_hash AND other.family = '*' AND other.change = 'suppressed'
@@ -16,16 +16,21 @@ SELECT s.recipient_hash, s.reason, s.outbox_id, s.created_at, bounced.settled_at
       )
   ) AS is_liftable
 FROM suppressions s INDEXED BY outbox_suppressions_by_age
-LEFT JOIN outbox bounced ON bounced.id = s.outbox_id
+-- The row of a complaint may name the mail that was complained about, so the person's newest bounce is looked up.
+LEFT JOIN outbox bounced ON bounced.id = iif(s.reason = 'bounced', s.outbox_id, (
+  SELECT id
+  FROM (SELECT * FROM outbox WHERE recipient_hash = s.recipient_hash ORDER BY seq DESC LIMIT 100)
+  WHERE delivery_detail = 'permanent' OR cause = 'recipient_unknown'
+  ORDER BY seq DESC
+  LIMIT 1
+))
 WHERE (s.created_at, s.recipient_hash) < (:after_at, :after_hash) AND s.created_at >= :from
   AND +s.family = '*' AND s.outbox_id IS NOT NULL AND {suppression_in_force}
   AND (
     s.reason = 'bounced'
     -- A complaint stays the row's reason, and the bounce has ended its exemption for requested mail.
-    OR (
-      s.reason = 'complained' AND s.spares_from IS NOT 0 AND s.complained_about IS NOT NULL
-      AND (bounced.delivery = 'bounced' OR bounced.cause = 'recipient_unknown')
-    )
+    OR (s.reason = 'complained' AND s.spares_from IS NOT 0 AND s.complained_about IS NOT NULL
+      AND bounced.id IS NOT NULL)
   )
   AND (:domain IS NULL OR :domain = coalesce(
     (SELECT domain_hash FROM outbox_recipients WHERE outbox_id = s.outbox_id AND recipient_hash = s.recipient_hash),

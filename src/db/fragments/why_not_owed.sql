@@ -28,10 +28,11 @@
     SELECT child.id, is_own FROM related CROSS JOIN outbox child ON child.resend_of = related.id
   )
   SELECT max(CASE
-    -- A copy that an operator makes after a cancellation is wanted. An operator who cancels a waiting copy takes back
-    -- only that copy.
+    -- A copy that an operator makes after a cancellation is wanted. An operator who cancels a copy to another address
+    -- takes back only that copy.
     WHEN m.called_off_at IS NOT NULL AND (m.seq >= o.seq OR m.called_off_at >= o.created_at) THEN 'called_off'
     WHEN m.seq >= o.seq AND m.cause = 'canceled_by_producer' THEN 'called_off'
+    WHEN m.seq >= o.seq AND m.cause = 'canceled_by_operator' AND m.recipient_hash = o.recipient_hash THEN 'called_off'
     WHEN m.seq = o.seq AND m.status = 'canceled' AND m.cause NOT IN ('purged', 'replaced_by_copy', 'first_was_sent')
       THEN 'called_off'
     WHEN {has_arrived} THEN iif(m.seq = o.seq, 'arrived', 'already_sent_again')
