@@ -676,3 +676,34 @@ async fn rows_that_move_canceled_mails_under_their_keys_are_posted_and_repetitio
         assert_says(&posts_within(&world, 4 * MINUTE).await, parts);
     }
 }
+
+#[tokio::test]
+async fn what_a_later_release_has_stored_under_a_new_code_is_skipped_and_kept() {
+    let world = world_with(like_a_code).await;
+    for insert in [
+        "INSERT INTO alarms (code, figure, since, seen_at, told_at, told_figure) VALUES ('later', 1, ?1, ?1, ?1, 1)",
+        "INSERT INTO outbox_stalls (scope, app, code, family, reason, since, found_at, mails)
+         VALUES ('notice', '', 'later', 'notice', 'later', ?1, ?1, 1)",
+        // As many as one post takes.
+        "INSERT INTO outbox_ended_alarms
+           (until, code, since, ending, late, waiting, expired, failed, unknown, is_to_be_posted)
+         SELECT ?1 - value, 'later', 0, 'cleared', 0, 0, 0, 0, 0, 1 FROM json_each('[1, 2, 3, 4]')",
+    ] {
+        world
+            .sql(insert, vec![libsql::Value::Integer(world.clock.now().get())])
+            .await;
+    }
+    assert_says(&posts_within(&world, 2 * MINUTE).await, &[]);
+    assert_eq!(operator_get(&world, "/health").await.status, 200);
+    assert!(Browser::sign_in(&world).await.page.contains("no alarm is raised"));
+
+    hand_over(&world, HOUR, &[mail(0, &json!({}))]).await;
+    assert_says(&posts_within(&world, 4 * MINUTE).await, &["1 email expired"]);
+    assert_eq!(list_items(&world, "/v1/alarms").await.len(), 1);
+    operator_post(&world, "/v1/alarms/mails_expired/dismiss", &json!({})).await;
+    assert_says(&posts_within(&world, 2 * MINUTE).await, &["mails_expired is over"]);
+    assert_eq!(
+        world.sql("SELECT code FROM alarms", vec![]).await,
+        [[libsql::Value::from("later")]]
+    );
+}

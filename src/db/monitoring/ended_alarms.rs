@@ -4,7 +4,7 @@ use core::time::Duration;
 
 use libsql::Value;
 
-use super::alarms::stops_of;
+use super::alarms::{known_codes, stops_of};
 use crate::config::Config;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
@@ -94,7 +94,11 @@ pub(in crate::db) fn prune(now: Millis) -> [Statement; 2] {
 
 /// Reads the ends that `ALARM_URL` has yet to accept.
 pub(in crate::db) fn to_post(now: Millis) -> Statement {
-    query!("troubles/ends_to_post", posted_since = now.minus(POSTED_FOR))
+    query!(
+        "troubles/ends_to_post",
+        posted_since = now.minus(POSTED_FOR),
+        codes = known_codes()
+    )
 }
 
 /// Lists those of the last week, the newest first.
@@ -102,7 +106,12 @@ pub async fn list(database: &impl Database, now: Millis) -> Result<Vec<EndedAlar
     let kept_since = now.minus(KEPT_FOR);
     read_all(
         database,
-        query!("troubles/ended_alarms", kept_since, rows_max = LISTED_ALARMS_MAX),
+        query!(
+            "troubles/ended_alarms",
+            kept_since,
+            codes = known_codes(),
+            rows_max = LISTED_ALARMS_MAX
+        ),
     )
     .await
 }

@@ -1,6 +1,6 @@
 //! Reads the facts that `mail::trouble` judges. The statements are part of the caller's transaction.
 
-use super::alarms::Stops;
+use super::alarms::{Stops, known_codes};
 use super::arrivals;
 use super::stalls::{StoredStall, sender_hash};
 use crate::config::Config;
@@ -193,8 +193,8 @@ impl Measuring {
             service: transaction.fetch(query!("troubles/service", now)),
             pauses: transaction.fetch(query!("troubles/pauses")),
             mails: mails.map(|read| transaction.fetch(read)),
-            stalls: transaction.fetch(query!("troubles/stalls")),
-            alarms: transaction.fetch(query!("troubles/alarms")),
+            stalls: transaction.fetch(query!("troubles/stalls", codes = known_codes())),
+            alarms: transaction.fetch(query!("troubles/alarms", codes = known_codes())),
             past_stops: transaction.fetch(query!("troubles/past_stops", kept_since = ago(READ_FOR_MS))),
             arrivals: is_whole.then(|| arrivals::Reading::add(transaction, config, now)),
             late_hand_overs: is_whole.then(|| transaction.fetch(query!("troubles/late_hand_overs", day_ago, rows_max))),

@@ -1,5 +1,6 @@
--- Lists the alarms that stand. `Alarm` explains the columns.
+-- Lists the alarms that stand and are among :codes. `Alarm` explains the columns.
 SELECT code, figure, since, coalesce(began_at, since) AS began_at, told_at, told_figure, unheard, apps, stops
 FROM alarms
+WHERE instr(:codes, json_quote(code))
 ORDER BY since, code
 LIMIT 100
