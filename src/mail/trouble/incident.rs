@@ -72,6 +72,46 @@ impl Stop {
     }
 }
 
+/// How much a graver trouble already says about a mail that is late or lost.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Cover {
+    /// Nothing, so the mail's own trouble is news.
+    Uncovered,
+    /// The mail remains from a provider's stall. The alarm for that stands, but no longer fails `/health`.
+    AlarmOnly,
+    /// An alarm reports the mail, and decides about `/health`.
+    Covered,
+}
+
+impl Cover {
+    /// `None` for a mail that the end of a stop has counted, which is not listed again.
+    fn of(mail: &Unsent, stops: &[Stop], found: &[Finding], rules: &Rules<'_>, now: i64) -> Option<Self> {
+        let own = Vec::from_iter(stops.iter().filter(|stop| stop.covers(mail, rules, now)));
+        if own.is_empty() {
+            return Some(match remainder_of(mail, stops, found, rules) {
+                Some(stall) if stall.entry().health == Health::Fails => Self::AlarmOnly,
+                Some(_) => Self::Covered,
+                None => Self::Uncovered,
+            });
+        }
+        let is_open = mail.fate == Fate::Waits || mail.is_a_row() || own.iter().any(|stop| stop.until.is_none());
+        is_open.then_some(Self::Covered)
+    }
+
+    /// What is left to say of a finding about such mails. Nothing is, if a stop has said it under the same code.
+    fn apply(self, symptom: Finding, found: &[Finding]) -> Option<Finding> {
+        if self == Self::Uncovered {
+            return Some(symptom);
+        }
+        let has_said_it = |stop: &Finding| stop.trouble == symptom.trouble.as_str() && stop.level > Level::Symptom;
+        (!found.iter().any(has_said_it)).then(|| Finding {
+            is_news: false,
+            fails_health: symptom.fails_health && (self == Self::AlarmOnly || !symptom.trouble.is_posted()),
+            ..symptom
+        })
+    }
+}
+
 /// Brings `facts.stalls` up to date, and lists the troubles, the gravest first.
 pub fn judge(facts: &mut Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
     for mail in &mut facts.mails {
@@ -92,40 +132,18 @@ pub fn judge(facts: &mut Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
     found.extend(admit(counts::find(facts, rules, now), &mut stops, facts, rules));
     Stop::end_all_but(&mut stops, &Vec::from_iter(found.iter().filter_map(Stop::of)), now);
 
-    let (mut covered, mut remaining, mut others) = (Vec::new(), Vec::new(), Vec::new());
-    for mail in &facts.mails {
-        let own = Vec::from_iter(stops.iter().filter(|stop| stop.covers(mail, rules, now)));
-        if own.is_empty() {
-            match remainder_of(mail, &stops, &found, rules) {
-                Some(stall) if stall.entry().health == Health::Fails => remaining.push(mail),
-                Some(_) => covered.push(mail),
-                None => others.push(mail),
-            }
-        } else if mail.fate == Fate::Waits || mail.is_a_row() || own.iter().any(|stop| stop.until.is_none()) {
-            // The end of a stop has counted its other mails.
-            covered.push(mail);
-        }
-    }
-    // A mail that remains from a provider's stall has an alarm, but no stop that fails `/health` in its place.
-    for (mails, is_news, may_fail_health) in [
-        (&others, true, true),
-        (&remaining, false, true),
-        (&covered, false, false),
-    ] {
-        for mut finding in late::find(mails, facts, rules, now)
-            .into_iter()
-            .chain(lost::find(mails, facts, rules, now))
-        {
-            finding.fails_health &= may_fail_health || !finding.trouble.is_posted();
-            finding.is_news &= is_news;
-            // Under its own code, a stop has said this already.
-            if is_news
-                || !found
-                    .iter()
-                    .any(|stop| stop.trouble == finding.trouble.as_str() && stop.level > Level::Symptom)
-            {
-                found.push(finding);
-            }
+    let covers = Vec::from_iter(
+        facts
+            .mails
+            .iter()
+            .map(|mail| Cover::of(mail, &stops, &found, rules, now)),
+    );
+    for cover in [Cover::Uncovered, Cover::AlarmOnly, Cover::Covered] {
+        let mails = facts.mails.iter().zip(&covers).filter(|(_, own)| **own == Some(cover));
+        let mails = Vec::from_iter(mails.map(|(mail, _)| mail));
+        let symptoms = late::find(&mails, facts, rules, now).into_iter();
+        for symptom in symptoms.chain(lost::find(&mails, facts, rules, now)) {
+            found.extend(cover.apply(symptom, &found));
         }
     }
 
