@@ -5,11 +5,13 @@ use std::time::Duration;
 use sealpost::mail::family::{Family, Mode};
 use sealpost_testkit::{
     DAY, HOUR, MINUTE, SECOND, TestWorld, config_with, list_items, notice_to, operator_get, operator_post, policy_with,
+    report_intent,
 };
 use serde_json::{Value as Json, json};
 
 use crate::app_outbox::hand_over;
 use crate::browser::Browser;
+use crate::smtp::{SETTINGS, script_acceptance};
 use crate::stalls::{NO_DOMAIN, attempt, script};
 
 const ALARM_URL: (&str, &str) = ("ALARM_URL", "https://pager.example/hook");
@@ -706,4 +708,30 @@ async fn what_a_later_release_has_stored_under_a_new_code_is_skipped_and_kept() 
         world.sql("SELECT code FROM alarms", vec![]).await,
         [[libsql::Value::from("later")]]
     );
+}
+
+#[tokio::test]
+async fn mails_that_still_wait_after_the_end_of_a_pause_are_posted_as_late() {
+    let world = TestWorld::with(config_with(&[SETTINGS, &[ALARM_URL]].concat())).await;
+    let put_all_off = || (0..30).for_each(|_| script(&world, ("End", 451, "4.3.0 Temporary local problem")));
+    put_all_off();
+    for person in 0..3 {
+        attempt(&world, mail(person, &json!({}))).await;
+    }
+    // Long enough for a stall, which the pause keeps from being posted.
+    assert_says(&posts_within(&world, 3 * MINUTE).await, &["Alarm sending_paused"]);
+
+    world.mailer.responses.take();
+    script_acceptance(&world);
+    attempt(&world, report_intent("passes", Json::Null)).await;
+    put_all_off();
+    assert_says(
+        &posts_within(&world, 15 * MINUTE).await,
+        &[
+            "sending_paused is over",
+            "3 emails should have gone out",
+            "Alarm rows_late",
+        ],
+    );
+    assert_eq!(world.count_in_state("sent").await, 1);
 }

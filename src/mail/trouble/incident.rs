@@ -132,6 +132,8 @@ pub fn judge(facts: &mut Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
     found.extend(admit(counts::find(facts, rules, now), &mut stops, facts, rules));
     Stop::end_all_but(&mut stops, &Vec::from_iter(found.iter().filter_map(Stop::of)), now);
 
+    // What remains of a stall only keeps its alarm standing. Without that alarm, it must not cover any mail.
+    found.retain(|finding| finding.level != Level::Remainder || facts.alarm(finding.trouble).is_some());
     let covers = Vec::from_iter(
         facts
             .mails
@@ -155,7 +157,6 @@ pub fn judge(facts: &mut Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
     for finding in &mut found {
         complete(finding, &mut counted, facts, rules, now);
     }
-    found.retain(|finding| finding.is_posted || finding.level != Level::Remainder);
     found.order_by_key(Finding::rank);
     found
 }
