@@ -1,7 +1,9 @@
 //! Tests the undo of an incident's blocks: which of them are lifted, and which mails are sent again afterwards.
 
 use sealpost::mail::time::Millis;
-use sealpost_testkit::{DAY, HOUR, MINUTE, TestWorld, list_items, message_ids, ok, operator_post, status_and_code};
+use sealpost_testkit::{
+    DAY, HOUR, MINUTE, TestWorld, list_items, message_ids, ok, operator_post, post_provider_event, status_and_code,
+};
 use serde_json::{Value as Json, json};
 
 use crate::arrival::{DEAD, FULL, report, send, send_and_report};
@@ -213,6 +215,20 @@ async fn a_span_that_cannot_be_meant_is_refused() {
         let refusal = operator_post(&world, LIFT, &body).await;
         assert_eq!(status_and_code(&refusal), (422, "selection_invalid"), "{body}");
     }
+}
+
+#[tokio::test]
+async fn a_bounce_for_a_second_recipient_who_has_complained_is_lifted() {
+    let world = world_with(|family| family.requested = true).await;
+    let list = json!({ "addresses": [ADA], "reason": "complained" });
+    ok(operator_post(&world, "/v1/suppressions/import", &list).await);
+    let (_, message_id) = send(&world, json!(["bob@example.com", ADA])).await;
+    let bounce = json!({ "to": [ADA], "bounce": { "type": "Permanent", "diagnosticCode": [DEAD] } });
+    post_provider_event(&world, "bounce", &message_id.unwrap(), "email.bounced", bounce).await;
+    assert!(!gets_mail(&world, ADA).await);
+
+    assert_eq!(lift(&world, json!({ "domain": "gmail.com" })).await, (1, 0));
+    assert!(gets_mail(&world, ADA).await);
 }
 
 #[tokio::test]

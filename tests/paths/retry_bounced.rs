@@ -292,6 +292,38 @@ async fn a_dropped_copy_is_sent_again_if_its_original_is_not() {
 }
 
 #[tokio::test]
+async fn two_dropped_copies_of_a_delivered_mail_are_retried_as_one() {
+    let world = world_with(|_| {}).await;
+    let invoice = send_and_report(&world, ADA, "delivered").await;
+    send_and_report(&world, ADA, DMARC).await;
+    for position in [2, 3] {
+        request_copy(&world, &invoice, json!({})).await;
+        posts_within(&world, MINUTE).await;
+        report(&world, &message_ids(&world)[position], "suppressed").await;
+    }
+    assert_eq!(
+        retry_bounced(&world, false).await,
+        ["sent_again", "already_sent_again", "sent_again"]
+    );
+    assert_eq!(retry_bounced(&world, false).await, ["already_sent_again"; 3]);
+    assert_eq!(message_ids(&world).len(), 6);
+}
+
+#[tokio::test]
+async fn a_dropped_copy_to_the_right_address_is_retried_instead_of_its_original() {
+    let world = world_with(|_| {}).await;
+    send_and_report(&world, ADA, DMARC).await;
+    let mistyped = send_and_report(&world, "aad@example.com", DMARC).await;
+    request_copy(&world, &mistyped, json!({ "to": ADA })).await;
+    posts_within(&world, MINUTE).await;
+    report(&world, &message_ids(&world)[2], "suppressed").await;
+    assert_eq!(
+        retry_bounced(&world, false).await,
+        ["sent_again", "already_sent_again", "sent_again"]
+    );
+}
+
+#[tokio::test]
 async fn an_operator_who_cancels_a_waiting_copy_calls_the_mail_off_unless_it_was_for_another_address() {
     for (to, why) in [(ADA, "called_off"), ("typo@example.com", "sent_again")] {
         let world = world_with(|_| {}).await;

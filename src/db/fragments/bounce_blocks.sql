@@ -16,14 +16,20 @@ SELECT s.recipient_hash, s.reason, bounced.id AS bounced_id, s.created_at, bounc
       )
   ) AS is_liftable
 FROM suppressions s INDEXED BY outbox_suppressions_by_age
--- The row of a complaint may name the mail that was complained about, so the person's newest bounce is looked up.
-LEFT JOIN outbox bounced ON bounced.id = iif(s.reason = 'bounced', s.outbox_id, (
-  SELECT id
-  FROM (SELECT * FROM outbox WHERE recipient_hash = s.recipient_hash ORDER BY seq DESC LIMIT 100)
-  WHERE delivery_detail = 'permanent' OR cause = 'recipient_unknown'
-  ORDER BY seq DESC
-  LIMIT 1
-))
+-- The row of a complaint may name the mail that was complained about. Then the person's newest bounce is looked up.
+LEFT JOIN outbox bounced ON bounced.id = coalesce(
+  (
+    SELECT id FROM outbox
+    WHERE id = s.outbox_id AND (s.reason = 'bounced' OR delivery = 'bounced' OR cause = 'recipient_unknown')
+  ),
+  (
+    SELECT id
+    FROM (SELECT * FROM outbox WHERE recipient_hash = s.recipient_hash ORDER BY seq DESC LIMIT 100)
+    WHERE s.reason = 'complained' AND (delivery_detail = 'permanent' OR cause = 'recipient_unknown')
+    ORDER BY seq DESC
+    LIMIT 1
+  )
+)
 WHERE (s.created_at, s.recipient_hash) < (:after_at, :after_hash) AND s.created_at >= :from
   AND +s.family = '*' AND s.outbox_id IS NOT NULL AND {suppression_in_force}
   AND (

@@ -8,24 +8,26 @@
 -- A copy that was dropped counts for nothing, so `o` is then owed again. Each related mail `m` gives a code or NULL,
 -- and max() prefers the codes in the order above.
 (
-  WITH RECURSIVE originals (id, first_id, parent_id) AS (
+  WITH RECURSIVE originals (id, first_id, parent_id, is_earlier_mail) AS (
     -- `o`, the mail that it repeats, and so on. The copy of a mail that went out and did not come back is meant as a
-    -- second mail, so the chain ends there.
-    SELECT o.id, o.first_id, coalesce(o.copy_of, o.resend_of)
+    -- second mail, so from there on, only the copies that are newer than `o` count.
+    SELECT o.id, o.first_id, coalesce(o.copy_of, o.resend_of), false
     UNION ALL
-    SELECT parent.id, parent.first_id, coalesce(parent.copy_of, parent.resend_of)
+    SELECT parent.id, parent.first_id, coalesce(parent.copy_of, parent.resend_of), CASE
+      WHEN parent.first_id = originals.first_id OR parent.status NOT IN ('sent', 'external', 'shadowed')
+        OR parent.delivery IN ('failed', 'suppressed', 'bounced') THEN is_earlier_mail
+      ELSE true
+    END
     FROM originals
     CROSS JOIN outbox parent ON parent.id = originals.parent_id
-    WHERE +parent.first_id = originals.first_id OR +parent.status NOT IN ('sent', 'external', 'shadowed')
-      OR +parent.delivery IN ('failed', 'suppressed', 'bounced')
   ),
-  related (id, is_own) AS (
+  related (id, is_own, is_earlier_mail) AS (
     -- Those mails with all their copies. `is_own` marks `o` and the copies that descend from it.
-    SELECT id, id = o.id FROM originals
+    SELECT id, id = o.id, is_earlier_mail FROM originals
     UNION
-    SELECT child.id, is_own FROM related CROSS JOIN outbox child ON child.copy_of = related.id
+    SELECT child.id, is_own, is_earlier_mail FROM related CROSS JOIN outbox child ON child.copy_of = related.id
     UNION
-    SELECT child.id, is_own FROM related CROSS JOIN outbox child ON child.resend_of = related.id
+    SELECT child.id, is_own, is_earlier_mail FROM related CROSS JOIN outbox child ON child.resend_of = related.id
   )
   SELECT max(CASE
     -- A copy that an operator makes after a cancellation is wanted. An operator who cancels a copy to another address
@@ -53,7 +55,10 @@
   END)
   FROM related
   CROSS JOIN outbox m ON m.id = related.id
-  -- Ann's copy of a mail says nothing about Bob's.
-  WHERE is_own OR +m.recipient_hash = o.recipient_hash
-    OR EXISTS (SELECT 1 FROM outbox_recipients WHERE outbox_id = m.id AND recipient_hash = o.recipient_hash)
+  WHERE (NOT is_earlier_mail OR +m.seq > o.seq)
+    -- Ann's copy of a mail says nothing about Bob's.
+    AND (
+      is_own OR +m.recipient_hash = o.recipient_hash
+      OR EXISTS (SELECT 1 FROM outbox_recipients WHERE outbox_id = m.id AND recipient_hash = o.recipient_hash)
+    )
 )

@@ -17,10 +17,7 @@ pub static ALL: [Planted; 7] = [
         OneMailPerFact,
         &[
             ("WHERE id = :id AND status = 'dead_letter'", "WHERE id = :id AND false"),
-            (
-                "WHERE is_own OR +m.recipient_hash",
-                "WHERE m.seq = o.seq AND is_own OR false AND +m.recipient_hash",
-            ),
+            ("WHERE (NOT is_earlier_mail OR +m.seq > o.seq)", "WHERE m.seq = o.seq"),
             SKIP_COPY_CHECK,
         ],
     ),
