@@ -283,9 +283,13 @@ test('a mail in its frame runs nothing, loads nothing and leads nowhere', async 
 });
 
 test('the overview follows by itself', async () => {
+  const [id] = await record(stack, notices('unsigned', 1));
+  await settled(stack, [id]);
+  const bounce = { type: 'Permanent', message: 'Refused.', diagnosticCode: ['smtp; 550 5.7.26 DMARC failed'] };
+  await stack.deliver((await stack.intent(id)).providerMessageId, 'email.bounced', { bounce });
   const page = await signedIn();
   const parked = page.getByRole('listitem').filter({ hasText: 'Check the set-up' }).locator('b');
-  assert.equal(await parked.innerText(), '1', 'the bounce for DMARC counts, and the dead letter has a figure of its own');
+  assert.equal(await parked.innerText(), '1', 'this bounce counts, unlike the one that was sent again and the dead letter');
   await stack.sql("INSERT INTO parking (hash, source, reason, body, body_bytes, first_seen_at, last_seen_at) VALUES (?1, 'queue', 'envelope_unreadable', '', 0, 1, 1)", ['a'.repeat(64)]);
   await until(async () => (await parked.innerText()) === '2', { what: 'the figure to follow' });
 });
