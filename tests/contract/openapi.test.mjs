@@ -20,6 +20,9 @@ const GENERATED = join(import.meta.dirname, 'generated');
  */
 const TEXT_OR_IGNORED = ['leaveEmpty', 'redirectTo', 'turnstileToken', 'cf-turnstile-response', '_charset_'];
 
+/** The same holds for these fields of an intent, which come from a visitor's browser and must not cost a mail. */
+const READ_OR_LEFT_OUT = ['locale', 'timeZone'];
+
 /** Resolves a schema to its last `anyOf` alternative other than null. Every optional field allows null. */
 function lastAlternative(schema) {
   const alternatives = resolved(schema).anyOf?.filter(({ type }) => type !== 'null');
@@ -141,7 +144,8 @@ if (!isObject)
           const namesField = errors.some(
             ({ path, code }) => path?.includes(field.replace('inline_', '')) && code !== 'field_unknown',
           );
-          const isExpected = TEXT_OR_IGNORED.includes(field) ? status === 202 : status === 422 && namesField;
+          const isIgnored = TEXT_OR_IGNORED.includes(field) || (body?.intents && READ_OR_LEFT_OUT.includes(field));
+          const isExpected = isIgnored ? status === 202 : status === 422 && namesField;
           if (!isExpected) failures.push(`${name}, ${field}: ${status} ${JSON.stringify(errors)}`);
         }
       }
