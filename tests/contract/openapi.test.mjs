@@ -137,6 +137,9 @@ if (!isObject)
           if (field === 'secret' && name.includes('/emails')) continue;
           // Only a family with a template accepts a `subject` outside `content`.
           if (body?.intents?.[0]?.subject) body.intents[0].family = 'invitation';
+          const isLeftOut = body?.intents && READ_OR_LEFT_OUT.includes(field);
+          // An accepted request must fit the document, which asks for a string.
+          if (isLeftOut) body.intents[0][field] = 'Etc/Unknown';
           const { status, body: response } = await callAsApp(request, body);
           // Errors in Resend's format have only a message, so look for the field's name there.
           const errors = response.errors ?? [{ path: response.message }];
@@ -144,7 +147,7 @@ if (!isObject)
           const namesField = errors.some(
             ({ path, code }) => path?.includes(field.replace('inline_', '')) && code !== 'field_unknown',
           );
-          const isIgnored = TEXT_OR_IGNORED.includes(field) || (body?.intents && READ_OR_LEFT_OUT.includes(field));
+          const isIgnored = TEXT_OR_IGNORED.includes(field) || isLeftOut;
           const isExpected = isIgnored ? status === 202 : status === 422 && namesField;
           if (!isExpected) failures.push(`${name}, ${field}: ${status} ${JSON.stringify(errors)}`);
         }
