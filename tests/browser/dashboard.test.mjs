@@ -284,7 +284,8 @@ test('a mail in its frame runs nothing, loads nothing and leads nowhere', async 
 
 test('the overview follows by itself', async () => {
   const [id] = await record(stack, notices('unsigned', 1));
-  await settled(stack, [id]);
+  // The provider model reports every mail as delivered. After the bounce, that report would refute it.
+  await until(async () => (await stack.intent(id)).delivery === 'delivered', { what: 'the delivery' });
   const bounce = { type: 'Permanent', message: 'Refused.', diagnosticCode: ['smtp; 550 5.7.26 DMARC failed'] };
   await stack.deliver((await stack.intent(id)).providerMessageId, 'email.bounced', { bounce });
   const page = await signedIn();
