@@ -14,13 +14,15 @@ use super::parts::{Tone, link, plain, table, tile};
 use super::{arrival, rates, session, summary, troubles};
 use crate::db::backup::read::was_saved;
 use crate::db::monitoring::ended_alarms;
+use crate::db::monitoring::results::{UnsentCount, count_unsent};
 use crate::db::monitoring::samples::{SAMPLE_MS, Sample};
 use crate::http::message::Response;
 use crate::http::responses::{Items, Paged};
+use crate::mail::rates::first_day;
 use crate::mail::row_budget::{DayRows, FREE_DAY};
-use crate::mail::time::Millis;
+use crate::mail::time::{DAY_MS, Millis};
 use crate::operate::queues::FamilyStats;
-use crate::operate::rates::Rates;
+use crate::operate::rates::{DAYS_DEFAULT, Rates};
 use crate::operate::reconciliation::ReconciledDay;
 use crate::operate::webhook::UndeliveredEvent;
 use crate::ports::World;
@@ -64,6 +66,8 @@ pub(super) async fn show(context: &PageContext<'_, impl World>) -> Response {
     let ended = ended_alarms::list(context.world.database(), visit.now)
         .await
         .unwrap_or_default();
+    let week_began_at = first_day(visit.now, DAYS_DEFAULT).saturating_mul(DAY_MS);
+    let unsent = count_unsent(context.world.database(), week_began_at).await.ok();
     let newest = arrival::newest(context, &troubles.sent).await;
     let tasks = summary::open_tasks(stats, events.ok());
     let reload = link("/dashboard", "Load the page again");
@@ -77,15 +81,15 @@ pub(super) async fn show(context: &PageContext<'_, impl World>) -> Response {
             (reload)
         }
         div #live {
-            p data-cost-ms=(cost_ms(&troubles, visit.config.policy.families().count())) {
+            p data-cost-ms=(cost_ms(&troubles, unsent.as_ref(), visit.config.policy.families().count())) {
                 small { "As of " (visit.zone.moment(visit.now)) }
             }
             div { (troubles.shown) }
             div { @if !tasks.0.is_empty() { h2 { "Needs attention" } ul.tiles { (tasks) } } }
             div {
-                @if let Ok(rates) = &rates {
+                @if let (Ok(rates), Some(unsent)) = (&rates, &unsent) {
                     h2 { "The last 7 days" }
-                    (rates::tiles(rates, &|_| url("rates", &[])))
+                    (rates::tiles(rates, unsent.mails, &|_| url("rates", &[])))
                     (arrival::charts(rates))
                 }
             }
@@ -164,7 +168,7 @@ fn age(ms: Option<u64>) -> String {
 
 /// Converts the rows that one refresh reads into a wait, at `MS_PER_ROW` each. `live.js` spaces its refreshes by this,
 /// so it slows down when there is a large backlog to count.
-fn cost_ms(troubles: &troubles::Troubles, families: usize) -> i64 {
+fn cost_ms(troubles: &troubles::Troubles, unsent: Option<&UnsentCount>, families: usize) -> i64 {
     let mail_rows = troubles.stats.as_ref().map_or(0, |stats| {
         let unfinished = stats.ready + stats.in_flight + stats.delayed;
         // Each item under "Needs attention" costs one row.
@@ -172,7 +176,10 @@ fn cost_ms(troubles: &troubles::Troubles, families: usize) -> i64 {
             stats.dead.pipeline + stats.dead.recipient + stats.unknown + stats.quarantined + stats.unreached;
         unfinished * ROWS_PER_MAIL + needing_attention + (stats.ready + troubles.held_mails_read) * ROWS_PER_CAUSE
     });
-    (ROWS_PER_REFRESH + families.saturating_as::<i64>() * ROWS_PER_FAMILY + mail_rows) * MS_PER_ROW
+    let unsent_rows = unsent.map_or(0, |unsent| {
+        unsent.mails_read * ROWS_PER_MAIL + unsent.mails * ROWS_PER_CAUSE
+    });
+    (ROWS_PER_REFRESH + families.saturating_as::<i64>() * ROWS_PER_FAMILY + mail_rows + unsent_rows) * MS_PER_ROW
 }
 
 /// Describes how full the Durable Object is, and how long its free space will last.

@@ -64,7 +64,7 @@ pub(super) fn render(visit: &Visit<'_>, rates: &Rates) -> Markup {
                 button.quiet { "Filter" }
             }
         }
-        (tiles(rates, &mails))
+        (tiles(rates, 0, &mails))
         div.charts {
             (chart("Emails sent", |counts| Some(counts.sent as f64), count, Scale::OF_BARS))
             (chart("Mean time to send", |counts| counts.accept_mean_ms.map(|ms| ms as f64), milliseconds, Scale::OF_BARS))
@@ -87,15 +87,16 @@ fn row(name: Markup, counts: &RateCounts, limits: &RateLimits, reports_delivery:
     });
     let (sent, time) = (plain(&grouped(counts.sent)), plain(&mean_time(counts)));
     if reports_delivery {
-        return vec![name, sent, plain(&delivered(counts)), bounces, complaints, time];
+        return vec![name, sent, plain(&delivered(counts, 0)), bounces, complaints, time];
     }
     // Any bounces stay visible, because an SMTP server's immediate refusal counts as one and can raise the alarm.
     let bounces = if counts.bounced > 0 { bounces } else { plain(NONE) };
     vec![name, sent, plain(NO_REPORTS), bounces, plain(NONE), time]
 }
 
-/// Renders the totals of the period. `url_of_state` returns the URL to which the tile of a given state links.
-pub(super) fn tiles(rates: &Rates, url_of_state: &dyn Fn(&str) -> String) -> Markup {
+/// Renders the totals of the period. "Delivered" is a share of the sent mails and of those that were wanted but `unsent`.
+/// `url_of_state` returns the URL to which the tile of a given state links.
+pub(super) fn tiles(rates: &Rates, unsent: i64, url_of_state: &dyn Fn(&str) -> String) -> Markup {
     let total = &rates.total.counts;
     let [bounces, complaints] = Rate::bounces_and_complaints(total, &rates.limits);
     let rate = |name: &str, state: &str, rate: Rate| {
@@ -120,6 +121,13 @@ pub(super) fn tiles(rates: &Rates, url_of_state: &dyn Fn(&str) -> String) -> Mar
     let has_no_reports =
         families_without_reports.count() > 0 && unreported == total.sent && total.delivered + total.bounced == 0;
     let mut delivered_hint = counted(total.delivered, "email");
+    if unsent > 0 {
+        delivered_hint += &format!(
+            " of {} wanted; {} not sent",
+            grouped(total.sent + unsent),
+            grouped(unsent)
+        );
+    }
     if unreported > 0 {
         delivered_hint += &format!("; {NO_REPORTS} for {}", grouped(unreported));
     }
@@ -131,7 +139,7 @@ pub(super) fn tiles(rates: &Rates, url_of_state: &dyn Fn(&str) -> String) -> Mar
                     (tile(name, "", NONE, NO_REPORTS, Tone::Plain))
                 }
             } @else {
-                (tile("Delivered", &url_of_state("delivered"), &delivered(total), &delivered_hint, Tone::Info))
+                (tile("Delivered", &url_of_state("delivered"), &delivered(total, unsent), &delivered_hint, Tone::Info))
                 (rate("Bounce rate", "bounced", bounces))
                 (rate("Complaint rate", "complained", complaints))
             }
@@ -189,10 +197,10 @@ impl Rate {
     }
 }
 
-fn delivered(counts: &RateCounts) -> String {
-    match counts.sent {
+fn delivered(counts: &RateCounts, unsent: i64) -> String {
+    match counts.sent + unsent {
         0 => NONE.to_owned(),
-        sent => percent(counts.delivered as f64 * 100.0 / sent as f64),
+        mails => percent(counts.delivered as f64 * 100.0 / mails as f64),
     }
 }
 

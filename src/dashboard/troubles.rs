@@ -56,11 +56,10 @@ pub(super) async fn read(context: &PageContext<'_, impl World>) -> Troubles {
     let unsent = list.measured.iter().flat_map(|measured| &measured.facts.mails);
     let accepted = list.measured.iter().flat_map(|measured| {
         let arrivals = &measured.facts.arrivals;
-        [&arrivals.bounced, &arrivals.without_result, &arrivals.last]
-            .into_iter()
-            .flatten()
+        arrivals.bounced.iter().chain(&arrivals.without_result)
     });
-    let sampled = unsent.map(|_| 1).chain(accepted.map(|_| 1));
+    let latest = list.measured.iter().flat_map(|measured| &measured.facts.latest);
+    let sampled = unsent.map(|_| 1).chain(accepted.map(|_| 1)).chain(latest.map(|_| 1));
     let held_mails_read = stored.map(|holdup| holdup.mails).chain(sampled).sum();
 
     // Holdups with the same title arrive next to each other, and share a card.

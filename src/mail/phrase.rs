@@ -20,8 +20,6 @@ pub fn phrase(code: &str) -> String {
         "mail_content" => "The servers object to the content",
         "mail_size" => "The servers object to the size",
         "server_policy" => "The servers name a policy or a limit for the sender",
-        "unclear_at_one_domain" => "One mail server returns them, and the replies do not say why",
-        "nothing_arrives" => "They are the last ones, and none has arrived since",
         "provider_late" => "The provider is late, since its webhook still works",
         "no_events" => {
             "No event about them has arrived, so the provider's events do not reach Sealpost, unless the provider is down"

@@ -2,6 +2,8 @@
 //! `pause_on_bounces` is also paused at those rates. Providers suspend accounts with high rates, so these thresholds
 //! lie below theirs. Rates are per 10,000 sent mails.
 
+use core::ops::RangeInclusive;
+
 use serde::Serialize;
 
 use super::daily::day_of;
@@ -44,6 +46,11 @@ pub fn as_percent(per_10000: i64) -> f64 {
     f64::from(u32::try_from(per_10000).unwrap_or_default()) / 100.0
 }
 
+/// The share of these mails among those that were sent.
+pub fn per_million(mails: i64, sent: i64) -> i64 {
+    mails.saturating_mul(1_000_000).checked_div(sent).unwrap_or_default()
+}
+
 /// The thresholds for either bounces or complaints.
 #[derive(Clone, Copy, Debug)]
 pub struct Limit {
@@ -80,6 +87,8 @@ pub const COMPLAINTS: Limit = Limit {
 
 /// A period with fewer sent mails raises no alarm.
 const SENT_MIN: i64 = 50;
+/// A rate is near its limit while it reaches so many thirds of each threshold.
+const NEAR_THIRDS: i64 = 2;
 /// The periods that alarms cover, in days including today. The short one catches a bad campaign that a good week would
 /// hide, and the long one collects enough mails from a small sender.
 const PERIODS_DAYS: [i64; 2] = [2, 7];
@@ -103,17 +112,34 @@ pub struct RateRule {
     per_10000: i64,
 }
 
+/// The mails of a period whose rate is high.
+pub struct HighRate {
+    /// How many were sent.
+    pub sent: i64,
+    /// How many have bounced, or were marked as spam.
+    pub mails: i64,
+    /// Whether that raises the alarm. Otherwise it only keeps the alarm standing.
+    pub is_over: bool,
+}
+
 impl Limit {
-    /// Returns the most affected mails of a period in which they raise the alarm. `sums` gives the sent and the
-    /// affected mails from a day on.
-    pub fn mails_over(self, sums: &dyn Fn(i64) -> (i64, i64), now: Millis) -> Option<i64> {
-        let periods = PERIODS_DAYS.into_iter().map(|days| sums(first_day(now, days)));
-        let is_over = |(sent, mails): &(i64, i64)| {
-            *sent >= SENT_MIN
-                && *mails >= self.mails_min
-                && mails.saturating_mul(10_000) >= sent.saturating_mul(self.alarm_per_10000)
-        };
-        periods.filter(is_over).map(|(_, mails)| mails).max()
+    /// Returns the highest rate that raises the alarm. Failing that, it is the highest that is near the limit, in any
+    /// two days of the week too, so that a rate which hovers around the limit has one alarm. `sums` gives the sent and
+    /// the affected mails of some days.
+    pub fn high_rate(self, sums: &dyn Fn(&RangeInclusive<i64>) -> (i64, i64), now: Millis) -> Option<HighRate> {
+        let ([short, week], today) = (PERIODS_DAYS, day_of(now));
+        let pairs = (0..=week - short).map(|ago| today - ago - short + 1..=today - ago);
+        let rates = pairs.chain([first_day(now, week)..=today]).filter_map(|days| {
+            let (sent, mails) = sums(&days);
+            let reaches = |thirds: i64| {
+                3 * sent >= thirds * SENT_MIN
+                    && 3 * mails >= thirds * self.mails_min
+                    && mails.saturating_mul(30_000) >= sent.saturating_mul(thirds * self.alarm_per_10000)
+            };
+            let is_over = *days.end() == today && reaches(3);
+            reaches(NEAR_THIRDS).then_some(HighRate { sent, mails, is_over })
+        });
+        rates.max_by_key(|rate| (rate.is_over, per_million(rate.mails, rate.sent)))
     }
 
     fn rule(self, since: i64, mails_min: i64) -> RateRule {

@@ -24,7 +24,8 @@ pub(crate) async fn list(context: Context<'_, impl World>) -> Result<Items<Raise
     for alarm in list.measured?.facts.alarms {
         let (entry, findings) = (alarm.code.entry(), posted_as(alarm.code, &list.findings));
         // An operator who has dismissed an alarm or lifted its pause need not wait for the tick that ends it.
-        if findings.is_empty() && (entry.may_dismiss || entry.groups.contains(&"paused")) {
+        let may_dismiss = |trouble: &Trouble| *trouble == alarm.code.as_str() && trouble.entry().may_dismiss;
+        if findings.is_empty() && (Trouble::ALL.iter().any(may_dismiss) || entry.groups.contains(&"paused")) {
             continue;
         }
         let mail = main_finding(&findings).and_then(|main| main.outbox_id.as_ref());

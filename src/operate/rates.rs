@@ -17,7 +17,7 @@ use crate::provider::lowest_tolerance;
 ///
 /// The `accept…` fields measure the same time as the metric `sealpost_accept_seconds`. Their percentiles are rounded up
 /// to a bucket of that histogram.
-const DAYS_DEFAULT: i64 = 7;
+pub(crate) const DAYS_DEFAULT: i64 = 7;
 /// The maximum of the parameter `days`.
 pub(crate) const DAYS_MAX: i64 = 366;
 

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use sealpost_testkit::{
     APP, DAY, HOUR, MINUTE, TestWorld, list_items, message_ids, notice_to, ok, operator_get, operator_post,
-    post_provider_event,
+    policy_with, post_provider_event, record_bulk_mails,
 };
 use serde_json::{Value as Json, json};
 
@@ -66,7 +66,7 @@ pub(crate) async fn send_to_people(world: &TestWorld, people: usize, domain: Opt
     }
 }
 
-async fn world_with_a_delivery() -> TestWorld {
+pub(crate) async fn world_with_a_delivery() -> TestWorld {
     let world = world_with(like_a_code).await;
     send_to_people(&world, 1, None, "delivered").await;
     world.tick().await;
@@ -186,35 +186,6 @@ async fn bounces_for_the_set_up_are_posted_with_their_objection_from_the_third_p
 }
 
 #[tokio::test]
-async fn six_bounces_in_a_row_are_posted_whoever_is_blamed_until_a_mail_arrives() {
-    let world = world_with_a_delivery().await;
-    send_to_people(&world, 5, None, DEAD).await;
-    assert_says(&posts_within(&world, 12 * MINUTE).await, &[]);
-    send_to_people(&world, 1, None, "bare").await;
-    assert_says(
-        &posts_within(&world, 12 * MINUTE).await,
-        &["6 emails bounced", "the last ones"],
-    );
-    send_to_people(&world, 1, None, "delivered").await;
-    assert_says(&posts_within(&world, 2 * MINUTE).await, &["mails_bounced is over"]);
-}
-
-#[tokio::test]
-async fn unclear_bounces_at_one_domain_are_posted_among_deliveries() {
-    let world = world_with(|_| {}).await;
-    // No server has seen these.
-    send_to_people(&world, 6, Some("gmail.com"), "listed").await;
-    for (people, parts) in [
-        (5, &[][..]),
-        (1, &["6 emails bounced", "One mail server", "email to Gmail"]),
-    ] {
-        send_to_people(&world, people, Some("gmail.com"), "554 Transaction failed").await;
-        send_to_people(&world, 1, None, "delivered").await;
-        assert_says(&posts_within(&world, 12 * MINUTE).await, parts);
-    }
-}
-
-#[tokio::test]
 async fn a_repaired_fault_has_one_post_and_no_reminder() {
     let world = world_with(|_| {}).await;
     send_to_people(&world, 3, None, DMARC).await;
@@ -247,6 +218,42 @@ async fn mail_without_a_result_is_posted_with_what_the_events_show_and_stays_sen
         }
         assert_says(&posts_within(&world, 2 * MINUTE).await, &["is over"]);
     }
+}
+
+#[tokio::test]
+async fn deferrals_for_the_set_up_count_for_any_mail_and_for_as_long_as_they_last() {
+    for is_bulk in [false, true] {
+        let mut world = world_with(|_| {}).await;
+        send_to_people(&world, 1, None, "delivered").await;
+        world.config.policy = policy_with(|family| (family.bulk, family.batch) = (is_bulk, false));
+        world
+            .record(&Vec::from_iter(
+                (0..3).map(|n| notice_to(&format!("k{n}"), format!("p@d{n}.example"))),
+            ))
+            .await;
+        posts_within(&world, 2 * MINUTE).await;
+        // Resend names no reason, as the other providers do.
+        let put_off = "UPDATE outbox SET delivery = 'delayed', delivery_at = settled_at, delivery_rank = 2, \
+                       fault = 'set_up.reputation' WHERE seq > 1";
+        world.sql(put_off, vec![]).await;
+        assert_says(
+            &posts_within(&world, 12 * MINUTE).await,
+            &["put off 3 emails", "reputation"],
+        );
+        world.config.policy = policy_with(|_| {});
+        send_to_people(&world, 1, None, "delivered").await;
+        world.clock.advance(13 * HOUR);
+        assert_says(&posts_within(&world, 2 * MINUTE).await, &[]);
+    }
+}
+
+#[tokio::test]
+async fn a_mailings_slow_results_wake_nobody() {
+    let mut world = world_with_a_delivery().await;
+    world.config.policy = policy_with(|family| (family.bulk, family.batch) = (true, false));
+    record_bulk_mails(&world, "notice", "reader", 20).await;
+    assert_says(&posts_within(&world, 30 * MINUTE).await, &[]);
+    assert_eq!(message_ids(&world).len(), 21);
 }
 
 #[tokio::test]

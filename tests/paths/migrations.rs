@@ -360,6 +360,18 @@ async fn an_apps_tables_with_sealposts_names_are_found_before_and_between_migrat
     assert_eq!(all, ["schema_migrations"]);
 }
 
+/// 0.10.0 judges no trouble while any stored alarm has a code that it does not know.
+#[test]
+fn every_alarm_has_a_code_that_0_10_0_can_read() {
+    let released: serde_json::Value = serde_json::from_str(include_str!("../contract/released/codes.json")).unwrap();
+    for trouble in Trouble::ALL.into_iter().filter(|trouble| trouble.is_posted()) {
+        assert!(
+            released["Alarm"].as_array().unwrap().contains(&trouble.as_str().into()),
+            "{trouble}"
+        );
+    }
+}
+
 #[tokio::test]
 async fn a_tick_of_0_9_0_deletes_the_alarms_that_it_cannot_read() {
     let released = include_str!("../contract/released/codes.json");

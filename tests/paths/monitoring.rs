@@ -38,7 +38,7 @@ async fn alarms(world: &TestWorld) -> Vec<String> {
 }
 
 #[tokio::test]
-async fn an_alarm_is_posted_until_accepted_repeated_daily_and_cleared_with_its_cause() {
+async fn an_alarm_is_posted_until_accepted_repeated_daily_for_new_mails_and_cleared_with_its_cause() {
     let world = TestWorld::with(config_with(&[("ALARM_URL", "https://pager.example/hook")])).await;
     let id = unknown_mail(&world).await;
     let tick_after = async |time: Duration| {
@@ -61,9 +61,12 @@ async fn an_alarm_is_posted_until_accepted_repeated_daily_and_cleared_with_its_c
     );
     assert_eq!(
         tick_after(DAY).await,
-        Reports { logged: 2, posted: 3 },
-        "once more a day later"
+        Reports { logged: 1, posted: 2 },
+        "a reminder needs news"
     );
+    let another = "UPDATE outbox SET updated_at = ?1";
+    world.sql(another, vec![world.clock.now().get().into()]).await;
+    assert_eq!(tick_after(MINUTE).await, Reports { logged: 2, posted: 3 });
     assert_eq!(alarms(&world).await, ["outcomes_unknown"]);
     // No post may contain the recipient's address.
     let posts = format!("{:?}", world.logs.posted_alarms.borrow());
@@ -154,27 +157,28 @@ async fn a_missing_queue_raises_an_alarm_at_once_and_a_short_pause_raises_none()
 }
 
 #[tokio::test]
-async fn an_alarm_is_raised_again_when_its_count_doubles() {
+async fn an_alarm_is_raised_again_when_its_count_has_tripled() {
     let world = TestWorld::new().await;
     // Delivers unreadable queue messages, which are quarantined. Returns how often an alarm has been raised.
     let deliver_unreadable = async |from: usize, to: usize| {
         let bodies: Vec<String> = (from..to).map(|n| format!("what {n}?")).collect();
         world.deliver_bodies(&bodies).await;
-        world.clock.advance(MINUTE);
+        world.clock.advance(10 * MINUTE);
         world.tick().await;
         world.logs.count("alarm_raised")
     };
     assert_eq!(deliver_unreadable(0, 10).await, 1);
-    assert_eq!(deliver_unreadable(10, 19).await, 1, "more of the same");
-    assert_eq!(deliver_unreadable(19, 20).await, 2, "twice as many");
-    // Discarding 15 of the 20 lowers the baseline to 5, so five more double the count again.
-    let selection = json!({ "source": "queue", "limit": 15, "note": "a test" });
+    assert_eq!(deliver_unreadable(10, 29).await, 1, "more of the same");
+    assert_eq!(deliver_unreadable(29, 30).await, 2, "three times as many");
+    // Discarding 27 of the 30 lowers the baseline to twice the rest.
+    let selection = json!({ "source": "queue", "limit": 27, "note": "a test" });
     assert_eq!(
         operator_post(&world, "/v1/parking/discard", &selection).await.status,
         200
     );
-    assert_eq!(deliver_unreadable(20, 20).await, 2);
-    assert_eq!(deliver_unreadable(20, 25).await, 3);
+    assert_eq!(deliver_unreadable(30, 30).await, 2);
+    assert_eq!(deliver_unreadable(30, 44).await, 2);
+    assert_eq!(deliver_unreadable(44, 45).await, 3);
 }
 
 #[tokio::test]

@@ -14,7 +14,7 @@ use crate::browser::Browser;
 use crate::smtp::{SETTINGS, script_acceptance};
 use crate::stalls::{NO_DOMAIN, attempt, script};
 
-const ALARM_URL: (&str, &str) = ("ALARM_URL", "https://pager.example/hook");
+pub(crate) const ALARM_URL: (&str, &str) = ("ALARM_URL", "https://pager.example/hook");
 
 pub(crate) async fn world_with(change: impl Fn(&mut Family)) -> TestWorld {
     let mut world = TestWorld::with(config_with(&[ALARM_URL])).await;
@@ -31,7 +31,7 @@ fn like_a_slow_mailing(family: &mut Family) {
 }
 
 /// A notice to a person of its own, with these members changed.
-fn mail(person: usize, changes: &Json) -> Json {
+pub(crate) fn mail(person: usize, changes: &Json) -> Json {
     let mut mail = notice_to(&format!("k{person}"), format!("p{person}@example.com"));
     mail.as_object_mut()
         .unwrap()
@@ -578,12 +578,12 @@ async fn refused_rows_stay_trouble_beside_later_mail_to_their_people_until_they_
         &rows(&|person| json!({ "idempotencyKey": format!("next{person}") })),
     )
     .await;
-    for _day in 0..2 {
-        assert_says(&posts_within(&world, 3 * MINUTE).await, &["refused 3 emails"]);
-        world.clock.advance(DAY);
-    }
+    assert_says(&posts_within(&world, 3 * MINUTE).await, &["refused 3 emails"]);
+    world.clock.advance(2 * DAY);
     hand_over(&world, 3 * DAY, &[mail(0, &json!({}))]).await;
-    assert_says(&posts_within(&world, 2 * MINUTE).await, &["refused 2 emails"]);
+    assert_says(&posts_within(&world, 2 * MINUTE).await, &[]);
+    let text = list_items(&world, "/v1/alarms").await[0]["text"].to_string();
+    assert_says(&text, &["refused 2 emails"]);
     hand_over(&world, 3 * DAY, &rows(&|_| json!({}))).await;
     assert_says(&posts_within(&world, 2 * MINUTE).await, &["requests_refused is over"]);
 }

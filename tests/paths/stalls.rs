@@ -106,13 +106,9 @@ async fn a_stall_takes_more_people_where_their_addresses_may_be_to_blame() {
             usize::from(is_stall),
             "{reply:?} {people}"
         );
-        if reply == SPAM {
+        if reply == SPAM && is_stall {
             world.clock.advance(HOUR);
-            assert_eq!(
-                judgement(&world).await.len(),
-                usize::from(is_stall),
-                "silence ends nothing"
-            );
+            assert_eq!(judgement(&world).await, ["mails_failing"], "silence ends nothing");
         }
     }
 }

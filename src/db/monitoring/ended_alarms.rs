@@ -59,6 +59,7 @@ pub(super) fn keep(alarm: &Alarm, ending: Ending, config: &Config, now: Millis) 
         | Subject::InDoubtAt(_)
         | Subject::Sender(_)
         | Subject::App(_)
+        | Subject::Domain(_)
         | Subject::Requests { .. } => None,
     });
     let families = families

@@ -9,6 +9,7 @@ pub mod health;
 pub mod metrics;
 pub mod rates;
 pub mod refusals;
+pub mod results;
 pub mod samples;
 pub mod stalls;
 pub mod trial_write;

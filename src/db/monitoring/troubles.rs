@@ -1,8 +1,8 @@
 //! Reads the facts that `mail::trouble` judges. The statements are part of the caller's transaction.
 
 use super::alarms::{Stops, known_codes};
-use super::arrivals;
 use super::stalls::{StoredStall, sender_hash};
+use super::{arrivals, results};
 use crate::config::Config;
 use crate::db::backup::CLOSED;
 use crate::db::guard::{SCHEMA_VERSION, SchemaFit};
@@ -15,6 +15,7 @@ use crate::mail::daily::day_of;
 use crate::mail::rates::first_alarm_day;
 use crate::mail::time::{DAY_MS, HOUR_MS, Millis};
 use crate::mail::trouble::alarm::Alarm;
+use crate::mail::trouble::results::Latest;
 use crate::mail::trouble::stall::SENDER_CODES;
 use crate::mail::trouble::{
     Acceptance, AppLimit, BRIEF_MS, Count, DayRates, Facts, Fate, LATE_MAX, LateHandOver, RecipientLimit, RefusalKind,
@@ -52,6 +53,9 @@ impl FromRow for Count {
             figure: row.get("figure")?,
             subject: Subject::of(&text("family", "*")?, &text("app", "")?),
             reason: text("reason", "")?,
+            mails: 0,
+            last_at: row.get("last_at")?,
+            outbox_id: row.get("outbox_id")?,
         })
     }
 }
@@ -79,6 +83,8 @@ pub struct Service {
     pub queue_error: Option<String>,
     /// When the oldest row that waits in the letterbox was written (Unix ms).
     letterbox_since: Option<i64>,
+    /// How many of a sample of those rows are late.
+    late_letters: i64,
     /// The number of unreadable inputs.
     pub quarantined: i64,
     /// The schema's version.
@@ -101,7 +107,10 @@ impl Service {
             Count::of(Trouble::QueueRefuses, self.queue_error.is_some() && !is_queue_missing),
             Count::of(Trouble::RelayNeverRan, self.last_tick_at.is_none()),
             Count::of(Trouble::RelayStopped, age_ms(self.last_tick_at)),
-            Count::of(Trouble::LetterboxLate, age_ms(self.letterbox_since)),
+            Count {
+                mails: self.late_letters,
+                ..Count::of(Trouble::LetterboxLate, age_ms(self.letterbox_since))
+            },
             Count::of(Trouble::InputQuarantined, self.quarantined),
         ]
     }
@@ -115,22 +124,35 @@ pub struct Measured {
     pub service: Service,
 }
 
-/// The statements that read the last acceptances. A tick runs them before it notes that it has judged.
-pub(in crate::db) struct Acceptances([Handle<Acceptance>; 2]);
+/// The statements that read what has happened since the last judgement. A tick runs them before it notes its own.
+pub(in crate::db) struct News {
+    acceptances: [Handle<Acceptance>; 2],
+    latest: Option<Handle<Latest>>,
+    reader: Reader,
+}
 
-impl Acceptances {
-    pub(in crate::db) fn add(transaction: &mut TransactionBuilder, now: Millis) -> Self {
+impl News {
+    pub(in crate::db) fn add(
+        transaction: &mut TransactionBuilder,
+        config: &Config,
+        reader: Reader,
+        now: Millis,
+    ) -> Self {
         let reads = [
             query!("troubles/acceptances", now),
             query!("troubles/accepted_senders", now),
         ];
-        Self(reads.map(|read| transaction.fetch(read)))
+        Self {
+            acceptances: reads.map(|read| transaction.fetch(read)),
+            latest: (reader != Reader::Monitor).then(|| transaction.fetch(results::latest(config, now))),
+            reader,
+        }
     }
 }
 
 /// The statements that measure.
 pub(in crate::db) struct Measuring {
-    acceptances: Acceptances,
+    news: News,
     service: Handle<Service>,
     pauses: Handle<StoredPause>,
     mails: [Handle<Unsent>; 3],
@@ -143,18 +165,11 @@ pub(in crate::db) struct Measuring {
     rates: Option<Handle<DayRates>>,
     app_limits: Option<Handle<AppLimit>>,
     recipient_limits: Option<Handle<RecipientLimit>>,
-    reader: Reader,
     now: Millis,
 }
 
 impl Measuring {
-    pub(in crate::db) fn add(
-        transaction: &mut TransactionBuilder,
-        acceptances: Acceptances,
-        config: &Config,
-        reader: Reader,
-        now: Millis,
-    ) -> Self {
+    pub(in crate::db) fn add(transaction: &mut TransactionBuilder, news: News, config: &Config, now: Millis) -> Self {
         let ago = |ms: i64| now.get().saturating_sub(ms);
         let (day, day_ago, rows_max, sender_codes) = (day_of(now), ago(DAY_MS), SAMPLE_MAILS, &json(&SENDER_CODES));
         let spans = [(ago(READ_FOR_MS), ago(STALL_MS)), (ago(STALL_MS), i64::MAX)];
@@ -178,19 +193,20 @@ impl Measuring {
             ),
             query!("troubles/refused", rows_max, lists = json(&lists)),
         ];
+        let late_since = now.minus(LATE_MAX);
         let counts = query!(
             "troubles/counts",
             now,
             day_ago,
-            late_since = now.minus(LATE_MAX),
+            late_since,
             failing_since = now.minus(FAILING_FOR),
             brief_until = now.get().saturating_add(BRIEF_MS),
             urgent_families = config.policy.urgent_names()
         );
-        let is_whole = reader != Reader::Monitor;
+        let is_whole = news.reader != Reader::Monitor;
         Self {
-            acceptances,
-            service: transaction.fetch(query!("troubles/service", now)),
+            news,
+            service: transaction.fetch(query!("troubles/service", now, late_since, rows_max)),
             pauses: transaction.fetch(query!("troubles/pauses")),
             mails: mails.map(|read| transaction.fetch(read)),
             stalls: transaction.fetch(query!("troubles/stalls", codes = known_codes())),
@@ -209,7 +225,6 @@ impl Measuring {
                     limited_since = ago(HOUR_MS)
                 ))
             }),
-            reader,
             now,
         }
     }
@@ -217,6 +232,7 @@ impl Measuring {
     pub(in crate::db) fn read(self, results: &Results, config: &Config) -> Result<Measured, DatabaseError> {
         let service = results.one(&self.service)?;
         let mut facts = Facts {
+            latest: results.all_or_empty(self.news.latest)?,
             late_hand_overs: results.all_or_empty(self.late_hand_overs)?,
             counts: results.all_or_empty(self.counts)?,
             rates: results.all_or_empty(self.rates)?,
@@ -236,7 +252,7 @@ impl Measuring {
         }
         facts.counts.extend(service.counts(config, self.now));
         // Only a tick asks the queue, so the others go by what the last one has found.
-        facts.overdue_messages = match self.reader {
+        facts.overdue_messages = match self.news.reader {
             Reader::Tick { stuck_messages } => stuck_messages,
             Reader::Monitor | Reader::Operator => facts.alarm(Trouble::QueueStuck).map_or(0, |alarm| alarm.figure),
         };
@@ -249,7 +265,7 @@ impl Measuring {
         for handle in &self.mails {
             facts.mails.extend(results.all(handle)?);
         }
-        for handle in &self.acceptances.0 {
+        for handle in &self.news.acceptances {
             facts.acceptances.extend(results.all(handle)?);
         }
         let senders = facts.mails.iter_mut().map(|mail| (&mail.family, &mut mail.sender));
@@ -275,7 +291,7 @@ pub async fn measure(
     let mut transaction = TransactionBuilder::read();
     // They come first, because they read a column of the newest migration, and a failure of the first statement means a
     // wrong schema.
-    let acceptances = Acceptances::add(&mut transaction, now);
-    let measuring = Measuring::add(&mut transaction, acceptances, config, reader, now);
+    let news = News::add(&mut transaction, config, reader, now);
+    let measuring = Measuring::add(&mut transaction, news, config, now);
     measuring.read(&transaction.run(database).await?, config)
 }

@@ -6,7 +6,7 @@ use super::{counts, delete, prune};
 use crate::config::Config;
 use crate::db::backup;
 use crate::db::monitoring::ended_alarms::{self, EndedAlarm};
-use crate::db::monitoring::troubles::{Acceptances, Measured, Measuring, Reader};
+use crate::db::monitoring::troubles::{Measured, Measuring, News, Reader};
 use crate::db::monitoring::{rates, samples};
 use crate::db::operate::operator_log::{self, Linked};
 use crate::db::operate::pauses;
@@ -88,7 +88,10 @@ pub async fn record_tick(
 
     // This read needs the time of the last judgement, which the next statement renews.
     let checks_alarms = tick.allowance.checks_alarms(now);
-    let acceptances = checks_alarms.then(|| Acceptances::add(&mut transaction, now));
+    let reader = Reader::Tick {
+        stuck_messages: tick.stuck_messages,
+    };
+    let news = checks_alarms.then(|| News::add(&mut transaction, config, reader, now));
 
     // Record this run for `/health`, and count the mails that are still due.
     let remaining = transaction.fetch(query!(
@@ -150,10 +153,7 @@ pub async fn record_tick(
 
     // Update the dashboard's chart, and measure the troubles.
     samples::record_sample(&mut transaction, now);
-    let reader = Reader::Tick {
-        stuck_messages: tick.stuck_messages,
-    };
-    let measuring = acceptances.map(|read| Measuring::add(&mut transaction, read, config, reader, now));
+    let measuring = news.map(|news| Measuring::add(&mut transaction, news, config, now));
     transaction.add_all(ended_alarms::prune(now));
     let ends_to_post = transaction.fetch(ended_alarms::to_post(now));
     let unlinked = transaction.fetch(operator_log::unlinked());

@@ -1,19 +1,26 @@
 //! Decides when troubles are *reported*: logged once, and posted until `ALARM_URL` accepts that.
 //!
-//! An *alarm* stores what has been reported under one code. It is reported when it begins, for each new cause, when its
-//! size has doubled, and otherwise once a day.
+//! An *alarm* stores what has been reported under one code. It is reported when it begins, for each new cause, when it
+//! has grown severalfold, and after a day if new mails still come to it.
 
 use az::SaturatingAs as _;
 
 use super::stall::{Ending, RETURN_MS};
-use super::{Entry, Facts, Finding, LATE_MS, Level, Post, Stop, Trouble, Unit};
+use super::{Entry, Facts, Finding, LATE_MS, Level, Post, SAMPLE_MAILS, Stop, Trouble, Unit};
+use crate::mail::rates::per_million;
 use crate::mail::sorting::distinct;
-use crate::mail::time::DAY_MS;
+use crate::mail::time::{DAY_MS, HOUR_MS};
 
 /// An alarm remembers this many causes, and as many stops. Further causes are no news, since an app may invent families.
 const CAUSES_MAX: usize = 50;
-/// Fewer lost mails count as this many, so that the second and the fourth get no posts of their own.
-const FEW_MAILS: i64 = 4;
+/// An alarm is reported again once it is so many times as large, but not twice in ten minutes.
+const GROWTH: i64 = 3;
+/// The same for a rate, which cannot grow much before the provider acts.
+const RATE_GROWTH: i64 = 2;
+/// A smaller alarm counts as this large, so that the third mail gets no post of its own.
+const SIZE_MIN: i64 = 2;
+/// A reminder needs a mail from this long ago at most, so that a fault which is over gets none.
+const NEWS_FOR_MS: i64 = 12 * HOUR_MS;
 
 /// The state of an alarm's post. The column `unheard` has its number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -39,7 +46,7 @@ pub struct Alarm {
     pub began_at: i64,
     /// When it was last reported (Unix ms). A successful post renews this.
     pub told_at: Option<i64>,
-    /// Its smallest size since then; see `alarm_size`.
+    /// Its size then, or less once it has shrunk to half of that; see `alarm_size`.
     pub told_figure: i64,
     /// The state of that report's post.
     pub post_state: PostState,
@@ -95,23 +102,29 @@ pub fn figure_of(unit: Unit, findings: &[&Finding]) -> i64 {
         Unit::Families | Unit::Pauses => distinct(findings.iter().map(|finding| &*finding.name))
             .len()
             .saturating_as(),
-        Unit::None | Unit::Count(_) | Unit::Time | Unit::Megabytes => {
+        Unit::None | Unit::Count(_) | Unit::Rate | Unit::Time | Unit::Megabytes => {
             findings.iter().fold(0, |sum, finding| unit.add(sum, finding.figure))
         }
     }
 }
 
-/// The size whose doubling is reported. That is the alarm's figure, unless this grows by itself, as a delay and the
-/// mails of a stall do. Losses grow in fixed steps, the last of which is a full sample.
+/// The size whose growth is reported: a rate, the number of mails, or else the figure unless that grows by itself.
 fn alarm_size(entry: &Entry, findings: &[&Finding]) -> i64 {
-    if entry.may_dismiss {
-        let losses = findings.iter().filter(|finding| finding.level == Level::Symptom);
-        1 << losses.map(|finding| finding.mails).sum::<i64>().max(FEW_MAILS).ilog2()
-    } else if entry.unit == Unit::Time {
-        1
-    } else {
-        figure_of(entry.unit, findings).max(1)
-    }
+    let sum = |of: fn(&Finding) -> i64| findings.iter().map(|finding| of(finding)).sum::<i64>();
+    // A figure of mails that were counted to the last has no sample.
+    let mails = sum(|finding| match finding.trouble.entry().unit {
+        Unit::Count("email") if finding.mails == 0 => finding.figure,
+        _ => finding.mails,
+    });
+    let size = match (entry.unit, mails) {
+        (Unit::Rate, _) => per_million(sum(|rate| rate.figure), sum(|rate| rate.out_of)),
+        (Unit::Time, 0) => 1,
+        (unit, 0) => figure_of(unit, findings),
+        // Any number of mails may stand behind a full sample.
+        _ if findings.iter().any(|finding| finding.mails >= SAMPLE_MAILS) => mails.saturating_mul(GROWTH),
+        _ => mails,
+    };
+    size.max(SIZE_MIN)
 }
 
 /// Compares the findings with the stored alarms.
@@ -199,9 +212,13 @@ fn update(alarm: &mut Alarm, findings: &[&Finding], now: i64) -> bool {
         .stops
         .iter()
         .filter(|stop| stop.until.is_none() && Some(stop.since) > told_at);
+    let ago = |time: i64| now.saturating_sub(time);
+    // The sample of waiting mails has the oldest, so a full one does not show whether new ones come.
+    let has_new_mails = findings.iter().any(|finding| {
+        ago(finding.last_at) < NEWS_FOR_MS || (finding.level >= Level::Symptom && finding.mails >= SAMPLE_MAILS)
+    });
     let is_stale = told_at.is_none_or(|at| {
-        let ago = |time: i64| now.saturating_sub(time);
-        ago(at) >= DAY_MS || returned.any(|stop| ago(at) >= RETURN_MS || ago(stop.since) >= LATE_MS)
+        (ago(at) >= DAY_MS && has_new_mails) || returned.any(|stop| ago(at) >= RETURN_MS || ago(stop.since) >= LATE_MS)
     });
 
     // Only a sample of the mails is read, so causes come and go. They are forgotten only when all are reported anew.
@@ -213,13 +230,14 @@ fn update(alarm: &mut Alarm, findings: &[&Finding], now: i64) -> bool {
     new.truncate(CAUSES_MAX.saturating_sub(alarm.causes.len()));
 
     let size = alarm_size(entry, findings);
-    alarm.told_figure = alarm.told_figure.min(size);
-    let has_doubled = size >= alarm.told_figure.saturating_mul(2);
-    let may_report = now.saturating_sub(alarm.since) >= LATE_MS
+    alarm.told_figure = alarm.told_figure.min(size.saturating_mul(2));
+    let growth = if entry.unit == Unit::Rate { RATE_GROWTH } else { GROWTH };
+    let has_grown = size >= alarm.told_figure.saturating_mul(growth) && told_at.is_none_or(|at| ago(at) >= LATE_MS);
+    let may_report = ago(alarm.since) >= LATE_MS
         || findings
             .iter()
             .any(|finding| finding.trouble.entry().post == Post::AtOnce);
-    let is_reported = may_report && (is_stale || has_doubled || has_first_stop || !new.is_empty());
+    let is_reported = may_report && (is_stale || has_grown || has_first_stop || !new.is_empty());
 
     alarm.causes = [new, core::mem::take(&mut alarm.causes)].concat();
     if is_reported {

@@ -1,10 +1,10 @@
-//! Decides whether accepted mails that have not arrived are trouble. These rules only tell: a dead webhook looks like a
-//! slow provider, so no mail changes its state or is sent again.
+//! Decides whether a few accepted mails that have not arrived are trouble, because the cause is ours. These rules only
+//! tell: a dead webhook looks like a slow provider, so no mail changes its state or is sent again.
 
 use az::SaturatingAs as _;
 
 use super::lost::are_usual;
-use super::{Facts, Finding, NEWS_FOR_MS, Rules, SAMPLE_MAILS, STALL_MS, Subject, Trouble};
+use super::{Facts, Finding, Rules, SAMPLE_MAILS, STALL_MS, Subject, Trouble};
 use crate::mail::blame::Blame;
 use crate::mail::delivery::EventKind;
 use crate::mail::mailbox_providers::is_mailbox_provider;
@@ -13,8 +13,8 @@ use crate::mail::time::HOUR_MS;
 
 /// Mails to so many people are no single recipient's trouble.
 pub const SEVERAL_PEOPLE: i64 = 3;
-/// So many are needed if their own addresses or their company could be the cause.
-const MANY_PEOPLE: i64 = 6;
+/// So many colleagues are no single recipient's trouble either.
+const MANY_COLLEAGUES: i64 = 6;
 /// While later mail is delivered, a mail without a result counts for this long.
 pub const RECENT_MS: i64 = 3 * HOUR_MS;
 /// Not every webhook reports that a mail is put off, so one in so many may be silent.
@@ -34,7 +34,7 @@ pub struct Accepted {
     pub provider: String,
     /// The hash of its recipient.
     pub person: String,
-    /// The name of their large mailbox provider, or else the hash of their domain.
+    /// Their domain, as in [`Subject::Domain`].
     pub domain: String,
     /// When it was accepted.
     pub accepted_at: i64,
@@ -81,12 +81,10 @@ pub struct LastDelivery {
 /// Samples of the accepted mails, each with the newest first.
 #[derive(Default)]
 pub struct Arrivals {
-    /// Those that have bounced within a day for a fault of the set-up, or for an unclear reason.
+    /// Those that have bounced within a day for a fault of the set-up.
     pub bounced: Vec<Accepted>,
     /// Those that are late, and have no result.
     pub without_result: Vec<Accepted>,
-    /// The last that are old enough to be late, whatever became of them.
-    pub last: Vec<Accepted>,
     /// Each provider's last delivery.
     pub deliveries: Vec<LastDelivery>,
 }
@@ -114,7 +112,7 @@ fn people(mails: &[&Accepted]) -> i64 {
 }
 
 fn are_several(mails: &[&Accepted]) -> bool {
-    different(mails, Accepted::party).len().saturating_as::<i64>() >= SEVERAL_PEOPLE || people(mails) >= MANY_PEOPLE
+    different(mails, Accepted::party).len().saturating_as::<i64>() >= SEVERAL_PEOPLE || people(mails) >= MANY_COLLEAGUES
 }
 
 /// Leaves out each large family of which these are no more than the usual share.
@@ -146,16 +144,14 @@ fn refused_for_set_up<'a>(mails: &[&'a Accepted], facts: &Facts, now: i64) -> Ma
     found
 }
 
-/// Those that are trouble, of urgent mails that are put off. Resend does not say why, and a mistyped domain or a full
-/// mailbox looks the same.
-fn put_off<'a>(mails: &[&'a Accepted], facts: &Facts, now: i64) -> Mails<'a> {
-    let for_set_up = among(mails, &Accepted::blames_set_up);
-    let mut found = refused_for_set_up(&for_set_up, facts, now);
-    found.extend(of_domains(mails, &|own| are_several(&unusual(own, facts, now))));
-    let last = among(mails, &|mail| !facts.arrivals.is_overtaken(mail));
-    if people(&last) >= MANY_PEOPLE {
-        found.extend(last);
-    }
+/// Those that are trouble, of mails that are put off. Resend does not say why, so urgent mails at one domain count
+/// without a reason.
+fn put_off<'a>(mails: &[&'a Accepted], facts: &Facts, rules: &Rules<'_>, now: i64) -> Mails<'a> {
+    let mut found = refused_for_set_up(&among(mails, &Accepted::blames_set_up), facts, now);
+    let urgent = among(mails, &|mail| {
+        !mail.fault.is_some_and(Blame::is_address) && rules.family(&mail.family).is_some_and(|family| family.urgent)
+    });
+    found.extend(of_domains(&urgent, &|own| are_several(&unusual(own, facts, now))));
     found
 }
 
@@ -191,6 +187,7 @@ fn finding(trouble: Trouble, reason: Option<&str>, mails: &[&Accepted], rules: &
     let since = mails.iter().map(|mail| mail.accepted_at).min()?;
     let mut finding = Finding {
         mails: count(&mails),
+        last_at: mails.iter().map(|mail| mail.reported_at).max()?,
         family: Some(example.family.clone()),
         fault: example.fault,
         outbox_id: Some(example.id.clone()),
@@ -208,23 +205,6 @@ fn finding(trouble: Trouble, reason: Option<&str>, mails: &[&Accepted], rules: &
     Some(finding)
 }
 
-/// The finding for bounces. It waits to be news, so that those which come together are posted together.
-fn bounces(
-    trouble: Trouble,
-    reason: Option<&str>,
-    mails: &[&Accepted],
-    rules: &Rules<'_>,
-    now: i64,
-) -> Option<Finding> {
-    let ages = || mails.iter().map(|mail| now.saturating_sub(mail.reported_at));
-    let is_full_sample = different(mails, |mail| &mail.id).len().saturating_as::<i64>() >= SAMPLE_MAILS;
-    let is_news = (is_full_sample || ages().any(|age| age >= STALL_MS)) && ages().any(|age| age < NEWS_FOR_MS);
-    Some(Finding {
-        is_news,
-        ..finding(trouble, reason, mails, rules)?
-    })
-}
-
 pub(super) fn find(facts: &Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
     let arrivals = &facts.arrivals;
     let undismissed = |mails, trouble| {
@@ -234,50 +214,22 @@ pub(super) fn find(facts: &Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
     };
     let mut found = Vec::new();
 
-    let sample = undismissed(&arrivals.bounced, Trouble::MailsBounced);
-    let mut bounced = refused_for_set_up(&among(&sample, &Accepted::blames_set_up), facts, now);
-    found.extend(bounces(Trouble::MailsBounced, None, &bounced, rules, now));
-    let unclear = of_domains(&among(&sample, &|mail| !mail.blames_set_up()), &|own| {
-        people(&unusual(own, facts, now)) >= MANY_PEOPLE
-    });
-    found.extend(bounces(
-        Trouble::MailsKeepBouncing,
-        Some("unclear_at_one_domain"),
-        &unclear,
-        rules,
-        now,
-    ));
-    bounced.extend(unclear);
-
-    let mut last = undismissed(&arrivals.last, Trouble::MailsKeepBouncing);
-    let has_bounced = |mail: &&&Accepted| {
-        matches!(mail.delivery, Some(EventKind::Bounced | EventKind::Suppressed)) && !arrivals.is_overtaken(mail)
-    };
-    last.truncate(last.iter().take_while(has_bounced).count());
-    last.retain(|mail| bounced.iter().all(|other| other.id != mail.id));
-    if people(&last) >= MANY_PEOPLE {
-        found.extend(finding(
-            Trouble::MailsKeepBouncing,
-            Some("nothing_arrives"),
-            &last,
-            rules,
-        ));
-    }
-
-    let deferred = among(
-        &undismissed(&arrivals.without_result, Trouble::MailsDeferred),
-        &|mail| {
-            mail.delivery == Some(EventKind::Delayed)
-                && !mail.fault.is_some_and(Blame::is_address)
-                && rules.family(&mail.family).is_some_and(|family| family.urgent)
-        },
+    // Bounces wait to be news, so that those which come together are posted together.
+    let bounced = refused_for_set_up(&undismissed(&arrivals.bounced, Trouble::MailsBounced), facts, now);
+    let has_waited = bounced
+        .iter()
+        .any(|mail| now.saturating_sub(mail.reported_at) >= STALL_MS);
+    found.extend(
+        finding(Trouble::MailsBounced, None, &bounced, rules).map(|finding| Finding {
+            is_news: has_waited || finding.mails >= SAMPLE_MAILS,
+            ..finding
+        }),
     );
-    found.extend(finding(
-        Trouble::MailsDeferred,
-        None,
-        &put_off(&deferred, facts, now),
-        rules,
-    ));
+
+    let mut deferred = undismissed(&arrivals.without_result, Trouble::MailsDeferred);
+    deferred.retain(|mail| mail.delivery == Some(EventKind::Delayed));
+    let deferred = put_off(&deferred, facts, rules, now);
+    found.extend(finding(Trouble::MailsDeferred, None, &deferred, rules));
 
     let waiting = undismissed(&arrivals.without_result, Trouble::EventsMissing);
     for provider in different(&waiting, |mail| &mail.provider) {

@@ -334,11 +334,11 @@ troubles! {
         news: "Sealpost has given up on {}.",
         page: "dead_letters", groups: &["pipeline", "recipient"],
     }
-    /// The provider accepted emails and then did not send them. Its dashboard says why. Fix that, and have your app send them again with a higher `revision`.
+    /// The provider accepted emails and then did not send them. An email's page has its reason. Fix that, and have your app send them again with a higher `revision`.
     MailsDropped = "mails_dropped" {
         title: "The provider dropped emails",
         health: Health::Passes, post: Post::AtOnce, unit: Unit::Count("email"),
-        advice: "Look up the reason in the provider's dashboard.",
+        advice: "Open an email's page, and fix what the provider's reason there names.",
         news: "The provider accepted {} within the last day that it then did not send.",
         page: UNREACHED,
     }
@@ -350,20 +350,12 @@ troubles! {
         news: "{} bounced, because receiving servers refuse the sender or the content.",
         page: SET_UP_FAULTS, may_dismiss: true,
     }
-    /// Emails to six people have bounced one after another, or at one domain for an unclear reason. Read their bounce messages, and run `sealpost check`.
-    MailsKeepBouncing = "mails_bounced" {
-        title: "Email keeps bouncing",
-        health: Health::Passes, post: Post::AtOnce, unit: Unit::Count("email"),
-        advice: "Open an email's page, and read the bounce message there.",
-        news: "{} bounced.",
-        page: UNREACHED, may_dismiss: true,
-    }
-    /// Receiving servers have put off urgent emails for ten minutes. The provider keeps trying. [Find out why](runbook.md#accepted-email-without-a-result).
+    /// Receiving servers have put off emails for ten minutes. The provider keeps trying. [Find out why](runbook.md#accepted-email-without-a-result).
     MailsDeferred = "mails_deferred" {
-        title: "Receiving servers put off urgent email",
+        title: "Receiving servers put off your email",
         health: Health::Passes, post: Post::AtOnce, unit: Unit::Count("email"),
         advice: "Look up one of the emails in the provider's dashboard, which has the server's reply.",
-        news: "Receiving servers have put off {} that people are waiting for, for more than ten minutes.",
+        news: "Receiving servers have put off {} for more than ten minutes.",
         page: WITHOUT_RESULT, may_dismiss: true,
     }
     /// The provider's events arrive, but it has [not delivered these emails](runbook.md#accepted-email-without-a-result) within ten minutes. Look at its status page.
@@ -381,6 +373,15 @@ troubles! {
         advice: "Look up one of the emails in the provider's dashboard. If it was delivered, repair the webhook.",
         news: "Nobody knows whether {} arrived, which the provider accepted more than ten minutes ago.",
         page: WITHOUT_RESULT, may_dismiss: true,
+    }
+    /// [Half of the latest emails](monitoring.md#email-that-does-not-arrive) of an app, of a family or to a domain have not arrived. The post says what became of most, and what to do.
+    HalfBounced = "mails_bounced", HalfPutOff = "mails_deferred", HalfWithoutResult = "results_missing",
+    HalfDropped = "mails_dropped" {
+        title: "Much email does not arrive",
+        health: Health::Passes, post: Post::AtOnce, unit: Unit::Count("email"),
+        advice: "Open an email's page to see what became of it.",
+        level: Level::Result,
+        page: "mails", may_dismiss: true,
     }
     /// An app's emails wait for that limit. Raise it, or follow the steps for [a leaked token](runbook.md#a-leaked-token).
     AppLimit = "app_limit" {
@@ -411,17 +412,17 @@ troubles! {
     /// 0.06 % of the sent emails, and at least 2, were marked as spam. Find the family with `sealpost rates`, and pause it if its emails are unwanted.
     ComplaintsHigh = "complaints_high" {
         title: "The complaint rate is high",
-        health: Health::Passes, post: Post::AtOnce, unit: Unit::Count("email"),
+        health: Health::Passes, post: Post::AtOnce, unit: Unit::Rate,
         advice: "Run `sealpost rates` to see which family puts the account at risk.",
-        news: "{} were marked as spam, which is at least 0.06% of the recent emails.",
+        news: "{} were marked as spam, which is {%} of the recent emails.",
         page: "rates",
     }
     /// 3 % of the sent emails, and at least 3, have bounced. `sealpost rates` shows which family causes it. Unless `mails_bounced` blames the sender, check where its addresses come from.
     BouncesHigh = "bounces_high" {
         title: "The bounce rate is high",
-        health: Health::Passes, post: Post::AtOnce, unit: Unit::Count("email"),
+        health: Health::Passes, post: Post::AtOnce, unit: Unit::Rate,
         advice: "Run `sealpost rates` to see which family puts the account at risk.",
-        news: "{} have bounced, which is at least 3% of the recent emails.",
+        news: "{} have bounced, which is {%} of the recent emails.",
         page: "rates",
     }
     /// On the free plan, today's work needs more than 85 % of [the day's rows](free-plan.md#the-days-rows), or a request did not fit. It ends at 00:00 UTC.

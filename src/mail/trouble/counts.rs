@@ -1,6 +1,9 @@
 //! Judges the troubles that need only a figure.
 
+use core::ops::RangeInclusive;
+
 use super::{Count, DayRates, Facts, Finding, LATE_MS, Rules, Subject, Trouble, Unit, Unsent};
+use crate::mail::codes::Cause;
 use crate::mail::rates::{BOUNCES, COMPLAINTS};
 use crate::mail::time::Millis;
 
@@ -17,8 +20,9 @@ const NEAR_LIMIT_PERCENT: i64 = 80;
 
 pub(super) fn find(facts: &Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
     let mut counts = facts.counts.clone();
-    let named = |trouble, subject| Count {
+    let named = |trouble, subject, mails| Count {
         subject,
+        mails,
         ..Count::of(trouble, 1)
     };
 
@@ -31,36 +35,46 @@ pub(super) fn find(facts: &Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
         counts.push(Count::of(Trouble::QueueStuck, facts.overdue_messages));
     }
 
-    let bounced: fn(&DayRates) -> i64 = |rates| rates.bounced;
-    for (limit, affected) in [(BOUNCES, bounced), (COMPLAINTS, |rates| rates.complained)] {
-        let sums = |first_day| {
-            let days = facts.rates.iter().filter(|rates| rates.day >= first_day);
-            days.fold((0, 0), |(sent, mails), rates| {
-                (sent + rates.sent, mails + affected(rates))
-            })
-        };
-        counts.extend(
-            limit
-                .mails_over(&sums, Millis::new(now))
-                .map(|mails| Count::of(limit.alarm, mails)),
-        );
+    for count in counts.iter_mut().filter(|count| count.trouble == Trouble::AppLimit) {
+        let waiting = facts.mails.iter().filter(|mail| Cause::AppLimit == &*mail.cause);
+        count.mails = waiting.map(|mail| i64::from(count.subject.has(mail, rules))).sum();
     }
-
-    // These count families and apps, not mails, so that a flood is not reported again and again.
     for stopped in &facts.recipient_limits {
         if stopped.mails >= LOOP_MAILS || stopped.people >= LIMITED_PEOPLE_MIN {
-            counts.push(named(Trouble::RecipientLimit, Subject::Family(stopped.family.clone())));
+            let family = Subject::Family(stopped.family.clone());
+            counts.push(named(Trouble::RecipientLimit, family, stopped.mails));
         }
     }
     for limit in &facts.app_limits {
         if limit.per_day > 0 && limit.used.saturating_mul(100) >= limit.per_day.saturating_mul(NEAR_LIMIT_PERCENT) {
-            counts.push(named(Trouble::AppLimitNear, Subject::App(limit.app.clone())));
+            counts.push(named(Trouble::AppLimitNear, Subject::App(limit.app.clone()), 0));
         }
     }
     counts
         .into_iter()
         .filter_map(|count| judge(count, rules, now))
         .collect()
+}
+
+/// The rates that are too high, and those that are no news but keep their alarms standing.
+pub(super) fn find_rates(facts: &Facts, now: i64) -> impl Iterator<Item = Finding> {
+    let bounced: fn(&DayRates) -> i64 = |rates| rates.bounced;
+    let limits = [(BOUNCES, bounced), (COMPLAINTS, |rates| rates.complained)];
+    limits.into_iter().filter_map(move |(limit, affected)| {
+        let sums = |days: &RangeInclusive<i64>| {
+            let days = facts.rates.iter().filter(|rates| days.contains(&rates.day));
+            days.fold((0, 0), |(sent, mails), rates| {
+                (sent + rates.sent, mails + affected(rates))
+            })
+        };
+        let rate = limit.high_rate(&sums, Millis::new(now))?;
+        Some(Finding {
+            out_of: rate.sent,
+            is_news: rate.is_over,
+            last_at: 0,
+            ..Finding::new(limit.alarm, rate.mails, now)
+        })
+    })
 }
 
 fn judge(count: Count, rules: &Rules<'_>, now: i64) -> Option<Finding> {
@@ -73,7 +87,12 @@ fn judge(count: Count, rules: &Rules<'_>, now: i64) -> Option<Finding> {
     } else {
         figure > if is_delay { LATE_MS } else { 0 }
     };
-    let finding = Finding::new(trouble, figure, if is_delay { now.saturating_sub(figure) } else { now });
+    let finding = Finding {
+        mails: count.mails,
+        last_at: count.last_at.unwrap_or(now),
+        outbox_id: count.outbox_id,
+        ..Finding::new(trouble, figure, if is_delay { now.saturating_sub(figure) } else { now })
+    };
     is_trouble.then(|| match count.subject == Subject::AllMail {
         true => finding,
         false => finding.about(count.subject, &count.reason, rules),

@@ -32,6 +32,8 @@ pub enum Unit {
     None,
     /// Things with this name, whose plural ends in s.
     Count(&'static str),
+    /// Mails that are a share of the sent ones.
+    Rate,
     /// Families.
     Families,
     /// Pauses.
@@ -47,7 +49,7 @@ impl Unit {
     pub(super) fn add(self, one: i64, other: i64) -> i64 {
         match self {
             Self::None | Self::Time => one.max(other),
-            Self::Count(_) | Self::Families | Self::Pauses | Self::Megabytes => one.saturating_add(other),
+            Self::Count(_) | Self::Rate | Self::Families | Self::Pauses | Self::Megabytes => one.saturating_add(other),
         }
     }
 }
@@ -59,6 +61,8 @@ string_enum! {
     pub enum Level {
         /// It is no part of another trouble, and stands for none.
         Apart = "apart",
+        /// Half of the latest mails are missing. Its alarm stores it like a stop, but it stands for no other trouble.
+        Result = "result",
         /// What is left of a stall. It keeps its alarm standing, and raises none.
         Remainder = "remainder",
         /// Mails are late or lost.
@@ -85,7 +89,8 @@ pub struct Entry {
     pub unit: Unit,
     /// What to do: for a posted trouble, one thing. Commands stand in backticks, and none may send a mail again.
     pub advice: &'static str,
-    /// How its post begins, with `{}` for the number of mails. Without it, the post begins with the title and the size.
+    /// How its post begins, with `{}` for the number of mails and `{%}` for their rate. Without it, the post begins
+    /// with the title and the size.
     pub news: &'static str,
     /// The dashboard's page with its details.
     pub page: &'static str,

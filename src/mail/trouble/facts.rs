@@ -2,6 +2,7 @@
 
 use super::alarm::Alarm;
 use super::arrival::Arrivals;
+use super::results::Latest;
 use super::stall::Stall;
 use super::{Stop, Subject, Trouble};
 use crate::mail::blame::Blame;
@@ -191,6 +192,10 @@ pub struct Count {
     pub figure: i64,
     pub subject: Subject,
     pub reason: String,
+    pub mails: i64,
+    /// `None` if it is not about single mails.
+    pub last_at: Option<i64>,
+    pub outbox_id: Option<String>,
 }
 
 impl Count {
@@ -201,6 +206,9 @@ impl Count {
             figure: figure.into(),
             subject: Subject::AllMail,
             reason: String::new(),
+            mails: 0,
+            last_at: None,
+            outbox_id: None,
         }
     }
 }
@@ -254,11 +262,13 @@ pub struct Facts {
     pub acceptances: Vec<Acceptance>,
     /// Whether those have arrived.
     pub arrivals: Arrivals,
+    /// The latest mails of each subject of which many are missing, by subject and the newest first.
+    pub latest: Vec<Latest>,
     /// The open stalls, and those that have ended.
     pub stalls: Vec<Stall>,
     /// When an operator has last dismissed each code.
     pub dismissals: Vec<(Trouble, i64)>,
-    /// The alarms that stand. Only `incident.rs` and `alarm.rs` look at them.
+    /// The alarms that stand. No rule looks at them.
     pub alarms: Vec<Alarm>,
     /// The stops of those that have ended.
     pub past_stops: Vec<Stop>,
@@ -272,9 +282,12 @@ impl Facts {
             Subject::Requests { app, family } => last.app == *app && last.family == *family,
             // A provider that has been replaced will accept nothing any more.
             Subject::Provider(provider) if !rules.has_own_mail(provider) => true,
-            Subject::AllMail | Subject::Provider(_) | Subject::InDoubtAt(_) | Subject::Family(_) | Subject::App(_) => {
-                subject.has_family(&last.family, rules)
-            }
+            Subject::AllMail
+            | Subject::Provider(_)
+            | Subject::InDoubtAt(_)
+            | Subject::Family(_)
+            | Subject::App(_)
+            | Subject::Domain(_) => subject.has_family(&last.family, rules),
         };
         self.acceptances
             .iter()

@@ -2,10 +2,12 @@
 
 use super::{Health, Level, Rules, Trouble, Unsent};
 use crate::mail::blame::Blame;
+use crate::mail::mailbox_providers::is_mailbox_provider;
 use crate::mail::providers::{PAUSE_PREFIX, pause_scope};
 
 const SENDER_PREFIX: &str = "sender:";
 const DOUBT_PREFIX: &str = "doubt:";
+const DOMAIN_PREFIX: &str = "domain:";
 
 /// Some mails that have a trouble together. All but `Requests` are recorded mails.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -22,6 +24,9 @@ pub enum Subject {
     Sender(String),
     /// An app's mail.
     App(String),
+    /// The mail to a large mailbox provider or to a sender's own domain, by that name, or else to the domain with this
+    /// hash.
+    Domain(String),
     /// The mails of a family for which an app has asked in vain.
     #[allow(missing_docs, reason = "the fields are names")]
     Requests { app: String, family: String },
@@ -37,6 +42,7 @@ impl Subject {
             (_, "") => after(PAUSE_PREFIX, Self::Provider)
                 .or_else(|| after(DOUBT_PREFIX, Self::InDoubtAt))
                 .or_else(|| after(SENDER_PREFIX, Self::Sender))
+                .or_else(|| after(DOMAIN_PREFIX, Self::Domain))
                 .unwrap_or_else(|| Self::Family(scope.to_owned())),
             _ => Self::Requests {
                 app: app.to_owned(),
@@ -54,6 +60,7 @@ impl Subject {
             Self::Family(family) => (family.clone(), ""),
             Self::Sender(hash) => (format!("{SENDER_PREFIX}{hash}"), ""),
             Self::App(app) => ("*".to_owned(), app),
+            Self::Domain(name) => (format!("{DOMAIN_PREFIX}{name}"), ""),
             Self::Requests { app, family } => (family.clone(), app),
         }
     }
@@ -72,7 +79,7 @@ impl Subject {
             Self::InDoubtAt(provider) => mail.doubted_at.as_ref() == Some(provider),
             Self::Sender(hash) => mail.sender.as_ref() == Some(hash),
             Self::App(app) => mail.is_recorded() && mail.app == *app,
-            Self::AllMail | Self::Provider(_) | Self::Family(_) => {
+            Self::AllMail | Self::Provider(_) | Self::Family(_) | Self::Domain(_) => {
                 mail.is_recorded() && self.has_family(&mail.family, rules)
             }
         }
@@ -102,10 +109,16 @@ pub struct Finding {
     pub reason: String,
     /// Its size, in the trouble's unit.
     pub figure: i64,
+    /// Of how many mails that figure is a share, or 0.
+    pub out_of: i64,
     /// How many mails it is known to affect.
     pub mails: i64,
+    /// How many mails have expired under it, if it is a stop.
+    pub expired: i64,
     /// When it began (Unix ms).
     pub since: i64,
+    /// When the last mail came to it (Unix ms).
+    pub last_at: i64,
     /// Its rank within an incident.
     pub level: Level,
     /// Whether `/health` reports it now.
@@ -135,8 +148,11 @@ impl Finding {
             name: String::new(),
             reason: String::new(),
             figure,
+            out_of: 0,
             mails: 0,
+            expired: 0,
             since,
+            last_at: since,
             level: entry.level,
             fails_health: entry.health == Health::Fails,
             is_news: trouble.is_posted(),
@@ -157,6 +173,8 @@ impl Finding {
             }
             Subject::AllMail | Subject::Provider(_) | Subject::InDoubtAt(_) => "all email".to_owned(),
             Subject::Family(name) | Subject::App(name) => name.clone(),
+            Subject::Domain(name) if is_mailbox_provider(name) || name.contains('.') => format!("email to {name}"),
+            Subject::Domain(_) => "email to one domain".to_owned(),
             Subject::Sender(_) => self.family.clone().unwrap_or_default(),
             Subject::Requests { app, family } if family.is_empty() => {
                 format!("an invalid family name from the app {app}")
@@ -194,6 +212,7 @@ impl Finding {
         };
         group.mails += self.mails;
         group.since = group.since.min(self.since);
+        group.last_at = group.last_at.max(self.last_at);
         group.figure = self.trouble.entry().unit.add(group.figure, self.figure);
         group.add_fields(self.fields.into_iter());
     }

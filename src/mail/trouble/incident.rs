@@ -1,13 +1,14 @@
-//! Runs the rules, and keeps an incident to one alarm. This is the only step that knows of other alarms.
+//! Runs the rules, and keeps an incident to one alarm. Only this step knows of other alarms.
 //!
 //! A finding that says that some mail has stopped is a [`Stop`]. It *covers* the mails of its subject that are in
 //! trouble while it lasts, and the rules for lesser troubles get those mails apart from the others. Prometheus's
 //! Alertmanager calls that inhibition.
 
 use super::alarm::PostState;
+use super::told::Posts;
 use super::{
     Facts, Fate, Finding, Health, LATE_MS, Level, Rules, Subject, Trouble, Unsent, arrival, counts, late, lost, pauses,
-    stall,
+    results, stall,
 };
 use crate::mail::sorting::StableSort;
 
@@ -28,7 +29,7 @@ pub struct Stop {
 
 impl Stop {
     pub(super) fn of(finding: &Finding) -> Option<Self> {
-        (finding.is_news && finding.level >= Level::Queue).then(|| Self {
+        (finding.is_news && (finding.level >= Level::Queue || finding.level == Level::Result)).then(|| Self {
             subject: finding.subject.clone(),
             level: finding.level,
             since: finding.since,
@@ -63,10 +64,12 @@ impl Stop {
         self.subject.has(mail, rules) && self.since <= at && self.until.is_none_or(was_delayed) && !is_uncounted
     }
 
-    /// Whether this other stop is no news beside it. A pause that needs a person always is.
-    fn stands_for(&self, other: &Self, rules: &Rules<'_>) -> bool {
+    /// Whether this other stop is no news beside it. A pause that needs a person always is, and so is an outage that
+    /// has begun after some refusals.
+    fn stands_for(&self, other: &Finding, rules: &Rules<'_>) -> bool {
+        let is_later_outage = other.trouble == Trouble::ProviderFails.as_str() && other.since > self.since;
         self.until.is_none()
-            && self.level >= other.level
+            && (self.level > other.level || (self.level == other.level && !is_later_outage))
             && other.level != Level::Pause
             && self.subject.includes(&other.subject, rules)
     }
@@ -119,6 +122,7 @@ pub fn judge(facts: &mut Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
     }
     let mut stops = facts.past_stops.clone();
     stops.extend(facts.alarms.iter().flat_map(|alarm| alarm.stops.clone()));
+    let result_stops = Vec::from_iter(stops.extract_if(.., |stop| stop.level == Level::Result));
 
     let mut found = admit(pauses::find(facts, rules, now), &mut stops, facts, rules);
     let is_paused = |mail: &Unsent| {
@@ -149,8 +153,17 @@ pub fn judge(facts: &mut Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
         }
     }
 
-    found.extend(late::find_hand_overs(facts, rules, now));
+    found.extend(late::find_hand_overs(facts, rules));
     found.extend(arrival::find(facts, rules, now));
+    stops.extend(result_stops);
+    let posts = Posts {
+        stops: &stops,
+        found: &found,
+        facts,
+        rules,
+    };
+    found.extend(results::find(&posts, facts, rules, now));
+    found.extend(counts::find_rates(facts, now).filter(|rate| rate.is_news || facts.alarm(rate.trouble).is_some()));
     let has_failed_post = facts.alarms.iter().any(|alarm| alarm.post_state == PostState::Failed);
     found.extend((rules.has_alarm_url && has_failed_post).then(|| Finding::new(Trouble::AlarmsNotDelivered, 1, now)));
     let mut counted = Vec::new();
@@ -196,7 +209,7 @@ fn admit(mut found: Vec<Finding>, stops: &mut Vec<Stop>, facts: &Facts, rules: &
         let Some(own) = Stop::of(finding) else { continue };
         let mut posted = facts.alarm(finding.trouble).into_iter().flat_map(|alarm| &alarm.stops);
         if !posted.any(|stop| stop.until.is_none() && stop.subject == own.subject) {
-            finding.is_news = !stops.iter().any(|stop| stop.stands_for(&own, rules));
+            finding.is_news = !stops.iter().any(|stop| stop.stands_for(finding, rules));
             stops.extend(finding.is_news.then_some(own));
         }
     }
@@ -212,12 +225,16 @@ fn complete(finding: &mut Finding, counted: &mut Vec<(Trouble, usize)>, facts: &
     if let Some(alarm) = alarm.filter(|_| finding.since == now) {
         finding.since = alarm.began_at;
     }
-    if let Some(stop) = Stop::of(finding).filter(|_| finding.mails == 0) {
-        for (position, mail) in facts.mails.iter().enumerate() {
-            if mail.due_at <= now && stop.covers(mail, rules, now) && !counted.contains(&(finding.trouble, position)) {
-                counted.push((finding.trouble, position));
-                finding.mails += 1;
-            }
+    let Some(stop) = Stop::of(finding).filter(|stop| stop.level >= Level::Queue) else {
+        return;
+    };
+    let has_own_count = finding.mails > 0;
+    for (position, mail) in facts.mails.iter().enumerate() {
+        if mail.due_at <= now && stop.covers(mail, rules, now) && !counted.contains(&(finding.trouble, position)) {
+            counted.push((finding.trouble, position));
+            finding.mails += i64::from(!has_own_count);
+            finding.expired += i64::from(mail.fate == Fate::Expired);
+            finding.last_at = finding.last_at.max(mail.ended_at.unwrap_or(mail.due_at));
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Decides whether mails that wait, or have waited in an app's outbox, are trouble. One late mail is, unless it has an excuse.
 
-use super::{Facts, Fate, Finding, LATE_MS, NEWS_FOR_MS, Rules, Subject, Trouble, Unsent};
+use super::{Facts, Fate, Finding, LATE_MS, Rules, Subject, Trouble, Unsent};
 use crate::mail::codes::Cause;
 use crate::mail::codes::provider::alarms_at_once;
 use crate::mail::family::Mode;
@@ -30,9 +30,8 @@ pub(super) fn find(mails: &[&Unsent], facts: &Facts, rules: &Rules<'_>, now: i64
 }
 
 /// One finding for each app and family whose rows have come late.
-pub(super) fn find_hand_overs(facts: &Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
+pub(super) fn find_hand_overs(facts: &Facts, rules: &Rules<'_>) -> Vec<Finding> {
     let (trouble, mut found) = (Trouble::HandOverLate, Vec::new());
-    // The newest comes first, and so decides whether its finding is news.
     for row in &facts.late_hand_overs {
         // A row that had to wait for a deployment was handed over in time, and was judged as a refused one.
         let was_refused = row
@@ -41,7 +40,7 @@ pub(super) fn find_hand_overs(facts: &Facts, rules: &Rules<'_>, now: i64) -> Vec
         if !was_refused && !facts.is_dismissed(trouble, row.at) {
             let finding = Finding {
                 mails: 1,
-                is_news: now.saturating_sub(row.at) < NEWS_FOR_MS,
+                last_at: row.at,
                 family: Some(row.family.clone()),
                 outbox_id: Some(row.id.clone()),
                 ..Finding::new(trouble, 1, row.committed_at)

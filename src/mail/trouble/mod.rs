@@ -36,21 +36,12 @@
 //!   lost too (`outcomes_unknown`). Within a day, it takes one urgent mail, mails to three people, or ten mails. A
 //!   family that sends 500 mails a day may lose 1 % of them. A loss is posted 100 seconds after it. Its alarm lasts for a
 //!   day, that of rows for a week, or until all the mails have been sent again.
-//! - Accepted mail may not *arrive* (`arrival.rs`). None of this is a stop, or fails `/health`. Colleagues at one domain
-//!   count as one person, unless there are six, it is a large mailbox provider, or the reply names authentication,
-//!   reputation or content, or no event has come at all. A large family has its 1 % here too, unless one domain blames
-//!   the set-up for three people.
-//!
-//!   | What became of the mails | People | Code |
-//!   |---|---|---|
-//!   | They bounced within a day, and the set-up is blamed | 3 | `mails_bounced` |
-//!   | They bounced within a day at one domain, for an unclear reason | any 6 | `mails_bounced` |
-//!   | The last ones all bounced, whoever is blamed | any 6 | `mails_bounced` |
-//!   | They are urgent, put off for ten minutes, and at one domain or blamed on the set-up | 3 | `mails_deferred` |
-//!   | The same for an unclear reason at any domains, and no later mail has arrived | any 6 | `mails_deferred` |
-//!   | No result after ten minutes | 3, and 1 more for 4 deliveries between them | `results_missing` |
-//!
-//!   The last three need a provider that has reported a delivery before.
+//! - Accepted mail may not *arrive* (`arrival.rs`). Three people suffice where the cause is ours: their mails have
+//!   bounced (`mails_bounced`) or are put off for ten minutes (`mails_deferred`) and the set-up is blamed, or a provider
+//!   that used to report has no result for them (`results_missing`). Colleagues mostly count as one person, and a large
+//!   family has its 1 % here too.
+//! - Whatever the cause, it is trouble if half of the latest mails of an app, a family or a domain have not arrived
+//!   (`results.rs`). The commonest outcome chooses the code. Neither rule is a stop, or fails `/health`.
 //! - `counts.rs` has the rest, such as one dead letter, one unknown mail that needs a decision, or a stuck queue.
 //!   `recipient_limit` takes twelve stopped mails or three people within an hour.
 //!
@@ -62,9 +53,10 @@
 //! **3. Posts.** A pause, a stall and a failing queue are *stops*. While one is posted, the lesser troubles of its mails
 //! are listed and not posted (`incident.rs`): their lateness, their loss, and a stall under a pause. The post of its
 //! end counts what was lost, and those losses are not posted afterwards. The mails that it has delayed get ten more
-//! minutes. Dead letters and unknown mails that need a decision are always posted. `alarm.rs` posts each code when it
-//! begins and ends, for each new family or cause, when a count has doubled (for losses at 8, 16 and 32), and once a
-//! day. An operator can dismiss the alarm of a stall or a loss, which ends it.
+//! minutes. Dead letters and unknown mails that need a decision are always posted. The rule about results posts only
+//! the mails that no other alarm has spoken of (`told.rs`). `alarm.rs` posts each code when it begins and ends, for each
+//! new family or cause, when it has grown severalfold, and once a day while new mails come to it.
+//! An operator can dismiss the alarm of a stall or a loss, which ends it.
 
 pub mod alarm;
 pub mod arrival;
@@ -77,9 +69,11 @@ mod incident;
 mod late;
 mod lost;
 mod pauses;
+pub mod results;
 pub mod stall;
 #[cfg(test)]
 mod tests;
+mod told;
 
 use core::time::Duration;
 
@@ -99,8 +93,6 @@ const LATE_MS: i64 = LATE_MAX.as_secs().cast_signed() * 1_000;
 /// For how long mails must fail before that is posted. With a tick each minute, the alarm comes within three, even if
 /// the first call and the tick's probe hang.
 pub const STALL_MS: i64 = 100_000;
-/// Bounces and late rows are no news this long after the last, so that a fault which is over gets no daily reminder.
-const NEWS_FOR_MS: i64 = 12 * crate::mail::time::HOUR_MS;
 
 /// Returns the link to a mail in the dashboard, or only its path without `PUBLIC_URL`. Alarms link there instead of
 /// including the provider's response, which may quote the mail.

@@ -75,7 +75,10 @@ pub(super) fn find(facts: &Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
             let needs_a_person = alarms_at_once(reason) && !stored.is_refuted(facts, rules, now);
             found.extend(needs_a_person.then(|| stored.finding(Trouble::SendingPaused, rules)));
         } else if rules.providers.fallback.is_some() && stored.has_lasted(now) {
-            found.push(stored.finding(Trouble::ProviderDown, rules));
+            found.push(Finding {
+                last_at: facts.accepted_at(&Subject::AllMail, rules),
+                ..stored.finding(Trouble::ProviderDown, rules)
+            });
             let family = family_without_provider(stored, facts, rules, now).filter(|_| alarms_at_once(reason));
             found.extend(family.map(|family| Finding {
                 subject: rules.provider_of(family),

@@ -215,7 +215,7 @@ pub(super) fn judge(mails: &[&Unsent], facts: &Facts, rules: &Rules<'_>, now: i6
         let open = stalls.iter().filter(|stall| stall.is_open()).count();
         if let Some(open) = stalls
             .iter_mut()
-            .find(|stall| stall.is_open() && stall.subject == found.subject)
+            .find(|stall| stall.is_open() && stall.subject == found.subject && stall.code == found.code)
         {
             open.mails = open.mails.max(found.mails);
             open.recent_until = open.recent_until.max(found.recent_until);
@@ -227,7 +227,8 @@ pub(super) fn judge(mails: &[&Unsent], facts: &Facts, rules: &Rules<'_>, now: i6
     stalls
 }
 
-/// For each subject whose mails have failed for long enough, returns the stall that this would be, and its weight.
+/// For each subject whose mails have failed for long enough, returns the stall that this would be, and its weight. An
+/// open stall has only the failures with its own code, so that refused sign-ups do not hide an outage.
 fn candidates(
     failures: &[Failure<'_>],
     stalls: &[Stall],
@@ -235,20 +236,27 @@ fn candidates(
     rules: &Rules<'_>,
     now: i64,
 ) -> Vec<(Stall, i64)> {
-    let mut subjects = Vec::new();
-    for failure in failures {
-        if !subjects.contains(&&failure.subject) {
-            subjects.push(&failure.subject);
+    let open_stall_of = |failure: &Failure<'_>| {
+        let mut stalls = stalls.iter();
+        stalls.position(|stall| stall.is_open() && stall.subject == failure.subject && stall.code == failure.code)
+    };
+    let mut groups = Vec::new();
+    for group in failures
+        .iter()
+        .map(|failure| (&failure.subject, open_stall_of(failure)))
+    {
+        if !groups.contains(&group) {
+            groups.push(group);
         }
     }
-    let candidate = |subject: &Subject| {
+    let candidate = |(subject, open): (&Subject, Option<usize>)| {
         let ends = stalls.iter().filter(|stall| stall.subject == *subject);
         let ended_at = ends.filter_map(|stall| stall.ended_at).max();
         let worked_at = facts.accepted_at(subject, rules).max(ended_at.unwrap_or(0));
         let own = || {
-            failures
-                .iter()
-                .filter(|failure| failure.subject == *subject && failure.counts_after(worked_at))
+            failures.iter().filter(|failure| {
+                failure.subject == *subject && open_stall_of(failure) == open && failure.counts_after(worked_at)
+            })
         };
         let since = own().map(|failure| failure.since.max(worked_at)).min()?;
         let worst = own().max_by_key(|failure| (failure.weight, failure.since))?;
@@ -273,7 +281,7 @@ fn candidates(
         let is_flood = refused.map(|_| 1).sum::<i64>() >= SAMPLE_MAILS;
         (is_flood || now.saturating_sub(since) >= STALL_MS).then(|| (stall, weight_of_people(own())))
     };
-    subjects.into_iter().filter_map(candidate).collect()
+    groups.into_iter().filter_map(candidate).collect()
 }
 
 /// Adds up each person's weightiest failure.
@@ -335,8 +343,8 @@ pub fn outages_to_check<'a>(facts: &'a Facts, rules: &Rules<'_>, now: i64) -> Ve
     let mut outages = Vec::from_iter(facts.stalls.iter().filter(|stall| stall.is_open()).cloned());
     let checked_for_ms = rules.tick_ms.saturating_mul(CHECKING_TICKS).saturating_add(STALL_MS);
     for (stall, _) in candidates(&failures, &facts.stalls, facts, rules, now) {
-        if now.saturating_sub(stall.since) < checked_for_ms && outages.iter().all(|open| open.subject != stall.subject)
-        {
+        let is_same = |open: &Stall| open.subject == stall.subject && open.code == stall.code;
+        if now.saturating_sub(stall.since) < checked_for_ms && !outages.iter().any(is_same) {
             outages.push(stall);
         }
     }

@@ -4,9 +4,9 @@ use crate::config::Config;
 use crate::http::responses::{Time, responses};
 use crate::mail::sorting::distinct;
 use crate::mail::trouble::alarm::causes_of;
-use crate::mail::trouble::{Finding, Trouble, mail_page};
+use crate::mail::trouble::{Finding, Level, Trouble, mail_page};
 use crate::operate::handler::time;
-use crate::pipeline::alarms::{action, aimed, main_finding, size};
+use crate::pipeline::alarms::{action, aimed, event, main_finding, size};
 
 pub(crate) fn list(findings: &[Finding], config: &Config) -> Vec<ListedTrouble> {
     let findings = Vec::from_iter(findings);
@@ -19,7 +19,9 @@ fn entry(findings: &[&Finding], config: &Config) -> Option<ListedTrouble> {
     let trouble = main.trouble;
     let fields = distinct(findings.iter().flat_map(|finding| &finding.fields).map(String::as_str));
     // Other troubles have their cures in the entries of their waiting mails.
-    let advice = if [Trouble::MailsBounced, Trouble::MailsDeferred, Trouble::EventsMissing].contains(&trouble) {
+    let advice = if main.level == Level::Result {
+        event(main, findings) + " " + &action(main, config)
+    } else if [Trouble::MailsBounced, Trouble::MailsDeferred, Trouble::EventsMissing].contains(&trouble) {
         action(main, config)
     } else {
         trouble.entry().advice.to_owned()

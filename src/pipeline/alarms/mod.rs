@@ -5,9 +5,10 @@
 //!
 //! An alarm's `figure` is its measured value, such as a number of mails or a delay in ms.
 
+mod results;
 mod texts;
 
-pub use texts::{action, aimed, listed_text, main_finding, outcome, size};
+pub use texts::{action, aimed, event, listed_text, main_finding, outcome, size};
 
 use serde_json::{Value, json};
 

@@ -3,6 +3,7 @@
 //! No text can contain an @-mention: it consists of our own sentences and links, numbers, and the names of families,
 //! their fields, apps and the environment, and the domain of a configured sender.
 
+use super::results;
 use crate::config::Config;
 use crate::db::monitoring::ended_alarms::EndedAlarm;
 use crate::mail::blame::Blame;
@@ -12,8 +13,8 @@ use crate::mail::message::address;
 use crate::mail::numbers::{counted, duration, exact_duration, grouped};
 use crate::mail::phrase::phrase;
 use crate::mail::providers::PAUSE_PREFIX;
-use crate::mail::rates::is_bounce_or_complaint_reason;
-use crate::mail::sorting::distinct;
+use crate::mail::rates::{as_percent, is_bounce_or_complaint_reason, per_million};
+use crate::mail::sorting::{StableSort, distinct};
 use crate::mail::time::Millis;
 use crate::mail::trouble::alarm::{causes_of, figure_of};
 use crate::mail::trouble::arrival::NO_EVENTS;
@@ -25,6 +26,8 @@ use crate::provider::{self, lowest_tolerance};
 const MANY_MAILS: i64 = 500;
 /// More causes or fields than these are only counted.
 const NAMES_MAX: usize = 8;
+/// The results of so many subjects get sentences of their own.
+const RESULTS_MAX: usize = 3;
 
 /// The one of a trouble's findings that its text advises on. A pause that needs a person comes first. Among equals it
 /// is the newest, since the earlier ones have had their posts.
@@ -50,22 +53,44 @@ fn naming(start: &str, names: &[&str]) -> String {
 }
 
 /// What has happened to how many mails, and the cause that was seen.
-fn news(main: &Finding, findings: &[&Finding], config: &Config) -> String {
+pub fn event(main: &Finding, findings: &[&Finding]) -> String {
     let entry = main.trouble.entry();
-    let mails = match findings.iter().map(|finding| finding.mails).sum() {
+    let sum = |of: fn(&Finding) -> i64| findings.iter().map(|finding| of(finding)).sum::<i64>();
+    let (count, expired) = (sum(|finding| finding.mails), sum(|finding| finding.expired));
+    let mails = match count {
         0 if main.level >= Level::Queue => Some("New emails".to_owned()),
         0 => size(main.trouble, findings),
         mails => Some(sampled(mails)),
     };
+    let rate = as_percent(per_million(main.figure, main.out_of) / 100);
     let mut text = match (entry.news, mails) {
+        _ if main.level == Level::Result => {
+            let mut newest = findings.to_vec();
+            newest.order_by_key(|finding| -finding.since);
+            Vec::from_iter(newest.into_iter().take(RESULTS_MAX).map(results::news)).join(" ")
+        }
         ("", None) => format!("{}.", entry.title),
         ("", Some(size)) => format!("{}: {size}.", entry.title),
-        (news, mails) => news.replace("{}", &mails.unwrap_or_default()),
+        (news, mails) => news
+            .replace("{}", &mails.unwrap_or_default())
+            .replace("{%}", &format!("{rate}%")),
     };
     if let Some(first) = text.get_mut(..1) {
         first.make_ascii_uppercase();
     }
-    if !main.reason.is_empty() {
+    // A repeated post must show what has grown.
+    let said = match entry.news {
+        _ if main.level == Level::Result => sum(|finding| finding.figure),
+        news if news.is_empty() || news.contains("{}") => count,
+        _ => 0,
+    };
+    if count > said {
+        text.extend([" In all, this affects ", &sampled(count), "."]);
+    }
+    if expired > 0 {
+        text.extend([" By now, ", &sampled(expired), " expired."]);
+    }
+    if !main.reason.is_empty() && main.level != Level::Result {
         let is_only = findings.iter().all(|finding| finding.reason == main.reason);
         text.extend([
             if is_only { " Cause: " } else { " Latest cause: " },
@@ -73,6 +98,12 @@ fn news(main: &Finding, findings: &[&Finding], config: &Config) -> String {
             ".",
         ]);
     }
+    text
+}
+
+/// That, and whom it concerns.
+fn news(main: &Finding, findings: &[&Finding], config: &Config) -> String {
+    let mut text = event(main, findings);
     // Alarms about bounces and complaints quote the limits of the strictest provider.
     text.extend(lowest_tolerance(config.providers.in_use()).and_then(|tolerance| tolerance.warning(main.trouble)));
     text.extend(refused_sender(main, config));
@@ -104,6 +135,8 @@ pub fn action(main: &Finding, config: &Config) -> String {
         Some(
             "Have the app store these emails anew, each with its own key or a higher revision. The refused rows do not go out by themselves, so then delete them, and dismiss this alarm.",
         )
+    } else if main.level == Level::Result {
+        Some(results::advice(main))
     } else if matches!(main.trouble, Trouble::MailsBounced | Trouble::MailsDeferred) {
         main.fault.and_then(what_to_check)
     } else if scope.is_some()
@@ -225,8 +258,13 @@ pub fn size(trouble: Trouble, findings: &[&Finding]) -> Option<String> {
     let figure = figure_of(entry.unit, findings);
     Some(match entry.unit {
         Unit::None => return None,
+        _ if entry.level == Level::Result => {
+            let out_of = findings.iter().map(|finding| finding.out_of).sum::<i64>();
+            format!("{figure} of the last {out_of} emails")
+        }
         _ if entry.may_dismiss => sampled(findings.iter().map(|finding| finding.mails).sum()),
         Unit::Count(thing) => counted(figure, thing),
+        Unit::Rate => counted(figure, "email"),
         Unit::Families => format!("{figure} {}", if figure == 1 { "family" } else { "families" }),
         Unit::Pauses => counted(figure, "pause"),
         Unit::Time => duration(figure),
@@ -269,17 +307,13 @@ pub fn outcome(alarm: &EndedAlarm) -> String {
         }
         (
             Ending::Cleared,
-            Trouble::MailsDropped
-            | Trouble::MailsFailing
-            | Trouble::RequestsRefused
-            | Trouble::MailsExpired
-            | Trouble::RecipientLimit,
+            Trouble::MailsFailing | Trouble::RequestsRefused | Trouble::MailsExpired | Trouble::RecipientLimit,
         ) => "No further email has ended that way lately.",
         (Ending::Cleared, Trouble::RowsLate | Trouble::QueueStuck | Trouble::QueueRefuses) => {
             "No email is overdue for it any more. If the emails have only expired, the fault may still be there."
         }
-        (Ending::Cleared, Trouble::MailsBounced) => {
-            "No further email has bounced that way lately, or those emails were sent again or are no longer wanted."
+        (Ending::Cleared, Trouble::MailsBounced | Trouble::MailsDropped) => {
+            "Such email arrives again, none has been lost that way lately, or those emails were sent again or are no longer wanted."
         }
         (Ending::Cleared, Trouble::MailsDeferred | Trouble::DeliveriesLate) => {
             "Those emails have their results now, or later email has been delivered."

@@ -22,6 +22,7 @@ use tokens::{Tokens, before_separator};
 
 /// The columns from which SQL reads members.
 pub const JSON_COLUMNS: &[(&str, &str)] = &[
+    ("alarms", "stops"),
     ("attachments", "body"),
     ("form_submissions", "fields"),
     ("letterbox", "intent"),

@@ -4,6 +4,10 @@ SELECT
   iif(relay.broker_error IS NOT NULL AND {mail_waits_for_queue}, relay.broker_error, NULL) AS queue_error,
   -- `seq > 0` is always true, and makes SQLite search an index.
   (SELECT created_at FROM letterbox WHERE closed_at IS NULL AND seq > 0 ORDER BY seq LIMIT 1) AS letterbox_since,
+  (
+    SELECT count(*) FILTER (WHERE created_at <= :late_since)
+    FROM (SELECT created_at FROM letterbox WHERE closed_at IS NULL AND seq > 0 ORDER BY seq LIMIT :rows_max)
+  ) AS late_letters,
   -- Entries from 'outbox' stand for unsent mails, not for input.
   (SELECT count(*) FROM (SELECT 1 FROM parking WHERE state = 'parked' AND source <> 'outbox' LIMIT 1000))
     AS quarantined,

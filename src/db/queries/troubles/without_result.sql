@@ -1,14 +1,19 @@
 -- Lists the newest mails that one of :providers has accepted by :until, and that have neither arrived nor bounced, as
 -- `Accepted`. A provider that has reported no delivery has none. They go back to :since, or further if no later mail
--- was delivered.
+-- was delivered. A mail that is put off for the set-up is read for a day, and only such a one may be bulk mail.
 WITH sample AS MATERIALIZED (
   SELECT {accepted_columns}, delivered.value AS delivered_until
   FROM json_each((SELECT last_delivered FROM relay_health WHERE id = 1)) delivered
   CROSS JOIN outbox o ON o.seq IN (
-    SELECT seq FROM outbox INDEXED BY outbox_undelivered
-    WHERE status = 'sent' AND pruned_at IS NULL AND (delivery IS NULL OR delivery IN ('scheduled', 'sent', 'delayed'))
-      AND settled_at > min(delivered.value, :since) AND settled_at <= :until
-    ORDER BY settled_at DESC LIMIT :rows_max
+    SELECT seq
+    FROM (
+      SELECT seq, bulk, fault, settled_at FROM outbox INDEXED BY outbox_undelivered
+      WHERE status = 'sent' AND pruned_at IS NULL AND (delivery IS NULL OR delivery IN ('scheduled', 'sent', 'delayed'))
+        AND settled_at > min(delivered.value, :day_ago) AND settled_at <= :until
+      ORDER BY settled_at DESC LIMIT :scan_max
+    )
+    WHERE fault GLOB 'set_up*' OR (bulk = 0 AND settled_at > min(delivered.value, :since))
+    LIMIT :rows_max
   )
   -- No event need ever come for a mail that an operator has declared sent.
   WHERE delivered.key IN (SELECT value FROM json_each(:providers))
@@ -18,10 +23,10 @@ WITH sample AS MATERIALIZED (
 silence AS MATERIALIZED (
   SELECT provider, (
     SELECT count(*) FROM (
-      SELECT provider, delivery FROM outbox INDEXED BY outbox_sent
+      SELECT provider, delivery, bulk FROM outbox INDEXED BY outbox_sent
       WHERE status = 'sent' AND settled_at >= first_at AND settled_at <= last_at LIMIT :counted_max
     ) other
-    WHERE other.provider = silent.provider AND delivery IN ('delivered', 'complained')
+    WHERE other.provider = silent.provider AND bulk = 0 AND delivery IN ('delivered', 'complained')
   ) AS delivered_meanwhile
   FROM (
     SELECT provider, min(accepted_at) AS first_at, min(max(accepted_at), delivered_until) AS last_at FROM sample

@@ -271,7 +271,7 @@ fn a_partial_pause_of_the_fallback_leaves_a_provider() {
 }
 
 #[test]
-fn the_alarm_of_losses_is_repeated_in_fixed_steps_for_a_new_cause_and_when_they_become_a_stall() {
+fn the_alarm_of_losses_is_repeated_as_it_grows_for_a_new_cause_and_when_they_become_a_stall() {
     let (mut team, mut repeated_at) = (Team::default(), Vec::new());
     for person in 1..=40 {
         team.facts
@@ -282,7 +282,7 @@ fn the_alarm_of_losses_is_repeated_in_fixed_steps_for_a_new_cause_and_when_they_
         }
         team.facts.mails.truncate(SAMPLE_MAILS as usize);
     }
-    assert_eq!(repeated_at, [1, 8, 16, 32]);
+    assert_eq!(repeated_at, [1, 6, 18, 32]);
     team.facts
         .mails
         .push(mail(Fate::Failed, "code", 0, "invalid_attachment", 118));
@@ -292,8 +292,13 @@ fn the_alarm_of_losses_is_repeated_in_fixed_steps_for_a_new_cause_and_when_they_
         .extend((0..3).map(|person| mail(Fate::Failed, "code", person, "bad_request", 123)));
     assert_eq!(
         [team.tick(125), team.tick(500), team.tick(125 + 1_440)],
-        ["mails_failing", "", "mails_failing"]
+        ["mails_failing", "", ""]
     );
+    // The reminder has waited for a new mail.
+    team.facts
+        .mails
+        .push(mail(Fate::Failed, "code", 3, "bad_request", 2_000));
+    assert_eq!([team.tick(2_001), team.tick(2_500)], ["mails_failing", ""]);
 }
 
 #[test]

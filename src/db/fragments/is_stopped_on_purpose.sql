@@ -1,0 +1,11 @@
+-- Condition: the mail `o` was not sent because a person wanted it so: its recipient by unsubscribing, or an operator by
+-- a block or a setting. A block for a bounce or a spam report is nobody's order.
+(
+  o.cause IN ('unsubscribed', 'recipient_not_allowed', 'recipient_limit')
+  -- Quiet hours would have lasted until its deadline, or it was replayed after that.
+  OR o.status = 'expired' AND (o.not_after > o.settled_at OR o.replay_batch IS NOT NULL AND o.not_after <= o.created_at)
+  OR o.cause = 'recipient_suppressed' AND NOT EXISTS (
+    SELECT 1 FROM suppressions
+    WHERE recipient_hash = o.recipient_hash AND family IN ('*', o.family) AND reason IN ('bounced', 'complained')
+  )
+)

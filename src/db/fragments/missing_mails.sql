@@ -1,0 +1,34 @@
+-- Query: the newest mails since :since that have not arrived by now, although they were due or accepted by :until. Bulk
+-- mails take places among the `scan_max` that the table `bounds` allows for each part, and are left out.
+--
+-- `at` is when a mail was accepted, or else due, and `known_at` when its fate was last reported.
+SELECT
+  seq, family, coalesce(app, '') AS app, {domain_scope} AS domain,
+  iif(status = 'sent', settled_at, max(created_at, coalesce(not_before, 0))) AS at,
+  coalesce(iif(delivery = 'delayed', NULL, delivery_at), settled_at, max(created_at, coalesce(not_before, 0)))
+    AS known_at
+FROM (
+  SELECT * FROM (
+    SELECT seq FROM unreached_mails WHERE settled_at > :since AND settled_at <= :until
+    ORDER BY settled_at DESC LIMIT (SELECT scan_max FROM bounds)
+  )
+  UNION ALL
+  -- These may have been due long before they ended.
+  SELECT * FROM (
+    SELECT seq FROM unreached_mails WHERE settled_at > :until ORDER BY settled_at LIMIT (SELECT scan_max FROM bounds)
+  )
+  UNION ALL
+  SELECT * FROM (
+    SELECT seq FROM outbox INDEXED BY outbox_undelivered
+    WHERE status = 'sent' AND pruned_at IS NULL AND (delivery IS NULL OR delivery IN ('scheduled', 'sent', 'delayed'))
+      AND settled_at > :since AND settled_at <= :until
+    ORDER BY settled_at DESC LIMIT (SELECT scan_max * EXISTS (SELECT 1 FROM reporting) FROM bounds)
+  )
+  UNION ALL
+  -- Any other mail that waits or is given up is trouble by itself.
+  SELECT * FROM (SELECT seq FROM ({put_off_mails}) o WHERE {blames_address} LIMIT (SELECT scan_max FROM bounds))
+)
+CROSS JOIN outbox o USING (seq)
+WHERE bulk = 0 AND at > :since AND at <= :until AND NOT {counts_as_arrived} AND NOT {is_stopped_on_purpose}
+ORDER BY at DESC
+LIMIT :missing_max

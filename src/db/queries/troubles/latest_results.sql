@@ -1,0 +1,119 @@
+-- Lists the latest mails of each subject of which many may be missing, as `Latest`: at most :rows_max that have arrived
+-- and as many that have not, from a time in which all were read.
+--
+-- Trouble begins with a missing mail. So a subject is looked at only until that is older than :busy_since, and while
+-- an alarm watches it. Other ticks read no sample.
+WITH watched AS MATERIALIZED (
+  SELECT stop.value ->> 0 AS scope, stop.value ->> 1 AS app
+  FROM alarms CROSS JOIN json_each(alarms.stops) stop
+  WHERE stop.value ->> 2 = 'result' AND stop.value ->> 4 IS NULL
+),
+reporting AS MATERIALIZED (
+  SELECT key AS provider FROM json_each((SELECT last_delivered FROM relay_health WHERE id = 1))
+  WHERE key IN (SELECT value FROM json_each(:providers))
+),
+bounds AS MATERIALIZED (
+  SELECT fresh_after, CASE
+    WHEN EXISTS (SELECT 1 FROM watched)
+      OR EXISTS (SELECT 1 FROM unreached_mails WHERE settled_at > fresh_after AND bulk = 0)
+      OR EXISTS (
+        SELECT 1 FROM outbox o INDEXED BY outbox_undelivered
+        WHERE status = 'sent' AND pruned_at IS NULL
+          AND (delivery IS NULL OR delivery IN ('scheduled', 'sent', 'delayed'))
+          AND settled_at > fresh_after AND settled_at <= :until AND bulk = 0 AND NOT {counts_as_arrived}
+      )
+      OR EXISTS (SELECT 1 FROM owed_mails WHERE owed_since > fresh_after AND owed_since <= :until)
+      -- A bounce may come hours after its mail.
+      OR EXISTS (
+        SELECT 1 FROM receipts r INDEXED BY receipts_old CROSS JOIN outbox o ON o.id = r.outbox_id
+        WHERE received_at > {news_after} AND +news IN ('failed', 'suppressed', 'bounced') AND bulk = 0
+      )
+    THEN :scan_max ELSE 0 END AS scan_max
+  FROM (SELECT {news_after} - (:now - :busy_since) AS fresh_after)
+),
+missing AS MATERIALIZED ({missing_mails}),
+subjects AS MATERIALIZED (
+  SELECT scope, app, min(at) AS first_at, (scope, app) IN (SELECT * FROM watched) AS is_watched
+  FROM (
+    SELECT
+      CASE kind.value WHEN 'family' THEN family WHEN 'domain' THEN domain ELSE '*' END AS scope,
+      iif(kind.value = 'app', app, '') AS app, at, known_at
+    FROM missing CROSS JOIN json_each('["all", "app", "family", "domain"]') kind
+    WHERE kind.value <> 'app' OR app <> ''
+  )
+  GROUP BY scope, app
+  HAVING is_watched OR (count(*) >= :missing_min AND max(known_at) > (SELECT fresh_after FROM bounds))
+  ORDER BY is_watched DESC, count(*) DESC
+  LIMIT :subjects_max
+),
+-- The time in which a subject's arrivals are looked for. A domain must have taken mail before, and a family has had
+-- none after its last acceptance, however many mails others have sent since.
+spans AS MATERIALIZED (
+  SELECT *, iif(scope GLOB 'domain:*' AND NOT is_watched, :since, min(first_at, :busy_since)) AS from_at, CASE
+    WHEN scope = '*' OR scope GLOB 'domain:*' THEN :until
+    ELSE min(:until, (SELECT coalesce(max(value), 0) FROM json_each({last_sent}) WHERE key GLOB scope || ' *'))
+  END AS to_at
+  FROM subjects
+),
+arrivals AS MATERIALIZED (
+  SELECT *, (
+    SELECT json_group_array(seq) FROM (
+      SELECT seq
+      FROM (
+        SELECT seq FROM outbox INDEXED BY outbox_sent
+        WHERE status = 'sent' AND settled_at >= from_at AND settled_at <= to_at ORDER BY settled_at DESC LIMIT :scan_max
+      )
+      CROSS JOIN outbox o USING (seq)
+      WHERE bulk = 0 AND {counts_as_arrived}
+        AND iif(s.app = '', s.scope = '*' OR s.scope IN (o.family, {domain_scope}), s.app = o.app)
+      LIMIT :rows_max
+    )
+  ) AS arrived
+  FROM spans s
+),
+-- Before `read_from`, arrivals may have been overlooked. That must raise no alarm, but nor may it end one.
+complete AS MATERIALIZED (
+  SELECT *, coalesce(
+    (SELECT settled_at FROM outbox WHERE seq = (SELECT value FROM json_each(arrived) WHERE key = :rows_max - 1)),
+    iif(is_watched, NULL, (
+      SELECT settled_at FROM outbox INDEXED BY outbox_sent
+      WHERE status = 'sent' AND settled_at >= from_at AND settled_at <= to_at
+      ORDER BY settled_at DESC LIMIT 1 OFFSET :scan_max
+    )),
+    0
+  ) AS read_from
+  FROM arrivals
+),
+compared AS MATERIALIZED (
+  SELECT *, (
+    SELECT json_group_array(seq) FROM (
+      SELECT seq FROM missing
+      WHERE at >= read_from AND iif(s.app = '', s.scope IN ('*', family, domain), s.app = missing.app)
+      ORDER BY at DESC LIMIT :rows_max
+    )
+  ) AS missed
+  FROM complete s
+)
+SELECT
+  s.scope, s.app, o.id, o.family, coalesce(o.app, '') AS own_app, o.recipient_hash AS person,
+  substr({domain_scope}, 8) AS domain, o.fault, o.status = 'sent' AS is_accepted, o.settled_at AS ended_at,
+  iif(o.status = 'sent', o.settled_at, max(o.created_at, coalesce(o.not_before, 0))) AS at,
+  CASE
+    WHEN {counts_as_arrived} THEN 'arrived'
+    WHEN o.delivery = 'suppressed' OR o.fault = 'unclear.suppressed' THEN 'on_providers_list'
+    WHEN o.status = 'suppressed' THEN 'blocked'
+    WHEN o.delivery = 'failed' THEN 'dropped'
+    -- A mail server's refusal of the address is its bounce.
+    WHEN o.delivery = 'bounced' OR (o.status = 'failed' AND {blames_address}) THEN 'bounced'
+    WHEN o.delivery = 'delayed' OR (o.status <> 'sent' AND {blames_address}) THEN 'put_off'
+    WHEN o.status = 'sent' THEN 'no_result'
+    ELSE o.status
+  END AS result
+FROM compared s
+CROSS JOIN outbox o ON o.seq IN (
+  SELECT value FROM json_each(s.missed) UNION ALL SELECT value FROM json_each(s.arrived)
+)
+WHERE (is_watched OR json_array_length(s.missed) >= :missing_min)
+  -- A copy counts in place of its original.
+  AND CASE WHEN {counts_as_arrived} THEN true ELSE {why_not_owed} IS NULL END
+ORDER BY s.scope, s.app, at DESC, o.seq DESC

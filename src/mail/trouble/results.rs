@@ -1,0 +1,237 @@
+//! Judges the result alone: half of the latest mails of a subject have not arrived, whatever the cause.
+//!
+//! The subjects are all mail, each app, each family and each domain. This rule is the backstop for the others' excuses,
+//! so it has none but a person's order, which the sample leaves out.
+
+use core::cmp::Reverse;
+
+use az::SaturatingAs as _;
+
+use super::{Facts, Finding, LATE_MS, Rules, Subject, Trouble};
+use crate::mail::blame::Blame;
+use crate::mail::mailbox_providers::is_mailbox_provider;
+use crate::mail::sorting::StableSort;
+use crate::mail::string_enum::string_enum;
+
+/// How many mails are the latest.
+const LATEST_MAILS: usize = 12;
+/// All of this time are, if that is more, so that a burst of bots does not decide for a busy app.
+pub const BUSY_MS: i64 = 300_000;
+/// Trouble begins if half of them are missing, which is at least so many.
+pub const MISSING_MIN: usize = LATEST_MAILS / 2;
+/// It ends once at most one in so many is.
+const OVER_AT_ONE_IN: usize = 6;
+
+string_enum! {
+    /// What has become of a mail.
+    pub enum Outcome {
+        /// It was delivered, or accepted by a provider that reports no deliveries.
+        Arrived = "arrived",
+        /// The receiving server has refused it.
+        Bounced = "bounced",
+        /// That server keeps putting it off.
+        PutOff = "put_off",
+        /// The provider has reported nothing.
+        NoResult = "no_result",
+        /// Sealpost has blocked its recipient, for a bounce or a spam report.
+        Blocked = "blocked",
+        /// The provider has blocked its recipient.
+        OnProvidersList = "on_providers_list",
+        /// The provider has accepted it, and then not sent it.
+        Dropped = "dropped",
+        /// The provider has refused it.
+        Failed = "failed",
+        /// Its deadline has passed.
+        Expired = "expired",
+    }
+}
+
+impl Outcome {
+    /// The trouble of a subject where this is the commonest outcome.
+    const fn trouble(self) -> Trouble {
+        match self {
+            Self::Bounced => Trouble::HalfBounced,
+            Self::PutOff => Trouble::HalfPutOff,
+            Self::NoResult | Self::Arrived => Trouble::HalfWithoutResult,
+            Self::Blocked | Self::OnProvidersList | Self::Dropped | Self::Failed | Self::Expired => {
+                Trouble::HalfDropped
+            }
+        }
+    }
+}
+
+/// One of a subject's latest mails. Times are Unix ms.
+#[derive(Clone, Debug)]
+pub struct Latest {
+    /// That subject. A mail is listed once for each.
+    pub subject: Subject,
+    /// Its id.
+    pub id: String,
+    /// Its family.
+    pub family: String,
+    /// Its app.
+    pub own_app: String,
+    /// The hash of its recipient.
+    pub person: String,
+    /// Their domain, as in [`Subject::Domain`].
+    pub domain: String,
+    /// When it was accepted, or else due.
+    pub at: i64,
+    /// When it was accepted or given up.
+    pub ended_at: Option<i64>,
+    /// Whether a provider has accepted it.
+    pub is_accepted: bool,
+    /// What has become of it.
+    pub result: Outcome,
+    /// Whom its last refusal blames.
+    pub fault: Option<Blame>,
+}
+
+impl Latest {
+    fn is_missing(&self) -> bool {
+        self.result != Outcome::Arrived
+    }
+
+    /// Whether it is a mail of this subject.
+    pub(super) fn is_of(&self, subject: &Subject, rules: &Rules<'_>) -> bool {
+        *subject == Subject::App(self.own_app.clone())
+            || *subject == Subject::Domain(self.domain.clone())
+            || subject.has_family(&self.family, rules)
+    }
+}
+
+/// What the alarms have said so far.
+pub(super) trait Told {
+    /// The trouble as which this rule's alarm watches this subject, and when that began.
+    fn watch_of(&self, subject: &Subject) -> Option<(Trouble, i64)>;
+    /// Whether the team has heard of this missing mail in another way.
+    fn has_told_of(&self, mail: &Latest) -> bool;
+}
+
+/// The mails of one subject that count, the newest first.
+struct Sample<'a> {
+    subject: &'a Subject,
+    watch: Option<(Trouble, i64)>,
+    mails: Vec<&'a Latest>,
+}
+
+impl<'a> Sample<'a> {
+    /// A person's urgent mails count once. At a domain all their mails do, unless it is the sender's own, where one
+    /// address may take the team's mail.
+    fn of(rows: &'a [Latest], told: &dyn Told, facts: &Facts, rules: &Rules<'_>) -> Option<Self> {
+        let subject = &rows.first()?.subject;
+        let watch = told.watch_of(subject);
+        let mut counts_people = false;
+        if let Subject::Domain(name) = subject {
+            // A mistyped domain has never taken mail.
+            let is_real = watch.is_some() || is_mailbox_provider(name) || !rows.iter().all(Latest::is_missing);
+            is_real.then_some(())?;
+            counts_people = !name.contains('.');
+        }
+        let counts_once = |mail: &Latest| counts_people || rules.family(&mail.family).is_some_and(|own| own.urgent);
+        let mut mails = Vec::<&Latest>::new();
+        for mail in rows {
+            let is_repeated =
+                counts_once(mail) && mails.iter().any(|new| new.person == mail.person && counts_once(new));
+            let trouble = watch.map_or(mail.result.trouble(), |(trouble, _)| trouble);
+            if !is_repeated && !(mail.is_missing() && facts.is_dismissed(trouble, mail.at)) {
+                mails.push(mail);
+            }
+        }
+        Some(Self { subject, watch, mails })
+    }
+
+    /// When the newest mail was accepted with which half were missing.
+    fn half_missing_at(&self) -> Option<i64> {
+        let mut starts = self.mails.iter().enumerate();
+        let (_, mail) = starts.find(|(start, mail)| {
+            let earlier = self.mails.iter().skip(*start).take(LATEST_MAILS);
+            mail.is_missing() && earlier.filter(|mail| mail.is_missing()).count() >= MISSING_MIN
+        })?;
+        Some(mail.at)
+    }
+}
+
+/// The latest of some mails.
+struct Share<'a> {
+    /// Those that have not arrived.
+    missing: Vec<&'a Latest>,
+    /// How many are the latest, even if fewer were read.
+    of: usize,
+    /// How many there are from the first missing one on. A post counts only those, which says more.
+    of_shown: usize,
+}
+
+impl<'a> Share<'a> {
+    fn of(mails: &[&'a Latest], now: i64) -> Self {
+        let busy_since = now.saturating_sub(LATE_MS + BUSY_MS);
+        let of = LATEST_MAILS.max(mails.iter().filter(|mail| mail.at > busy_since).count());
+        let latest = mails.get(..of).unwrap_or(mails);
+        Self {
+            missing: latest.iter().copied().filter(|mail| mail.is_missing()).collect(),
+            of,
+            of_shown: latest
+                .iter()
+                .rposition(|mail| mail.is_missing())
+                .map_or(0, |first| first + 1),
+        }
+    }
+}
+
+fn commonest<'a>(mails: &[&'a Latest]) -> Option<&'a Latest> {
+    let count = |mail: &Latest| mails.iter().filter(|other| other.result == mail.result).count();
+    mails.iter().copied().max_by_key(|mail| (count(mail), mail.at))
+}
+
+pub(super) fn find(told: &dyn Told, facts: &Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
+    let rows = facts.latest.chunk_by(|one, next| one.subject == next.subject);
+    let mut samples = Vec::from_iter(rows.filter_map(|rows| Sample::of(rows, told, facts, rules)));
+    // One fault shows in several subjects. It is posted for the one with the most missing mails and the fewest others,
+    // and among equals for the narrowest.
+    samples.order_by_key(|sample| {
+        let Share { missing, of_shown, .. } = Share::of(&sample.mails, now);
+        let balance = (2 * missing.len()).saturating_as::<i64>() - of_shown.saturating_as::<i64>();
+        let width = [
+            matches!(sample.subject, Subject::App(_)),
+            *sample.subject == Subject::AllMail,
+            matches!(sample.subject, Subject::Family(_)),
+        ];
+        (sample.watch.is_none(), Reverse(balance), width)
+    });
+    let (mut found, mut explained) = (Vec::new(), Vec::<(&Subject, i64)>::new());
+    for sample in &samples {
+        let is_explained = |mail: &Latest| {
+            let mut subjects = explained.iter();
+            subjects.any(|(subject, until)| mail.at <= *until && mail.is_of(subject, rules)) || told.has_told_of(mail)
+        };
+        let share = Share::of(&sample.mails, now);
+        let latest = share.missing;
+        let watch = if sample.watch.is_some() {
+            sample.watch.filter(|_| latest.len() * OVER_AT_ONE_IN > share.of)
+        } else {
+            let mut news = sample.mails.clone();
+            news.retain(|mail| !(mail.is_missing() && is_explained(mail)));
+            let Share { missing, of, .. } = Share::of(&news, now);
+            let ends = commonest(&missing)
+                .zip(missing.last())
+                .filter(|_| 2 * missing.len() >= of);
+            ends.map(|(commonest, first)| (commonest.result.trouble(), first.at))
+        };
+        let (Some((trouble, since)), Some(example), Some(newest)) = (watch, commonest(&latest), latest.first()) else {
+            continue;
+        };
+        explained.extend(sample.half_missing_at().map(|at| (sample.subject, at)));
+        let all = sample.mails.iter().filter(|mail| mail.is_missing() && mail.at >= since);
+        let finding = Finding {
+            out_of: share.of_shown.saturating_as(),
+            mails: all.count().max(latest.len()).saturating_as(),
+            last_at: newest.at,
+            family: Some(example.family.clone()),
+            fault: example.fault,
+            outbox_id: Some(example.id.clone()),
+            ..Finding::new(trouble, latest.len().saturating_as(), since)
+        };
+        found.push(finding.about(sample.subject.clone(), example.result.as_str(), rules));
+    }
+    found
+}

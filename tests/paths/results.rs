@@ -1,0 +1,304 @@
+//! Tests the rule that looks at the result alone: half of the latest mails have not arrived, whatever the cause.
+
+use sealpost_testkit::{
+    DAY, HOUR, MINUTE, SECOND, TestWorld, click_unsubscribe_link, config_with, copy_rows, message_ids, notice_to, ok,
+    operator_get, operator_post, report_intent,
+};
+use serde_json::{Value as Json, json};
+
+use crate::arrival::{DEAD, DMARC, report, send, send_and_report, send_to_people, world_with_a_delivery};
+use crate::browser::Browser;
+use crate::silence::{ALARM_URL, assert_says, posts_within, world_with};
+use crate::smtp::{SETTINGS, script_acceptance};
+use crate::stalls::{NO_DOMAIN, attempt, script};
+
+const TEAM: &str = "sales@example.com";
+const IN_TIME: std::time::Duration = MINUTE.saturating_mul(15);
+
+/// Sends a mail of another family to a stranger, and reports its delivery.
+async fn other_family_arrives(world: &TestWorld) {
+    let number = message_ids(world).len();
+    let mut intent = report_intent(&format!("r{number}"), Json::Null);
+    intent["to"] = json!({ "email": format!("p{number}@d{number}.example") });
+    attempt(world, intent).await;
+    report(world, &message_ids(world)[number], "delivered").await;
+}
+
+/// So many people at this domain meet this event, each beside three mails that arrive.
+async fn among_deliveries(world: &TestWorld, domain: &str, people: usize, event: &str) {
+    for _ in 0..people {
+        send_to_people(world, 1, Some(domain), event).await;
+        send_to_people(world, 3, None, "delivered").await;
+    }
+}
+
+#[tokio::test]
+async fn a_block_of_the_teams_own_address_is_posted_shown_and_ends_when_its_mail_arrives_again() {
+    let world = world_with(|_| {}).await;
+    send_and_report(&world, TEAM, "complained").await;
+    for (requests, parts) in [
+        (5, &[][..]),
+        (
+            1,
+            &[
+                "6 of the last 6 emails to example.com",
+                "a spam report has blocked",
+                "lift the block",
+                "mails_dropped",
+            ],
+        ),
+    ] {
+        for _ in 0..requests {
+            send(&world, TEAM).await;
+            other_family_arrives(&world).await;
+            other_family_arrives(&world).await;
+        }
+        assert_says(&posts_within(&world, IN_TIME).await, parts);
+    }
+    let page = Browser::sign_in(&world).await.page;
+    assert!(!page.contains("note good") && page.contains("6 of the last 6 emails"));
+    assert!(page.contains("68.42%") && page.contains("13 emails of 19 wanted; 6 not sent"));
+    let rates = operator_get(&world, "/v1/rates").await.body;
+    assert_eq!(
+        (&rates["total"]["sent"], &rates["total"]["delivered"]),
+        (&json!(13), &json!(13))
+    );
+    assert_eq!(operator_get(&world, "/health").await.status, 200);
+
+    ok(sealpost_testkit::lift_suppression(&world, TEAM).await);
+    for (arrivals, parts) in [(9, &[][..]), (1, &["mails_dropped is over"])] {
+        for _ in 0..arrivals {
+            send_and_report(&world, TEAM, "delivered").await;
+        }
+        assert_says(&posts_within(&world, 20 * MINUTE).await, parts);
+    }
+}
+
+#[tokio::test]
+async fn the_commonest_outcome_at_a_domain_chooses_the_code_and_the_advice() {
+    for (domain, event, parts) in [
+        (
+            "gmail.com",
+            DEAD,
+            ["6 of the last 6 emails to Gmail", "good addresses", "mails_bounced"],
+        ),
+        (
+            "customer.example",
+            DEAD,
+            ["to one domain", "for their addresses", "mails_bounced"],
+        ),
+        (
+            "gmail.com",
+            "listed",
+            ["to Gmail", "own suppression list", "mails_dropped"],
+        ),
+        (
+            "gmail.com",
+            "suppressed",
+            ["to Gmail", "own suppression list", "mails_dropped"],
+        ),
+        (
+            "gmail.com",
+            "delivery_delayed",
+            ["to Gmail", "put off", "mails_deferred"],
+        ),
+        ("gmail.com", "sent", ["to Gmail", "no result", "results_missing"]),
+    ] {
+        let world = world_with(|_| {}).await;
+        send_to_people(&world, 1, Some(domain), "delivered").await;
+        among_deliveries(&world, domain, 5, event).await;
+        assert_says(&posts_within(&world, IN_TIME).await, &[]);
+        among_deliveries(&world, domain, 1, event).await;
+        let posts = posts_within(&world, IN_TIME).await;
+        assert_says(&posts, &parts);
+        assert_eq!(posts.matches("Alarm ").count(), 1, "{posts}");
+        assert!(!posts.contains("customer"), "{posts}");
+    }
+}
+
+#[tokio::test]
+async fn a_mailbox_providers_domains_count_together_and_a_domain_that_never_took_mail_does_not() {
+    for (domains, parts) in [
+        (["hotmail.com", "live.com"], &["to Outlook"][..]),
+        (["gmial.com"; 2], &[]),
+    ] {
+        let world = world_with(|_| {}).await;
+        for domain in domains {
+            among_deliveries(&world, domain, 3, DEAD).await;
+        }
+        assert_says(&posts_within(&world, IN_TIME).await, parts);
+    }
+}
+
+#[tokio::test]
+async fn it_takes_half_of_twelve_or_of_five_minutes_worth() {
+    for (arrivals, parts) in [(7, &[][..]), (6, &["6 of the last 12 emails"])] {
+        let world = world_with(|_| {}).await;
+        send_to_people(&world, 1, None, DEAD).await;
+        send_to_people(&world, arrivals, None, "delivered").await;
+        send_to_people(&world, 5, None, DEAD).await;
+        assert_says(&posts_within(&world, IN_TIME).await, parts);
+    }
+    // A burst of bots among flowing mail
+    let world = world_with(|_| {}).await;
+    for minute in 0..15 {
+        send_to_people(&world, 3, None, "delivered").await;
+        send_to_people(&world, if minute == 5 { 7 } else { 0 }, None, "suppressed").await;
+        assert_says(&posts_within(&world, MINUTE).await, &[]);
+    }
+    assert_says(&posts_within(&world, IN_TIME).await, &[]);
+}
+
+#[tokio::test]
+async fn one_persons_codes_count_once_and_a_persons_order_not_at_all() {
+    let world = world_with_a_delivery().await;
+    send_and_report(&world, "ada@gmial.com", DEAD).await;
+    for _ in 0..8 {
+        send(&world, "ada@gmial.com").await;
+    }
+    assert_says(&posts_within(&world, IN_TIME).await, &[]);
+
+    for order in ["block", "unsubscription", "setting"] {
+        let allowed = if order == "setting" { "@elsewhere.example" } else { "" };
+        let mut world = TestWorld::with(config_with(&[ALARM_URL, ("ALLOWED_RECIPIENTS", allowed)])).await;
+        world.config.policy = sealpost_testkit::policy_with(|family| family.unsubscribe = true);
+        let (id, _) = send(&world, TEAM).await;
+        match order {
+            "block" => world.suppress(TEAM).await,
+            "unsubscription" => click_unsubscribe_link(&world, &id).await,
+            _ => {}
+        }
+        for _ in 0..8 {
+            assert_eq!(send(&world, TEAM).await.1, None, "{order}");
+        }
+        assert_says(&posts_within(&world, IN_TIME).await, &[]);
+        assert!(!Browser::sign_in(&world).await.page.contains("not sent"), "{order}");
+    }
+}
+
+#[tokio::test]
+async fn a_mail_servers_refusals_of_addresses_count_and_its_acceptances_are_arrivals() {
+    for (reply, parts) in [
+        (NO_DOMAIN, ["to Gmail", "put off"]),
+        (("Recipient", 550, "5.1.1 User unknown"), ["to Gmail", "bounced"]),
+    ] {
+        let world = TestWorld::with(config_with(&[SETTINGS, &[ALARM_URL]].concat())).await;
+        for person in 0..6 {
+            script(&world, reply);
+            attempt(&world, notice_to(&format!("g{person}"), format!("p{person}@gmail.com"))).await;
+            for other in 0..3 {
+                script_acceptance(&world);
+                attempt(
+                    &world,
+                    notice_to(&format!("o{person}{other}"), format!("p@d{other}.example")),
+                )
+                .await;
+            }
+        }
+        (0..60).for_each(|_| script(&world, reply));
+        assert_says(&posts_within(&world, IN_TIME).await, &parts);
+    }
+}
+
+#[tokio::test]
+async fn it_is_silent_about_what_another_post_has_told_and_not_about_what_came_after() {
+    let world = world_with(|_| {}).await;
+    send_to_people(&world, 8, None, DMARC).await;
+    let posts = posts_within(&world, 30 * MINUTE).await;
+    assert_eq!(posts.matches("Alarm ").count(), 1, "{posts}");
+
+    send_to_people(&world, 12, None, "delivered").await;
+    among_deliveries(&world, "gmail.com", 6, DMARC).await;
+    assert_says(
+        &posts_within(&world, IN_TIME).await,
+        &["6 of the last 6 emails to Gmail"],
+    );
+}
+
+#[tokio::test]
+async fn a_fault_of_all_mail_has_one_post_and_one_end_and_a_second_domain_has_its_own() {
+    let world = world_with(|_| {}).await;
+    for event in ["listed", "delivered"] {
+        for _ in 0..8 {
+            send_to_people(&world, 1, Some("gmail.com"), event).await;
+            send_to_people(&world, 1, None, event).await;
+        }
+        let posts = posts_within(&world, 30 * MINUTE).await;
+        assert_eq!(posts.matches("Sealpost (test)").count(), 1, "{posts}");
+    }
+    for domain in ["one.example", "other.example"] {
+        send_to_people(&world, 1, Some(domain), "delivered").await;
+        among_deliveries(&world, domain, 6, "listed").await;
+        assert_says(&posts_within(&world, IN_TIME).await, &["to one domain"]);
+    }
+}
+
+#[tokio::test]
+async fn a_dismissal_lasts_until_six_more_are_missing_and_silence_ends_it_only_after_a_week() {
+    let world = world_with(|_| {}).await;
+    send_to_people(&world, 6, None, "listed").await;
+    assert_says(&posts_within(&world, IN_TIME).await, &["6 of the last 6"]);
+    ok(operator_post(&world, "/v1/alarms/mails_dropped/dismiss", &json!({})).await);
+    send_to_people(&world, 5, None, "listed").await;
+    assert_says(&posts_within(&world, IN_TIME).await, &["dismissed"]);
+    send_to_people(&world, 1, None, "listed").await;
+    assert_says(&posts_within(&world, IN_TIME).await, &["6 of the last 6"]);
+    world.clock.advance(6 * DAY);
+    assert_says(&posts_within(&world, 2 * MINUTE).await, &[]);
+    world.clock.advance(DAY);
+    assert_says(&posts_within(&world, 2 * MINUTE).await, &["is over"]);
+}
+
+#[tokio::test]
+async fn bounces_that_come_hours_late_or_while_the_relay_stands_still_are_found() {
+    for is_relay_running in [true, false] {
+        let world = world_with(|_| {}).await;
+        send_to_people(&world, 6, None, "").await;
+        assert_says(&posts_within(&world, HOUR).await, &[]);
+        for message_id in message_ids(&world) {
+            report(&world, &message_id, DEAD).await;
+        }
+        world.clock.advance(if is_relay_running { SECOND } else { 5 * HOUR });
+        assert_says(&posts_within(&world, 2 * MINUTE).await, &["6 of the last 6"]);
+    }
+}
+
+#[tokio::test]
+async fn a_large_mailing_raises_no_alarm_for_earlier_typos_and_hides_no_blocked_family() {
+    let world = world_with(|_| {}).await;
+    send_and_report(&world, "team@elsewhere.example", "complained").await;
+    for _ in 0..5 {
+        send(&world, "team@elsewhere.example").await;
+        for _ in 0..8 {
+            other_family_arrives(&world).await;
+        }
+    }
+    // Copies of the 40 reports, as bulk mail that was sent after them
+    copy_rows(&world, "outbox", "'id', 'idempotency_key', 'provider_message_id'", 60).await;
+    let as_mailing = "UPDATE outbox SET bulk = 1, family = 'letter', settled_at = settled_at + 60000 WHERE seq > 46";
+    world.sql(as_mailing, vec![]).await;
+    assert_says(&posts_within(&world, 30 * MINUTE).await, &[]);
+    send(&world, "team@elsewhere.example").await;
+    let posts = posts_within(&world, IN_TIME).await;
+    assert_says(&posts, &["6 of the last 6 emails of the family notice"]);
+    assert!(!posts.contains("all email"), "{posts}");
+}
+
+#[tokio::test]
+async fn an_idle_tick_reads_none_of_the_missing_mails() {
+    let mut rows = Vec::new();
+    for typos in [1, 20] {
+        let world = world_with(|_| {}).await;
+        for _ in 0..typos {
+            send_to_people(&world, 1, None, "listed").await;
+            send_to_people(&world, 2, None, "delivered").await;
+        }
+        // Another rule reads the last day's.
+        world.clock.advance(DAY);
+        posts_within(&world, HOUR).await;
+        let before = world.transport.rows_read();
+        posts_within(&world, MINUTE).await;
+        rows.push(world.transport.rows_read() - before);
+    }
+    assert_eq!(rows[0], rows[1]);
+}
