@@ -248,6 +248,16 @@ async fn deferrals_for_the_set_up_count_for_any_mail_and_for_as_long_as_they_las
 }
 
 #[tokio::test]
+async fn later_deliveries_do_not_end_the_alarm_about_codes_that_are_still_put_off() {
+    let world = world_with_a_delivery().await;
+    send_to_people(&world, 3, Some("gmail.com"), "delivery_delayed").await;
+    assert_says(&posts_within(&world, 12 * MINUTE).await, &["put off 3 emails"]);
+    send_to_people(&world, 1, None, "delivered").await;
+    world.clock.advance(13 * HOUR);
+    assert_says(&posts_within(&world, 2 * MINUTE).await, &[]);
+}
+
+#[tokio::test]
 async fn a_mailings_slow_results_wake_nobody() {
     let mut world = world_with_a_delivery().await;
     world.config.policy = policy_with(|family| (family.bulk, family.batch) = (true, false));

@@ -15,18 +15,32 @@ reporting AS MATERIALIZED (
 bounds AS MATERIALIZED (
   SELECT fresh_after, CASE
     WHEN EXISTS (SELECT 1 FROM watched)
-      OR EXISTS (SELECT 1 FROM unreached_mails WHERE settled_at > fresh_after AND bulk = 0)
-      OR EXISTS (
-        SELECT 1 FROM outbox o INDEXED BY outbox_undelivered
-        WHERE status = 'sent' AND pruned_at IS NULL
-          AND (delivery IS NULL OR delivery IN ('scheduled', 'sent', 'delayed'))
-          AND settled_at > fresh_after AND settled_at <= :until AND bulk = 0 AND NOT {counts_as_arrived}
-      )
       OR EXISTS (SELECT 1 FROM owed_mails WHERE owed_since > fresh_after AND owed_since <= :until)
-      -- A bounce may come hours after its mail.
       OR EXISTS (
-        SELECT 1 FROM receipts r INDEXED BY receipts_old CROSS JOIN outbox o ON o.id = r.outbox_id
-        WHERE received_at > {news_after} AND +news IN ('failed', 'suppressed', 'bounced') AND bulk = 0
+        SELECT 1
+        FROM (
+          SELECT * FROM (
+            SELECT seq FROM unreached_mails WHERE settled_at > fresh_after ORDER BY settled_at DESC LIMIT :scan_max
+          )
+          UNION ALL
+          SELECT * FROM (
+            SELECT seq FROM outbox INDEXED BY outbox_undelivered
+            WHERE status = 'sent' AND pruned_at IS NULL
+              AND (delivery IS NULL OR delivery IN ('scheduled', 'sent', 'delayed'))
+              AND settled_at > fresh_after AND settled_at <= :until
+            ORDER BY settled_at DESC LIMIT :scan_max * EXISTS (SELECT 1 FROM reporting)
+          )
+          -- A bounce may come hours after its mail.
+          UNION ALL
+          SELECT (SELECT seq FROM outbox WHERE id = outbox_id)
+          FROM (
+            SELECT outbox_id, news FROM receipts INDEXED BY receipts_old
+            WHERE received_at > {news_after} ORDER BY received_at DESC LIMIT :scan_max
+          )
+          WHERE news IN ('failed', 'suppressed', 'bounced')
+        )
+        CROSS JOIN outbox o USING (seq)
+        WHERE bulk = 0 AND NOT {counts_as_arrived}
       )
     THEN :scan_max ELSE 0 END AS scan_max
   FROM (SELECT {news_after} - (:now - :busy_since) AS fresh_after)

@@ -1,18 +1,22 @@
 -- Lists the newest mails that one of :providers has accepted by :until, and that have neither arrived nor bounced, as
 -- `Accepted`. A provider that has reported no delivery has none. They go back to :since, or further if no later mail
--- was delivered. A mail that is put off for the set-up is read for a day, and only such a one may be bulk mail.
+-- was delivered. Mails that are put off are read for a day if the set-up is blamed, or while their alarm stands. Bulk
+-- mails are read only for the set-up.
 WITH sample AS MATERIALIZED (
   SELECT {accepted_columns}, delivered.value AS delivered_until
   FROM json_each((SELECT last_delivered FROM relay_health WHERE id = 1)) delivered
   CROSS JOIN outbox o ON o.seq IN (
     SELECT seq
     FROM (
-      SELECT seq, bulk, fault, settled_at FROM outbox INDEXED BY outbox_undelivered
+      SELECT seq, bulk, fault, delivery, settled_at FROM outbox INDEXED BY outbox_undelivered
       WHERE status = 'sent' AND pruned_at IS NULL AND (delivery IS NULL OR delivery IN ('scheduled', 'sent', 'delayed'))
         AND settled_at > min(delivered.value, :day_ago) AND settled_at <= :until
       ORDER BY settled_at DESC LIMIT :scan_max
     )
-    WHERE fault GLOB 'set_up*' OR (bulk = 0 AND settled_at > min(delivered.value, :since))
+    WHERE fault GLOB 'set_up*' OR bulk = 0 AND (
+      settled_at > min(delivered.value, :since)
+      OR delivery = 'delayed' AND EXISTS (SELECT 1 FROM alarms WHERE code = 'mails_deferred')
+    )
     LIMIT :rows_max
   )
   -- No event need ever come for a mail that an operator has declared sent.
