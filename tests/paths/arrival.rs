@@ -191,7 +191,7 @@ async fn a_repaired_fault_has_one_post_and_no_reminder() {
     send_to_people(&world, 3, None, DMARC).await;
     assert_says(&posts_within(&world, 5 * MINUTE).await, &["mails_bounced"]);
     world.clock.advance(HOUR);
-    send_to_people(&world, 3, None, DMARC).await;
+    send_to_people(&world, 2, None, DMARC).await;
     world.clock.advance(23 * HOUR);
     assert_says(&posts_within(&world, 5 * MINUTE).await, &[]);
 }

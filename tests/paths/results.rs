@@ -203,16 +203,19 @@ async fn a_mail_servers_refusals_of_addresses_count_and_its_acceptances_are_arri
 #[tokio::test]
 async fn it_is_silent_about_what_another_post_has_told_and_not_about_what_came_after() {
     let world = world_with(|_| {}).await;
-    send_to_people(&world, 8, None, DMARC).await;
-    let posts = posts_within(&world, 30 * MINUTE).await;
-    assert_eq!(posts.matches("Alarm ").count(), 1, "{posts}");
-
+    send_to_people(&world, 10, None, DMARC).await;
+    assert_says(&posts_within(&world, 3 * MINUTE).await, &["10 emails bounced"]);
+    for _ in 0..13 {
+        send_to_people(&world, 1, None, DMARC).await;
+        assert_says(&posts_within(&world, MINUTE).await, &[]);
+    }
     send_to_people(&world, 12, None, "delivered").await;
+    assert_says(&posts_within(&world, 30 * MINUTE).await, &[]);
+
+    // The alarm goes on, and is still less than three times as large.
     among_deliveries(&world, "gmail.com", 6, DMARC).await;
-    assert_says(
-        &posts_within(&world, IN_TIME).await,
-        &["6 of the last 6 emails to Gmail"],
-    );
+    let posts = posts_within(&world, IN_TIME).await;
+    assert_says(&posts, &["6 of the last 6 emails to Gmail"]);
 }
 
 #[tokio::test]

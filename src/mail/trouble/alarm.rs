@@ -111,11 +111,13 @@ pub fn figure_of(unit: Unit, findings: &[&Finding]) -> i64 {
 /// The size whose growth is reported: a rate, the number of mails, or else the figure unless that grows by itself.
 fn alarm_size(entry: &Entry, findings: &[&Finding]) -> i64 {
     let sum = |of: fn(&Finding) -> i64| findings.iter().map(|finding| of(finding)).sum::<i64>();
-    // A figure of mails that were counted to the last has no sample.
+    // The rule about results may count the same mails as another.
     let mails = sum(|finding| match finding.trouble.entry().unit {
+        _ if finding.level == Level::Result => 0,
         Unit::Count("email") if finding.mails == 0 => finding.figure,
         _ => finding.mails,
     });
+    let mails = mails.max(sum(|finding| finding.mails * i64::from(finding.level == Level::Result)));
     let size = match (entry.unit, mails) {
         (Unit::Rate, _) => per_million(sum(|rate| rate.figure), sum(|rate| rate.out_of)),
         (Unit::Time, 0) => 1,
@@ -180,13 +182,19 @@ fn ending_of(alarm: &Alarm, facts: &Facts) -> Ending {
     last.map_or(Ending::Cleared, |(_, ending)| ending)
 }
 
-/// Ends the stops whose findings are gone, and adds the new ones. Returns whether one is the first of its subject.
+/// Ends the stops whose findings are gone, and adds the new ones. Returns whether one is the first of its subject, and
+/// not known otherwise.
 fn note_stops(alarm: &mut Alarm, findings: &[&Finding], now: i64) -> bool {
     let current = Vec::from_iter(findings.iter().copied().filter_map(Stop::of));
     Stop::end_all_but(&mut alarm.stops, &current, now);
     let mut is_first = false;
-    for new in current {
-        is_first |= alarm.stops.len() < CAUSES_MAX && alarm.stops.iter().all(|stop| stop.subject != new.subject);
+    for (finding, new) in findings
+        .iter()
+        .filter_map(|finding| Some((finding, Stop::of(finding)?)))
+    {
+        is_first |= !finding.is_known
+            && alarm.stops.len() < CAUSES_MAX
+            && alarm.stops.iter().all(|stop| stop.subject != new.subject);
         if !alarm.stops.iter().any(|stop| stop.lasts_as(&new)) {
             alarm.stops.insert(0, new);
         }
@@ -237,7 +245,8 @@ fn update(alarm: &mut Alarm, findings: &[&Finding], now: i64) -> bool {
         || findings
             .iter()
             .any(|finding| finding.trouble.entry().post == Post::AtOnce);
-    let is_reported = may_report && (is_stale || has_grown || has_first_stop || !new.is_empty());
+    let is_new = |finding: &&Finding| !finding.is_known && finding.cause().is_some_and(|cause| new.contains(&cause));
+    let is_reported = may_report && (is_stale || has_grown || has_first_stop || findings.iter().any(is_new));
 
     alarm.causes = [new, core::mem::take(&mut alarm.causes)].concat();
     if is_reported {

@@ -125,6 +125,8 @@ pub struct Finding {
     pub fails_health: bool,
     /// Whether it may raise an alarm, or add to one.
     pub is_news: bool,
+    /// Whether its alarm has spoken of most of its mails already, so that it joins that without a post.
+    pub is_known: bool,
     /// Whether it is part of an alarm: it is news, or its alarm stands already.
     pub is_posted: bool,
     /// The scope of its pause, if it has one.
@@ -156,6 +158,7 @@ impl Finding {
             level: entry.level,
             fails_health: entry.health == Health::Fails,
             is_news: trouble.is_posted(),
+            is_known: false,
             is_posted: trouble.is_posted(),
             pause: None,
             family: None,
@@ -229,7 +232,8 @@ impl Finding {
     pub fn cause(&self) -> Option<String> {
         match (&*self.name, &*self.reason) {
             ("", _) => None,
-            (name, "") => Some(name.to_owned()),
+            // The commonest outcome changes back and forth, which is no news.
+            (name, reason) if reason.is_empty() || self.level == Level::Result => Some(name.to_owned()),
             (name, reason) => Some(format!("{name} ({reason})")),
         }
     }

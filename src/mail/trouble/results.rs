@@ -104,8 +104,10 @@ impl Latest {
 pub(super) trait Told {
     /// The trouble as which this rule's alarm watches this subject, and when that began.
     fn watch_of(&self, subject: &Subject) -> Option<(Trouble, i64)>;
-    /// Whether the team has heard of this missing mail in another way.
-    fn has_told_of(&self, mail: &Latest) -> bool;
+    /// Whether another alarm stands for this missing mail, or has done so.
+    fn covers(&self, mail: &Latest) -> bool;
+    /// Whether a rule for fewer people has posted it, under the code that this rule would use.
+    fn has_posted(&self, mail: &Latest) -> bool;
 }
 
 /// The mails of one subject that count, the newest first.
@@ -202,7 +204,7 @@ pub(super) fn find(told: &dyn Told, facts: &Facts, rules: &Rules<'_>, now: i64) 
     for sample in &samples {
         let is_explained = |mail: &Latest| {
             let mut subjects = explained.iter();
-            subjects.any(|(subject, until)| mail.at <= *until && mail.is_of(subject, rules)) || told.has_told_of(mail)
+            subjects.any(|(subject, until)| mail.at <= *until && mail.is_of(subject, rules)) || told.covers(mail)
         };
         let share = Share::of(&sample.mails, now);
         let latest = share.missing;
@@ -226,6 +228,7 @@ pub(super) fn find(told: &dyn Told, facts: &Facts, rules: &Rules<'_>, now: i64) 
             out_of: share.of_shown.saturating_as(),
             mails: all.count().max(latest.len()).saturating_as(),
             last_at: newest.at,
+            is_known: 2 * latest.iter().filter(|mail| told.has_posted(mail)).count() > latest.len(),
             family: Some(example.family.clone()),
             fault: example.fault,
             outbox_id: Some(example.id.clone()),

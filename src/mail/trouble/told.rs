@@ -32,26 +32,20 @@ impl Posts<'_> {
             && stop.until.is_none_or(|until| mail.at <= until)
     }
 
-    fn is_reported(&self, mail: &Latest) -> bool {
-        let code = match mail.result {
-            _ if mail.fault.is_some_and(Blame::is_address) => return false,
-            Outcome::Arrived | Outcome::Blocked | Outcome::OnProvidersList => return false,
-            Outcome::Bounced => Trouble::MailsBounced,
-            Outcome::PutOff => Trouble::MailsDeferred,
-            Outcome::NoResult => Trouble::EventsMissing,
-            Outcome::Dropped => Trouble::MailsDropped,
-            Outcome::Failed => Trouble::MailsFailed,
-            Outcome::Expired => Trouble::MailsExpired,
+    /// The other rules' findings for what has become of this mail. None is about an address or a block.
+    fn findings_about(&self, mail: &Latest) -> impl Iterator<Item = &Finding> {
+        let trouble = match mail.result {
+            _ if mail.fault.is_some_and(Blame::is_address) => None,
+            Outcome::Arrived | Outcome::Blocked | Outcome::OnProvidersList => None,
+            Outcome::Bounced => Some(Trouble::MailsBounced),
+            Outcome::PutOff => Some(Trouble::MailsDeferred),
+            Outcome::NoResult => Some(Trouble::EventsMissing),
+            Outcome::Dropped => Some(Trouble::MailsDropped),
+            Outcome::Failed => Some(Trouble::MailsFailed),
+            Outcome::Expired => Some(Trouble::MailsExpired),
         };
-        // A post about lost mails names their family. The others speak for all, so only of the mails before them.
-        let told_at = self.facts.alarm(code).and_then(|alarm| alarm.told_at);
-        let speaks_of_it = |finding: &Finding| match finding.level {
-            Level::Apart => told_at.is_none_or(|at| mail.at <= at),
-            _ => mail.is_of(&finding.subject, self.rules),
-        };
-        let mut found = self.found.iter();
-        self.facts.is_dismissed(code, mail.at)
-            || found.any(|finding| finding.trouble == code.as_str() && finding.is_news && speaks_of_it(finding))
+        let found = self.found.iter();
+        found.filter(move |finding| finding.is_news && trouble.is_some_and(|own| finding.trouble == own.as_str()))
     }
 }
 
@@ -69,7 +63,22 @@ impl Told for Posts<'_> {
         })
     }
 
-    fn has_told_of(&self, mail: &Latest) -> bool {
-        self.stops.iter().any(|stop| self.is_covered(mail, stop)) || self.is_reported(mail)
+    fn covers(&self, mail: &Latest) -> bool {
+        let is_loss = |finding: &Finding| finding.level > Level::Result && mail.is_of(&finding.subject, self.rules);
+        let is_dismissed_loss = match mail.result {
+            Outcome::Failed => self.facts.is_dismissed(Trouble::MailsFailed, mail.at),
+            Outcome::Expired => self.facts.is_dismissed(Trouble::MailsExpired, mail.at),
+            _ => false,
+        };
+        self.stops.iter().any(|stop| self.is_covered(mail, stop))
+            || self.findings_about(mail).any(is_loss)
+            || is_dismissed_loss
+    }
+
+    fn has_posted(&self, mail: &Latest) -> bool {
+        self.findings_about(mail).any(|finding| {
+            let told_at = self.facts.alarm(finding.trouble).and_then(|alarm| alarm.told_at);
+            Some(mail.at) <= told_at
+        })
     }
 }
