@@ -190,8 +190,9 @@ async fn a_repaired_fault_has_one_post_and_no_reminder() {
     let world = world_with(|_| {}).await;
     send_to_people(&world, 3, None, DMARC).await;
     assert_says(&posts_within(&world, 5 * MINUTE).await, &["mails_bounced"]);
+    send_to_people(&world, 7, None, "delivered").await;
     world.clock.advance(HOUR);
-    send_to_people(&world, 2, None, DMARC).await;
+    send_to_people(&world, 3, None, DMARC).await;
     world.clock.advance(23 * HOUR);
     assert_says(&posts_within(&world, 5 * MINUTE).await, &[]);
 }

@@ -110,16 +110,18 @@ pub fn figure_of(unit: Unit, findings: &[&Finding]) -> i64 {
 
 /// The size whose growth is reported: a rate, the number of mails, or else the figure unless that grows by itself.
 fn alarm_size(entry: &Entry, findings: &[&Finding]) -> i64 {
-    let sum = |of: fn(&Finding) -> i64| findings.iter().map(|finding| of(finding)).sum::<i64>();
+    let sum = |of: &dyn Fn(&Finding) -> i64| findings.iter().map(|finding| of(finding)).sum::<i64>();
     // The rule about results may count the same mails as another.
-    let mails = sum(|finding| match finding.trouble.entry().unit {
-        _ if finding.level == Level::Result => 0,
-        Unit::Count("email") if finding.mails == 0 => finding.figure,
-        _ => finding.mails,
-    });
-    let mails = mails.max(sum(|finding| finding.mails * i64::from(finding.level == Level::Result)));
+    let mails_of = |is_result| {
+        sum(&|finding| match finding.mails {
+            _ if (finding.level == Level::Result) != is_result => 0,
+            0 if finding.trouble.entry().unit == Unit::Count("email") => finding.figure,
+            mails => mails,
+        })
+    };
+    let mails = mails_of(true).max(mails_of(false));
     let size = match (entry.unit, mails) {
-        (Unit::Rate, _) => per_million(sum(|rate| rate.figure), sum(|rate| rate.out_of)),
+        (Unit::Rate, _) => per_million(sum(&|rate| rate.figure), sum(&|rate| rate.out_of)),
         (Unit::Time, 0) => 1,
         (unit, 0) => figure_of(unit, findings),
         // Any number of mails may stand behind a full sample.

@@ -136,7 +136,8 @@ impl<'a> Sample<'a> {
             let is_repeated =
                 counts_once(mail) && mails.iter().any(|new| new.person == mail.person && counts_once(new));
             let trouble = watch.map_or(mail.result.trouble(), |(trouble, _)| trouble);
-            if !is_repeated && !(mail.is_missing() && facts.is_dismissed(trouble, mail.at)) {
+            let is_dismissed = mail.is_missing() && facts.is_dismissed(trouble, mail.at);
+            if !is_repeated && !is_dismissed {
                 mails.push(mail);
             }
         }

@@ -20,12 +20,9 @@ impl Posts<'_> {
             let judged_until = stop.until.map(|until| until.saturating_sub(LATE_MS));
             return Some(mail.at) <= judged_until && mail.is_of(&stop.subject, self.rules);
         }
-        let is_its = match stop.subject {
-            Subject::Sender(_) => mail.result == Outcome::Failed,
-            _ => mail.is_of(&stop.subject, self.rules),
-        };
+        let is_for_its_sender = matches!(stop.subject, Subject::Sender(_)) && mail.result == Outcome::Failed;
         // No stop says anything of a mail that was accepted, or that a block has kept from being tried.
-        is_its
+        (is_for_its_sender || mail.is_of(&stop.subject, self.rules))
             && !mail.is_accepted
             && mail.result != Outcome::Blocked
             && mail.ended_at.is_none_or(|at| stop.since <= at)
@@ -65,14 +62,14 @@ impl Told for Posts<'_> {
 
     fn covers(&self, mail: &Latest) -> bool {
         let is_loss = |finding: &Finding| finding.level > Level::Result && mail.is_of(&finding.subject, self.rules);
-        let is_dismissed_loss = match mail.result {
-            Outcome::Failed => self.facts.is_dismissed(Trouble::MailsFailed, mail.at),
-            Outcome::Expired => self.facts.is_dismissed(Trouble::MailsExpired, mail.at),
-            _ => false,
-        };
+        let losses = [
+            (Outcome::Failed, Trouble::MailsFailed),
+            (Outcome::Expired, Trouble::MailsExpired),
+        ];
+        let is_dismissed = |(result, trouble)| mail.result == result && self.facts.is_dismissed(trouble, mail.at);
         self.stops.iter().any(|stop| self.is_covered(mail, stop))
             || self.findings_about(mail).any(is_loss)
-            || is_dismissed_loss
+            || losses.into_iter().any(is_dismissed)
     }
 
     fn has_posted(&self, mail: &Latest) -> bool {

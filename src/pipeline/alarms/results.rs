@@ -13,7 +13,11 @@ pub(super) fn news(finding: &Finding) -> String {
         Subject::Domain(_) => name.trim_start_matches("email").to_owned(),
         Subject::Family(_) => format!(" of the family {name}"),
         Subject::App(_) => format!(" from the app {name}"),
-        _ => String::new(),
+        Subject::AllMail
+        | Subject::Provider(_)
+        | Subject::InDoubtAt(_)
+        | Subject::Sender(_)
+        | Subject::Requests { .. } => String::new(),
     };
     let (fate, _) = words(finding);
     format!("{figure} of the last {out_of} emails{whose} have not arrived. Most of them {fate}.")
