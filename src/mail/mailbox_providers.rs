@@ -1,7 +1,7 @@
 //! The large mailbox providers. Their users are strangers to each other, whereas any other domain may be one company.
 
 /// Each one's name, and its most common domains. A missing domain only delays an alarm.
-pub const MAILBOX_PROVIDERS: [(&str, &str); 22] = [
+pub const MAILBOX_PROVIDERS: [(&str, &str); 23] = [
     ("Gmail", "gmail.com googlemail.com"),
     (
         "Outlook",
@@ -11,7 +11,9 @@ pub const MAILBOX_PROVIDERS: [(&str, &str); 22] = [
         "Yahoo",
         "yahoo.com ymail.com aol.com yahoo.co.uk yahoo.co.jp yahoo.de yahoo.es yahoo.fr yahoo.it",
     ),
-    ("iCloud", "icloud.com me.com mac.com privaterelay.appleid.com"),
+    ("iCloud", "icloud.com me.com mac.com"),
+    // It refuses senders that are not registered there.
+    ("Apple's private relay", "privaterelay.appleid.com"),
     ("Proton", "proton.me protonmail.com pm.me"),
     ("GMX", "gmx.com gmx.de gmx.net gmx.at gmx.ch web.de mail.com"),
     ("T-Online", "t-online.de"),

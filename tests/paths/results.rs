@@ -43,7 +43,7 @@ async fn a_block_of_the_teams_own_address_is_posted_shown_and_ends_when_its_mail
             &[
                 "6 of the last 6 emails to example.com",
                 "a spam report has blocked",
-                "lift the block",
+                "Blocked recipients",
                 "mails_dropped",
             ],
         ),
@@ -85,7 +85,7 @@ async fn the_commonest_outcome_at_a_domain_chooses_the_code_and_the_advice() {
         (
             "customer.example",
             DEAD,
-            ["to one domain", "for their addresses", "mails_bounced"],
+            ["to one domain", "All of them bounced for the address", "mails_bounced"],
         ),
         (
             "gmail.com",
@@ -100,7 +100,7 @@ async fn the_commonest_outcome_at_a_domain_chooses_the_code_and_the_advice() {
         (
             "gmail.com",
             "delivery_delayed",
-            ["to Gmail", "put off", "mails_deferred"],
+            ["to Gmail", "try again later", "mails_deferred"],
         ),
         ("gmail.com", "sent", ["to Gmail", "no result", "results_missing"]),
     ] {
@@ -179,8 +179,11 @@ async fn one_persons_codes_count_once_and_a_persons_order_not_at_all() {
 #[tokio::test]
 async fn a_mail_servers_refusals_of_addresses_count_and_its_acceptances_are_arrivals() {
     for (reply, parts) in [
-        (NO_DOMAIN, ["to Gmail", "put off"]),
-        (("Recipient", 550, "5.1.1 User unknown"), ["to Gmail", "bounced"]),
+        (NO_DOMAIN, ["to Gmail", "try again later"]),
+        (
+            ("Recipient", 550, "5.1.1 User unknown"),
+            ["to Gmail", "refused the address"],
+        ),
     ] {
         let world = TestWorld::with(config_with(&[SETTINGS, &[ALARM_URL]].concat())).await;
         for person in 0..6 {
@@ -277,7 +280,7 @@ async fn a_large_mailing_raises_no_alarm_for_earlier_typos_and_hides_no_blocked_
         }
     }
     // Copies of the 40 reports, as bulk mail that was sent after them
-    copy_rows(&world, "outbox", "'id', 'idempotency_key', 'provider_message_id'", 60).await;
+    copy_rows(&world, "outbox", "'id', 'idempotency_key', 'provider_message_id'", 250).await;
     let as_mailing = "UPDATE outbox SET bulk = 1, family = 'letter', settled_at = settled_at + 60000 WHERE seq > 46";
     world.sql(as_mailing, vec![]).await;
     assert_says(&posts_within(&world, 30 * MINUTE).await, &[]);
@@ -285,6 +288,67 @@ async fn a_large_mailing_raises_no_alarm_for_earlier_typos_and_hides_no_blocked_
     let posts = posts_within(&world, IN_TIME).await;
     assert_says(&posts, &["6 of the last 6 emails of the family notice"]);
     assert!(!posts.contains("all email"), "{posts}");
+}
+
+#[tokio::test]
+async fn the_blocked_mails_of_a_large_request_count_although_they_end_before_the_others() {
+    let world = world_with(|_| {}).await;
+    let address = |person: usize| format!("p{person}@d{person}.example");
+    for person in (0..100).filter(|person| person % 5 < 3) {
+        let block = json!({ "address": address(person), "reason": "bounced" });
+        ok(operator_post(&world, "/v1/suppressions", &block).await);
+    }
+    let invoices = Vec::from_iter((0..100).map(|person| notice_to(&format!("k{person}"), address(person))));
+    world.record(&invoices).await;
+    world.clock.advance(SECOND);
+    world.deliver_all_due().await;
+    let posts = posts_within(&world, HOUR).await;
+    assert_says(&posts, &["of the family notice have not arrived", "has blocked"]);
+    assert!(!posts.contains("is over"), "{posts}");
+}
+
+#[tokio::test]
+async fn a_flood_elsewhere_does_not_end_the_alarm_and_the_same_person_gets_it_no_reminder() {
+    let world = world_with(|_| {}).await;
+    send_and_report(&world, TEAM, "complained").await;
+    for _ in 0..6 {
+        send(&world, TEAM).await;
+    }
+    assert_says(&posts_within(&world, IN_TIME).await, &["mails_dropped"]);
+    world.clock.advance(DAY);
+    send(&world, TEAM).await;
+    assert_says(&posts_within(&world, IN_TIME).await, &[]);
+
+    send_to_people(&world, 1, Some("gmail.com"), DEAD).await;
+    copy_rows(&world, "outbox", "'id', 'idempotency_key', 'provider_message_id'", 300).await;
+    // Only the copies of that bounce stay in the sample.
+    let others = "UPDATE outbox SET created_at = 1, settled_at = 1 WHERE seq > 9 AND delivery IS NOT 'bounced'";
+    world.sql(others, vec![]).await;
+    let posts = posts_within(&world, HOUR).await;
+    assert!(!posts.contains("is over"), "{posts}");
+}
+
+#[tokio::test]
+async fn a_tick_reads_no_sample_for_a_standing_alarm_while_nothing_happens() {
+    let world = world_with(|_| {}).await;
+    let rows_of_an_hour = async || {
+        world.clock.advance(DAY);
+        posts_within(&world, MINUTE).await;
+        let before = world.transport.rows_read();
+        assert_says(&posts_within(&world, HOUR).await, &[]);
+        world.transport.rows_read() - before
+    };
+    among_deliveries(&world, "gmail.com", 5, "suppressed").await;
+    let without_alarm = rows_of_an_hour().await;
+    among_deliveries(&world, "gmail.com", 1, "suppressed").await;
+    assert_says(&posts_within(&world, IN_TIME).await, &["to Gmail"]);
+    assert!(rows_of_an_hour().await <= without_alarm + 60 * 20);
+    assert!(
+        Browser::sign_in(&world)
+            .await
+            .page
+            .contains("6 of the last 6 emails to Gmail")
+    );
 }
 
 #[tokio::test]

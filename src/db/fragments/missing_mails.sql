@@ -1,12 +1,10 @@
--- Query: the newest mails since :since that have not arrived by now, although they were due or accepted by :until. Bulk
--- mails take places among the `scan_max` that the table `bounds` allows for each part, and are left out.
+-- Query: the newest mails since :since that have not arrived by now, although they were accepted, or else due, by
+-- :until. Bulk mails take places among the `scan_max` that the table `bounds` allows for each part, and are left out.
 --
--- `at` is when a mail was accepted, or else due, and `known_at` when its fate was last reported.
+-- `known_at` is when a mail's fate was last reported.
 SELECT
-  seq, family, coalesce(app, '') AS app, {domain_scope} AS domain,
-  iif(status = 'sent', settled_at, max(created_at, coalesce(not_before, 0))) AS at,
-  coalesce(iif(delivery = 'delayed', NULL, delivery_at), settled_at, max(created_at, coalesce(not_before, 0)))
-    AS known_at
+  seq, family, coalesce(app, '') AS app, {domain_scope} AS domain, {due_at} AS at,
+  coalesce(iif(delivery = 'delayed', NULL, delivery_at), settled_at, {due_at}) AS known_at
 FROM (
   SELECT * FROM (
     SELECT seq FROM unreached_mails WHERE settled_at > :since AND settled_at <= :until
@@ -29,6 +27,7 @@ FROM (
   SELECT * FROM (SELECT seq FROM ({put_off_mails}) o WHERE {blames_address} LIMIT (SELECT scan_max FROM bounds))
 )
 CROSS JOIN outbox o USING (seq)
-WHERE bulk = 0 AND at > :since AND at <= :until AND NOT {counts_as_arrived} AND NOT {is_stopped_on_purpose}
-ORDER BY at DESC
+WHERE bulk = 0 AND at > :since AND iif(status = 'sent', settled_at, at) <= :until
+  AND NOT {counts_as_arrived} AND NOT {is_stopped_on_purpose}
+ORDER BY at DESC, seq DESC
 LIMIT :missing_max

@@ -8,8 +8,10 @@ use crate::config::Config;
 use crate::db::query::json;
 use crate::db::row::{Column, FromRow, Row, text_of};
 use crate::db::transaction::TransactionBuilder;
+use crate::mail::blame::Blame;
 use crate::mail::time::Millis;
 use crate::mail::trouble::alarm::{Alarm, Plan, PostState};
+use crate::mail::trouble::results::{Outcome, Tally};
 use crate::mail::trouble::stall::Stall;
 use crate::mail::trouble::{Level, Stop, Subject, Trouble};
 use crate::ports::database::{Database, DatabaseError};
@@ -48,7 +50,8 @@ impl FromRow for Alarm {
     }
 }
 
-/// The column `stops`: a JSON list, whose items are `[scope, app, level, since, until, counted_at]`.
+/// The column `stops`: a JSON list, whose items are `[scope, app, level, since, until, counted_at]`, and then the
+/// tally if there is one.
 pub(super) struct Stops(pub(super) Vec<Stop>);
 
 impl FromRow for Stops {
@@ -64,17 +67,43 @@ impl FromRow for Stops {
                 until: item.get(4)?.as_i64(),
                 // The alarms that had ended before this member was stored have counted up to the end of their stops.
                 counted_at: item.get(5).unwrap_or(item.get(4)?).as_i64(),
+                tally: item.get(6).and_then(tally_of),
             })
         };
         Ok(Self(list.as_array().into_iter().flatten().filter_map(stop).collect()))
     }
 }
 
+fn tally_of(stored: &Value) -> Option<Tally> {
+    let (number, text) = (|at| stored.get(at)?.as_i64(), |at| stored.get(at)?.as_str());
+    Some(Tally {
+        missing: number(0)?,
+        of: number(1)?,
+        in_all: number(2)?,
+        alike: number(3)?,
+        last_at: number(4)?,
+        news_at: number(5)?,
+        commonest: Outcome::of(text(6)?)?,
+        outbox_id: text(7)?.to_owned(),
+        fault: text(8).and_then(Blame::of),
+    })
+}
+
 /// The value for the column `stops`.
 pub(super) fn stops_of(alarm: &Alarm) -> Option<String> {
     let item = |stop: &Stop| {
         let (scope, app) = stop.subject.stored();
-        serde_json::json!([scope, app, stop.level.as_str(), stop.since, stop.until, stop.counted_at])
+        let mut item = serde_json::json!([scope, app, stop.level.as_str(), stop.since, stop.until, stop.counted_at]);
+        if let (Some(members), Some(own)) = (item.as_array_mut(), &stop.tally) {
+            let numbers = [own.missing, own.of, own.in_all, own.alike, own.last_at, own.news_at].map(Value::from);
+            let texts = [
+                own.commonest.as_str(),
+                &own.outbox_id,
+                own.fault.map_or("", Blame::as_str),
+            ];
+            members.push(numbers.into_iter().chain(texts.map(Value::from)).collect());
+        }
+        item
     };
     (!alarm.stops.is_empty()).then(|| Value::from_iter(alarm.stops.iter().map(item)).to_string())
 }

@@ -4,30 +4,42 @@ use serde_json::{Map, Value};
 
 use crate::config::Config;
 use crate::db::query::json;
-use crate::db::row::{derive_with, row, words};
+use crate::db::row::{FromRow, Row, derive_with, row, words};
 use crate::db::transaction::read_all;
 use crate::mail::mailbox_providers::MAILBOX_PROVIDERS;
 use crate::mail::message::address::{self, Address};
 use crate::mail::proof::keys::domain_hash;
-use crate::mail::time::{DAY_MS, Millis};
-use crate::mail::trouble::results::{BUSY_MS, Latest, MISSING_MIN, Outcome};
+use crate::mail::time::Millis;
+use crate::mail::trouble::results::{BUSY_MS, COUNTS_FOR_MS, Latest, MISSING_MIN, Outcome};
 use crate::mail::trouble::{LATE_MAX, SAMPLE_MAILS};
 use crate::ports::database::{Database, DatabaseError, Statement};
 
-/// For how long a mail counts among the latest.
-const COUNTS_FOR_MS: i64 = 7 * DAY_MS;
-/// How many missing mails are sorted into subjects.
-const MISSING_MAILS_MAX: i64 = 128;
+/// How many entries of each index are read in search of missing mails.
+const SCANNED_MAILS_MAX: i64 = 2_000;
+/// How many of those are sorted into subjects.
+const MISSING_MAILS_MAX: i64 = 1_000;
 /// How many subjects are compared with their arrivals.
 const SUBJECTS_MAX: i64 = 24;
-/// How many entries of an index are read in search of either.
-const SCANNED_MAILS_MAX: i64 = 2_000;
+/// Among how many sent mails those are looked for. The search ends as soon as it has a sample.
+const SENT_MAILS_MAX: i64 = 10_000;
+/// How often a watched subject is judged anew, unless a mail has just gone missing.
+const REVIEW_MS: i64 = 600_000;
 /// The count of the mails that were not sent goes through this many that have not arrived.
 const COUNTED_MAILS_MAX: i64 = 10_000;
 
 words!(Outcome);
 #[rustfmt::skip]
 row!(Latest { subject, id, family, own_app, person, domain, at, ended_at, is_accepted, result, fault });
+
+/// A row of `latest_results.sql`. The one without a mail says that the sample was read.
+pub(super) struct SampleRow(pub(super) Option<Latest>);
+
+impl FromRow for SampleRow {
+    fn from_row(row: Row<'_>) -> Result<Self, DatabaseError> {
+        let id = row.get::<Option<String>>("id")?;
+        Ok(Self(id.map(|_| Latest::from_row(row)).transpose()?))
+    }
+}
 
 /// The statement that reads them. It needs the time of the last judgement, so a tick runs it before it notes its own.
 pub(super) fn latest(config: &Config, now: Millis) -> Statement {
@@ -40,6 +52,8 @@ pub(super) fn latest(config: &Config, now: Millis) -> Statement {
         busy_since = until.get().saturating_sub(BUSY_MS),
         providers = json(&Vec::from_iter(config.providers.in_use())),
         domains = json(&named_domains(config)),
+        review_ms = REVIEW_MS,
+        sent_max = SENT_MAILS_MAX,
         missing_min = MISSING_MIN,
         missing_max = MISSING_MAILS_MAX,
         subjects_max = SUBJECTS_MAX,

@@ -15,7 +15,6 @@ use crate::mail::daily::day_of;
 use crate::mail::rates::first_alarm_day;
 use crate::mail::time::{DAY_MS, HOUR_MS, Millis};
 use crate::mail::trouble::alarm::Alarm;
-use crate::mail::trouble::results::Latest;
 use crate::mail::trouble::stall::SENDER_CODES;
 use crate::mail::trouble::{
     Acceptance, AppLimit, BRIEF_MS, Count, DayRates, Facts, Fate, LATE_MAX, LateHandOver, RecipientLimit, RefusalKind,
@@ -127,7 +126,7 @@ pub struct Measured {
 /// The statements that read what has happened since the last judgement. A tick runs them before it notes its own.
 pub(in crate::db) struct News {
     acceptances: [Handle<Acceptance>; 2],
-    latest: Option<Handle<Latest>>,
+    latest: Option<Handle<results::SampleRow>>,
     reader: Reader,
 }
 
@@ -231,8 +230,9 @@ impl Measuring {
 
     pub(in crate::db) fn read(self, results: &Results, config: &Config) -> Result<Measured, DatabaseError> {
         let service = results.one(&self.service)?;
+        let latest = results.all_or_empty(self.news.latest)?;
         let mut facts = Facts {
-            latest: results.all_or_empty(self.news.latest)?,
+            latest: (!latest.is_empty()).then(|| latest.into_iter().filter_map(|row| row.0).collect()),
             late_hand_overs: results.all_or_empty(self.late_hand_overs)?,
             counts: results.all_or_empty(self.counts)?,
             rates: results.all_or_empty(self.rates)?,

@@ -221,7 +221,7 @@ fn update(alarm: &mut Alarm, findings: &[&Finding], now: i64) -> bool {
     let mut returned = alarm
         .stops
         .iter()
-        .filter(|stop| stop.until.is_none() && Some(stop.since) > told_at);
+        .filter(|stop| stop.level > Level::Result && stop.until.is_none() && Some(stop.since) > told_at);
     let ago = |time: i64| now.saturating_sub(time);
     // The sample of waiting mails has the oldest, so a full one does not show whether new ones come.
     let has_new_mails = findings.iter().any(|finding| {

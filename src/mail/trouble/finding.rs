@@ -1,5 +1,6 @@
 //! A *finding* is an entry of the list of troubles, and its *subject* is the mails that it is about.
 
+use super::results::Tally;
 use super::{Health, Level, Rules, Trouble, Unsent};
 use crate::mail::blame::Blame;
 use crate::mail::mailbox_providers::is_mailbox_provider;
@@ -139,6 +140,8 @@ pub struct Finding {
     pub fields: Vec<String>,
     /// A mail whose page shows what has happened.
     pub outbox_id: Option<String>,
+    /// Its figures, if the rule about results has found it.
+    pub tally: Option<Tally>,
 }
 
 impl Finding {
@@ -165,6 +168,7 @@ impl Finding {
             fault: None,
             fields: Vec::new(),
             outbox_id: None,
+            tally: None,
         }
     }
 
@@ -232,8 +236,7 @@ impl Finding {
     pub fn cause(&self) -> Option<String> {
         match (&*self.name, &*self.reason) {
             ("", _) => None,
-            // The commonest outcome changes back and forth, which is no news.
-            (name, reason) if reason.is_empty() || self.level == Level::Result => Some(name.to_owned()),
+            (name, "") => Some(name.to_owned()),
             (name, reason) => Some(format!("{name} ({reason})")),
         }
     }

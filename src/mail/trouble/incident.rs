@@ -5,6 +5,7 @@
 //! Alertmanager calls that inhibition.
 
 use super::alarm::PostState;
+use super::results::Tally;
 use super::told::Posts;
 use super::{
     Facts, Fate, Finding, Health, LATE_MS, Level, Rules, Subject, Trouble, Unsent, arrival, counts, late, lost, pauses,
@@ -25,6 +26,8 @@ pub struct Stop {
     pub until: Option<i64>,
     /// When its alarm ended, with a post that has counted the losses so far.
     pub counted_at: Option<i64>,
+    /// The last figures of the rule about results, while that watches its subject.
+    pub tally: Option<Tally>,
 }
 
 impl Stop {
@@ -35,6 +38,7 @@ impl Stop {
             since: finding.since,
             until: None,
             counted_at: None,
+            tally: finding.tally.clone(),
         })
     }
 
@@ -43,10 +47,12 @@ impl Stop {
         self.until.is_none() && self.subject == other.subject && self.level == other.level
     }
 
-    /// Ends the stops that are not among the current ones.
+    /// Ends the stops that are not among the current ones, and renews the tallies of the others.
     pub(super) fn end_all_but(stops: &mut [Self], current: &[Self], now: i64) {
         for stop in stops {
-            if !current.iter().any(|other| stop.lasts_as(other)) {
+            let own = current.iter().find(|other| stop.lasts_as(other));
+            stop.tally = own.and_then(|own| own.tally.clone());
+            if own.is_none() {
                 stop.until.get_or_insert(now);
             }
         }

@@ -9,10 +9,12 @@ use az::SaturatingAs as _;
 
 use super::{Facts, Finding, LATE_MS, Rules, Subject, Trouble};
 use crate::mail::blame::Blame;
-use crate::mail::mailbox_providers::is_mailbox_provider;
 use crate::mail::sorting::StableSort;
 use crate::mail::string_enum::string_enum;
+use crate::mail::time::DAY_MS;
 
+/// For how long a mail counts.
+pub const COUNTS_FOR_MS: i64 = 7 * DAY_MS;
 /// How many mails are the latest.
 const LATEST_MAILS: usize = 12;
 /// All of this time are, if that is more, so that a burst of bots does not decide for a busy app.
@@ -29,7 +31,9 @@ string_enum! {
         Arrived = "arrived",
         /// The receiving server has refused it.
         Bounced = "bounced",
-        /// That server keeps putting it off.
+        /// The provider has refused its address.
+        AddressRefused = "address_refused",
+        /// A server keeps putting it off.
         PutOff = "put_off",
         /// The provider has reported nothing.
         NoResult = "no_result",
@@ -50,7 +54,7 @@ impl Outcome {
     /// The trouble of a subject where this is the commonest outcome.
     const fn trouble(self) -> Trouble {
         match self {
-            Self::Bounced => Trouble::HalfBounced,
+            Self::Bounced | Self::AddressRefused => Trouble::HalfBounced,
             Self::PutOff => Trouble::HalfPutOff,
             Self::NoResult | Self::Arrived => Trouble::HalfWithoutResult,
             Self::Blocked | Self::OnProvidersList | Self::Dropped | Self::Failed | Self::Expired => {
@@ -75,7 +79,7 @@ pub struct Latest {
     pub person: String,
     /// Their domain, as in [`Subject::Domain`].
     pub domain: String,
-    /// When it was accepted, or else due.
+    /// When it was due.
     pub at: i64,
     /// When it was accepted or given up.
     pub ended_at: Option<i64>,
@@ -100,10 +104,56 @@ impl Latest {
     }
 }
 
+/// What a post says about a subject. Its alarm stores that, so that most ticks need not read the mails again.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Tally {
+    /// How many of the latest mails are missing.
+    pub missing: i64,
+    /// How many there are from the first of those on, which says more than twelve.
+    pub of: i64,
+    /// How many of those that were read have gone missing since the trouble began.
+    pub in_all: i64,
+    /// The commonest outcome of the latest missing ones.
+    pub commonest: Outcome,
+    /// How many have that.
+    pub alike: i64,
+    /// The newest of those.
+    pub outbox_id: String,
+    /// Whom its refusal blames.
+    pub fault: Option<Blame>,
+    /// When the newest missing mail was due (Unix ms).
+    pub last_at: i64,
+    /// When it last had news for a reminder (Unix ms).
+    pub news_at: i64,
+}
+
+/// A subject whose trouble has an alarm. It keeps the code with which it began.
+#[derive(Clone, Copy)]
+pub(super) struct Watch<'a> {
+    pub(super) trouble: Trouble,
+    pub(super) subject: &'a Subject,
+    pub(super) since: i64,
+    pub(super) tally: &'a Tally,
+}
+
+impl Watch<'_> {
+    fn finding(self, rules: &Rules<'_>) -> Finding {
+        let finding = Finding {
+            out_of: self.tally.of,
+            mails: self.tally.in_all,
+            last_at: self.tally.news_at,
+            outbox_id: Some(self.tally.outbox_id.clone()),
+            tally: Some(self.tally.clone()),
+            ..Finding::new(self.trouble, self.tally.missing, self.since)
+        };
+        finding.about(self.subject.clone(), "", rules)
+    }
+}
+
 /// What the alarms have said so far.
 pub(super) trait Told {
-    /// The trouble as which this rule's alarm watches this subject, and when that began.
-    fn watch_of(&self, subject: &Subject) -> Option<(Trouble, i64)>;
+    /// The subjects that they watch.
+    fn watches(&self) -> Vec<Watch<'_>>;
     /// Whether another alarm stands for this missing mail, or has done so.
     fn covers(&self, mail: &Latest) -> bool;
     /// Whether a rule for fewer people has posted it, under the code that this rule would use.
@@ -120,16 +170,11 @@ struct Sample<'a> {
 impl<'a> Sample<'a> {
     /// A person's urgent mails count once. At a domain all their mails do, unless it is the sender's own, where one
     /// address may take the team's mail.
-    fn of(rows: &'a [Latest], told: &dyn Told, facts: &Facts, rules: &Rules<'_>) -> Option<Self> {
+    fn of(rows: &'a [Latest], watches: &[Watch<'_>], facts: &Facts, rules: &Rules<'_>) -> Option<Self> {
         let subject = &rows.first()?.subject;
-        let watch = told.watch_of(subject);
-        let mut counts_people = false;
-        if let Subject::Domain(name) = subject {
-            // A mistyped domain has never taken mail.
-            let is_real = watch.is_some() || is_mailbox_provider(name) || !rows.iter().all(Latest::is_missing);
-            is_real.then_some(())?;
-            counts_people = !name.contains('.');
-        }
+        let watch = watches.iter().find(|watch| watch.subject == subject);
+        let watch = watch.map(|watch| (watch.trouble, watch.since));
+        let counts_people = matches!(subject, Subject::Domain(name) if !name.contains('.'));
         let counts_once = |mail: &Latest| counts_people || rules.family(&mail.family).is_some_and(|own| own.urgent);
         let mut mails = Vec::<&Latest>::new();
         for mail in rows {
@@ -144,7 +189,7 @@ impl<'a> Sample<'a> {
         Some(Self { subject, watch, mails })
     }
 
-    /// When the newest mail was accepted with which half were missing.
+    /// When the newest mail was due with which half were missing.
     fn half_missing_at(&self) -> Option<i64> {
         let mut starts = self.mails.iter().enumerate();
         let (_, mail) = starts.find(|(start, mail)| {
@@ -152,6 +197,27 @@ impl<'a> Sample<'a> {
             mail.is_missing() && earlier.filter(|mail| mail.is_missing()).count() >= MISSING_MIN
         })?;
         Some(mail.at)
+    }
+
+    fn tally(&self, share: &Share<'_>, since: i64) -> Option<Tally> {
+        let example = commonest(&share.missing)?;
+        let alike = || self.mails.iter().filter(|mail| mail.result == example.result);
+        // An app that keeps writing to the same blocked people gets no reminder.
+        let is_first = |mail: &&&Latest| !alike().any(|other| other.person == mail.person && other.at < mail.at);
+        let new_person = alike().find(is_first).filter(|_| share.is_half());
+        let in_all = self.mails.iter().filter(|mail| mail.is_missing() && mail.at >= since);
+        let latest_alike = share.missing.iter().filter(|mail| mail.result == example.result);
+        Some(Tally {
+            missing: share.missing.len().saturating_as(),
+            of: share.of_shown.saturating_as(),
+            in_all: in_all.count().max(share.missing.len()).saturating_as(),
+            commonest: example.result,
+            alike: latest_alike.count().saturating_as(),
+            outbox_id: example.id.clone(),
+            fault: example.fault,
+            last_at: share.missing.first()?.at,
+            news_at: new_person.map_or(since, |mail| mail.at.max(since)),
+        })
     }
 }
 
@@ -161,7 +227,7 @@ struct Share<'a> {
     missing: Vec<&'a Latest>,
     /// How many are the latest, even if fewer were read.
     of: usize,
-    /// How many there are from the first missing one on. A post counts only those, which says more.
+    /// How many there are from the first missing one on.
     of_shown: usize,
 }
 
@@ -179,6 +245,10 @@ impl<'a> Share<'a> {
                 .map_or(0, |first| first + 1),
         }
     }
+
+    const fn is_half(&self) -> bool {
+        2 * self.missing.len() >= self.of
+    }
 }
 
 fn commonest<'a>(mails: &[&'a Latest]) -> Option<&'a Latest> {
@@ -187,8 +257,16 @@ fn commonest<'a>(mails: &[&'a Latest]) -> Option<&'a Latest> {
 }
 
 pub(super) fn find(told: &dyn Told, facts: &Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
-    let rows = facts.latest.chunk_by(|one, next| one.subject == next.subject);
-    let mut samples = Vec::from_iter(rows.filter_map(|rows| Sample::of(rows, told, facts, rules)));
+    let watches = told.watches();
+    let Some(rows) = &facts.latest else {
+        let lasts = |watch: &Watch<'_>| {
+            now.saturating_sub(watch.tally.last_at) < COUNTS_FOR_MS
+                && !facts.is_dismissed(watch.trouble, watch.tally.last_at)
+        };
+        return Vec::from_iter(watches.into_iter().filter(lasts).map(|watch| watch.finding(rules)));
+    };
+    let rows = rows.chunk_by(|one, next| one.subject == next.subject);
+    let mut samples = Vec::from_iter(rows.filter_map(|rows| Sample::of(rows, &watches, facts, rules)));
     // One fault shows in several subjects. It is posted for the one with the most missing mails and the fewest others,
     // and among equals for the narrowest.
     samples.order_by_key(|sample| {
@@ -208,34 +286,33 @@ pub(super) fn find(told: &dyn Told, facts: &Facts, rules: &Rules<'_>, now: i64) 
             subjects.any(|(subject, until)| mail.at <= *until && mail.is_of(subject, rules)) || told.covers(mail)
         };
         let share = Share::of(&sample.mails, now);
-        let latest = share.missing;
-        let watch = if sample.watch.is_some() {
-            sample.watch.filter(|_| latest.len() * OVER_AT_ONE_IN > share.of)
+        let trouble = if sample.watch.is_some() {
+            sample.watch.filter(|_| share.missing.len() * OVER_AT_ONE_IN > share.of)
         } else {
             let mut news = sample.mails.clone();
             news.retain(|mail| !(mail.is_missing() && is_explained(mail)));
-            let Share { missing, of, .. } = Share::of(&news, now);
-            let ends = commonest(&missing)
-                .zip(missing.last())
-                .filter(|_| 2 * missing.len() >= of);
+            let news = Share::of(&news, now);
+            let ends = commonest(&news.missing)
+                .zip(news.missing.last())
+                .filter(|_| news.is_half());
             ends.map(|(commonest, first)| (commonest.result.trouble(), first.at))
         };
-        let (Some((trouble, since)), Some(example), Some(newest)) = (watch, commonest(&latest), latest.first()) else {
+        let Some((trouble, since)) = trouble else { continue };
+        let Some(tally) = &sample.tally(&share, since) else {
             continue;
         };
-        explained.extend(sample.half_missing_at().map(|at| (sample.subject, at)));
-        let all = sample.mails.iter().filter(|mail| mail.is_missing() && mail.at >= since);
-        let finding = Finding {
-            out_of: share.of_shown.saturating_as(),
-            mails: all.count().max(latest.len()).saturating_as(),
-            last_at: newest.at,
-            is_known: 2 * latest.iter().filter(|mail| told.has_posted(mail)).count() > latest.len(),
-            family: Some(example.family.clone()),
-            fault: example.fault,
-            outbox_id: Some(example.id.clone()),
-            ..Finding::new(trouble, latest.len().saturating_as(), since)
-        };
-        found.push(finding.about(sample.subject.clone(), example.result.as_str(), rules));
+        let subject = sample.subject;
+        explained.extend(sample.half_missing_at().map(|at| (subject, at)));
+        found.push(Finding {
+            is_known: 2 * share.missing.iter().filter(|mail| told.has_posted(mail)).count() > share.missing.len(),
+            ..Watch {
+                trouble,
+                subject,
+                since,
+                tally,
+            }
+            .finding(rules)
+        });
     }
     found
 }

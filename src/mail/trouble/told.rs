@@ -1,7 +1,7 @@
 //! Says which missing mails the team has heard of already. The rule about results is a lesser trouble than all others,
 //! and posts only the rest.
 
-use super::results::{Latest, Outcome, Told};
+use super::results::{Latest, Outcome, Told, Watch};
 use super::{Facts, Finding, LATE_MS, Level, Rules, Stop, Subject, Trouble};
 use crate::mail::blame::Blame;
 
@@ -33,7 +33,7 @@ impl Posts<'_> {
     fn findings_about(&self, mail: &Latest) -> impl Iterator<Item = &Finding> {
         let trouble = match mail.result {
             _ if mail.fault.is_some_and(Blame::is_address) => None,
-            Outcome::Arrived | Outcome::Blocked | Outcome::OnProvidersList => None,
+            Outcome::Arrived | Outcome::AddressRefused | Outcome::Blocked | Outcome::OnProvidersList => None,
             Outcome::Bounced => Some(Trouble::MailsBounced),
             Outcome::PutOff => Some(Trouble::MailsDeferred),
             Outcome::NoResult => Some(Trouble::EventsMissing),
@@ -47,17 +47,20 @@ impl Posts<'_> {
 }
 
 impl Told for Posts<'_> {
-    fn watch_of(&self, subject: &Subject) -> Option<(Trouble, i64)> {
-        self.facts.alarms.iter().find_map(|alarm| {
-            let is_watch = |stop: &&Stop| stop.level == Level::Result && stop.until.is_none();
-            let stop = alarm
-                .stops
-                .iter()
-                .filter(is_watch)
-                .find(|stop| stop.subject == *subject)?;
+    fn watches(&self) -> Vec<Watch<'_>> {
+        let mut watches = Vec::new();
+        for alarm in &self.facts.alarms {
             let is_its = |own: &Trouble| *own == alarm.code.as_str() && own.entry().level == Level::Result;
-            Some((Trouble::ALL.into_iter().find(is_its)?, stop.since))
-        })
+            watches.extend(alarm.stops.iter().filter_map(|stop| {
+                Some(Watch {
+                    trouble: Trouble::ALL.into_iter().find(is_its)?,
+                    subject: &stop.subject,
+                    since: stop.since,
+                    tally: stop.tally.as_ref()?,
+                })
+            }));
+        }
+        watches
     }
 
     fn covers(&self, mail: &Latest) -> bool {

@@ -1,14 +1,12 @@
 //! Words the findings of the rule about results: how many of how many, what became of most, and what to do.
 
 use crate::mail::blame::Blame;
-use crate::mail::trouble::results::Outcome;
+use crate::mail::trouble::results::{Outcome, Tally};
 use crate::mail::trouble::{Finding, Subject};
 
-/// Such as `8 of the last 12 emails to Gmail have not arrived. Most of them have bounced.`
-pub(super) fn news(finding: &Finding) -> String {
-    let Finding {
-        figure, out_of, name, ..
-    } = finding;
+/// Such as `8 of the last 12 emails to Gmail have not arrived. 7 of them bounced.`
+pub(super) fn news(finding: &Finding) -> Option<String> {
+    let (name, tally) = (&finding.name, finding.tally.as_ref()?);
     let whose = match finding.subject {
         Subject::Domain(_) => name.trim_start_matches("email").to_owned(),
         Subject::Family(_) => format!(" of the family {name}"),
@@ -19,51 +17,65 @@ pub(super) fn news(finding: &Finding) -> String {
         | Subject::Sender(_)
         | Subject::Requests { .. } => String::new(),
     };
-    let (fate, _) = words(finding);
-    format!("{figure} of the last {out_of} emails{whose} have not arrived. Most of them {fate}.")
+    let Tally { missing, of, alike, .. } = tally;
+    let (how_many, fate) = (
+        if alike == missing {
+            "All".to_owned()
+        } else {
+            alike.to_string()
+        },
+        words(tally).0,
+    );
+    Some(format!(
+        "{missing} of the last {of} emails{whose} have not arrived. {how_many} of them {fate}."
+    ))
 }
 
 /// The one thing to do.
-pub(super) fn advice(finding: &Finding) -> &'static str {
-    words(finding).1
+pub(super) fn advice(tally: &Tally) -> &'static str {
+    words(tally).1
 }
 
-fn words(finding: &Finding) -> (&'static str, &'static str) {
-    match Outcome::of(&finding.reason).unwrap_or(Outcome::NoResult) {
-        Outcome::Bounced if finding.fault.is_some_and(Blame::is_address) => (
-            "have bounced for their addresses",
+fn words(tally: &Tally) -> (&'static str, &'static str) {
+    match tally.commonest {
+        Outcome::Bounced if tally.fault.is_some_and(Blame::is_address) => (
+            "bounced for the address",
             "Open an email's page to see whether its address is good. If it is, follow Bounces for good addresses in docs/runbook.md.",
         ),
         Outcome::Bounced => (
-            "have bounced",
+            "bounced",
             "Open an email's page, and read the bounce message there. For sending the emails again, see Bounces in docs/runbook.md.",
         ),
+        Outcome::AddressRefused => (
+            "could not go out, because the provider refused the address",
+            "Open an email's page for its address and the provider's response. If bots enter such addresses, protect the app's form.",
+        ),
         Outcome::PutOff => (
-            "were put off by the receiving server",
+            "got the reply to try again later",
             "Look for the server's reply on an email's page, or in the provider's dashboard.",
         ),
         Outcome::NoResult | Outcome::Arrived => (
-            "have no result from the provider, so they may have arrived without a report",
+            "got no result from the provider, and so may have arrived without a report",
             "Look up one of the emails in the provider's dashboard. If it was delivered, repair the webhook.",
         ),
         Outcome::Blocked => (
-            "were not sent, because a bounce or a spam report has blocked the recipient",
-            "Open an email's page, and lift the block there if it is a mistake. If it is none, have the app stop writing to that address.",
+            "did not go out, because a bounce or a spam report has blocked the recipient",
+            "Open an email's page to see who is blocked, and follow Blocked recipients in docs/runbook.md.",
         ),
         Outcome::OnProvidersList => (
-            "were not sent, because the recipient is on the provider's own suppression list",
-            "Take the good addresses off that list, as docs/runbook.md says under The provider's own list.",
+            "did not go out, because the recipient is on the provider's own suppression list",
+            "Open an email's page to see who is on it, and follow Blocked recipients in docs/runbook.md.",
         ),
         Outcome::Dropped => (
-            "were accepted by the provider, which then did not send them",
+            "got dropped by the provider after it had accepted the email",
             "Open an email's page, and fix what the provider's reason there names.",
         ),
         Outcome::Failed => (
-            "were refused by the provider",
+            "got a refusal from the provider",
             "Open an email's page, and fix what the provider's response there objects to.",
         ),
         Outcome::Expired => (
-            "have expired without going out",
+            "expired without going out",
             "Open an email's page to see what it waited for.",
         ),
     }

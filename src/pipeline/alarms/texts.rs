@@ -67,7 +67,7 @@ pub fn event(main: &Finding, findings: &[&Finding]) -> String {
         _ if main.level == Level::Result => {
             let mut newest = findings.to_vec();
             newest.order_by_key(|finding| -finding.since);
-            Vec::from_iter(newest.into_iter().take(RESULTS_MAX).map(results::news)).join(" ")
+            Vec::from_iter(newest.into_iter().take(RESULTS_MAX).filter_map(results::news)).join(" ")
         }
         ("", None) => format!("{}.", entry.title),
         ("", Some(size)) => format!("{}: {size}.", entry.title),
@@ -135,8 +135,8 @@ pub fn action(main: &Finding, config: &Config) -> String {
         Some(
             "Have the app store these emails anew, each with its own key or a higher revision. The refused rows do not go out by themselves, so then delete them, and dismiss this alarm.",
         )
-    } else if main.level == Level::Result {
-        Some(results::advice(main))
+    } else if let Some(tally) = &main.tally {
+        Some(results::advice(tally))
     } else if matches!(main.trouble, Trouble::MailsBounced | Trouble::MailsDeferred) {
         main.fault.and_then(what_to_check)
     } else if scope.is_some()

@@ -1,8 +1,8 @@
 -- Lists the latest mails of each subject of which many may be missing, as `Latest`: at most :rows_max that have arrived
 -- and as many that have not, from a time in which all were read.
 --
--- Trouble begins with a missing mail. So a subject is looked at only until that is older than :busy_since, and while
--- an alarm watches it. Other ticks read no sample.
+-- Trouble begins with a missing mail. So the sample is read only until such a mail is older than :busy_since, and for
+-- a subject that an alarm watches, once in :review_ms while anything happens. Then there is also one row of NULLs.
 WITH watched AS MATERIALIZED (
   SELECT stop.value ->> 0 AS scope, stop.value ->> 1 AS app
   FROM alarms CROSS JOIN json_each(alarms.stops) stop
@@ -15,6 +15,8 @@ reporting AS MATERIALIZED (
 bounds AS MATERIALIZED (
   SELECT fresh_after, CASE
     WHEN EXISTS (SELECT 1 FROM watched)
+        AND (SELECT coalesce(judged_at, 0) / :review_ms FROM relay_health WHERE id = 1) <> :now / :review_ms
+        AND (SELECT at FROM events WHERE seq = (SELECT max(seq) FROM events)) > fresh_after - :review_ms
       OR EXISTS (SELECT 1 FROM owed_mails WHERE owed_since > fresh_after AND owed_since <= :until)
       OR EXISTS (
         SELECT 1
@@ -60,65 +62,77 @@ subjects AS MATERIALIZED (
   ORDER BY is_watched DESC, count(*) DESC
   LIMIT :subjects_max
 ),
--- The time in which a subject's arrivals are looked for. A domain must have taken mail before, and a family has had
--- none after its last acceptance, however many mails others have sent since.
+-- The time in which a subject's arrivals are looked for. A family has had none after its last acceptance, however many
+-- mails others have sent since.
 spans AS MATERIALIZED (
-  SELECT *, iif(scope GLOB 'domain:*' AND NOT is_watched, :since, min(first_at, :busy_since)) AS from_at, CASE
+  SELECT *, min(first_at, :busy_since) AS from_at, CASE
     WHEN scope = '*' OR scope GLOB 'domain:*' THEN :until
     ELSE min(:until, (SELECT coalesce(max(value), 0) FROM json_each({last_sent}) WHERE key GLOB scope || ' *'))
   END AS to_at
   FROM subjects
+  -- A mistyped domain has never taken mail. A name, unlike a hash, is that of a real one.
+  WHERE CASE
+    WHEN is_watched OR scope NOT GLOB 'domain:*' OR substr(scope, 8) IN (SELECT value FROM json_each(:domains))
+      THEN true
+    ELSE EXISTS (
+      SELECT 1 FROM outbox o
+      WHERE seq > (SELECT max(seq) FROM outbox) - :sent_max AND +domain_hash = substr(scope, 8) AND {counts_as_arrived}
+    )
+  END
 ),
 arrivals AS MATERIALIZED (
   SELECT *, (
     SELECT json_group_array(seq) FROM (
       SELECT seq
       FROM (
-        SELECT seq FROM outbox INDEXED BY outbox_sent
-        WHERE status = 'sent' AND settled_at >= from_at AND settled_at <= to_at ORDER BY settled_at DESC LIMIT :scan_max
+        SELECT seq, CASE
+          WHEN bulk = 0 AND iif(s.app = '', s.scope = '*' OR s.scope IN (o.family, {domain_scope}), s.app = o.app)
+            THEN {counts_as_arrived}
+        END AS is_its_arrival
+        FROM outbox o INDEXED BY outbox_sent
+        WHERE status = 'sent' AND settled_at >= from_at AND settled_at <= to_at ORDER BY settled_at DESC LIMIT :sent_max
       )
-      CROSS JOIN outbox o USING (seq)
-      WHERE bulk = 0 AND {counts_as_arrived}
-        AND iif(s.app = '', s.scope = '*' OR s.scope IN (o.family, {domain_scope}), s.app = o.app)
+      WHERE is_its_arrival
       LIMIT :rows_max
     )
   ) AS arrived
   FROM spans s
 ),
--- Before `read_from`, arrivals may have been overlooked. That must raise no alarm, but nor may it end one.
+-- Arrivals from before `read_from`, or before the last of a full list, may have been overlooked. That must raise no
+-- alarm, but nor may it end one.
 complete AS MATERIALIZED (
-  SELECT *, coalesce(
-    (SELECT settled_at FROM outbox WHERE seq = (SELECT value FROM json_each(arrived) WHERE key = :rows_max - 1)),
-    iif(is_watched, NULL, (
+  SELECT
+    s.*, coalesce({due_at}, 0) AS last_at, coalesce(o.seq, 0) AS last_seq,
+    CASE WHEN is_watched OR o.seq IS NOT NULL THEN 0 ELSE coalesce((
       SELECT settled_at FROM outbox INDEXED BY outbox_sent
       WHERE status = 'sent' AND settled_at >= from_at AND settled_at <= to_at
-      ORDER BY settled_at DESC LIMIT 1 OFFSET :scan_max
-    )),
-    0
-  ) AS read_from
-  FROM arrivals
+      ORDER BY settled_at DESC LIMIT 1 OFFSET :sent_max
+    ), 0) END AS read_from
+  FROM arrivals s
+  LEFT JOIN outbox o ON o.seq = (SELECT value FROM json_each(s.arrived) WHERE key = :rows_max - 1)
 ),
 compared AS MATERIALIZED (
   SELECT *, (
     SELECT json_group_array(seq) FROM (
       SELECT seq FROM missing
-      WHERE at >= read_from AND iif(s.app = '', s.scope IN ('*', family, domain), s.app = missing.app)
-      ORDER BY at DESC LIMIT :rows_max
+      WHERE at >= read_from AND (at, seq) > (last_at, last_seq)
+        AND iif(s.app = '', s.scope IN ('*', family, domain), s.app = missing.app)
+      ORDER BY at DESC, seq DESC LIMIT :rows_max
     )
   ) AS missed
   FROM complete s
 )
 SELECT
-  s.scope, s.app, o.id, o.family, coalesce(o.app, '') AS own_app, o.recipient_hash AS person,
+  s.scope, s.app, o.seq, o.id, o.family, coalesce(o.app, '') AS own_app, o.recipient_hash AS person,
   substr({domain_scope}, 8) AS domain, o.fault, o.status = 'sent' AS is_accepted, o.settled_at AS ended_at,
-  iif(o.status = 'sent', o.settled_at, max(o.created_at, coalesce(o.not_before, 0))) AS at,
+  {due_at} AS at,
   CASE
     WHEN {counts_as_arrived} THEN 'arrived'
     WHEN o.delivery = 'suppressed' OR o.fault = 'unclear.suppressed' THEN 'on_providers_list'
     WHEN o.status = 'suppressed' THEN 'blocked'
     WHEN o.delivery = 'failed' THEN 'dropped'
-    -- A mail server's refusal of the address is its bounce.
-    WHEN o.delivery = 'bounced' OR (o.status = 'failed' AND {blames_address}) THEN 'bounced'
+    WHEN o.delivery = 'bounced' THEN 'bounced'
+    WHEN o.status = 'failed' AND {blames_address} THEN 'address_refused'
     WHEN o.delivery = 'delayed' OR (o.status <> 'sent' AND {blames_address}) THEN 'put_off'
     WHEN o.status = 'sent' THEN 'no_result'
     ELSE o.status
@@ -130,4 +144,6 @@ CROSS JOIN outbox o ON o.seq IN (
 WHERE (is_watched OR json_array_length(s.missed) >= :missing_min)
   -- A copy counts in place of its original.
   AND CASE WHEN {counts_as_arrived} THEN true ELSE {why_not_owed} IS NULL END
-ORDER BY s.scope, s.app, at DESC, o.seq DESC
+UNION ALL
+SELECT NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL FROM bounds WHERE scan_max > 0
+ORDER BY 1, 2, 12 DESC, 3 DESC

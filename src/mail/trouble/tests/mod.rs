@@ -206,6 +206,7 @@ fn a_stop_stands_only_for_the_losses_of_its_subject_and_its_time() {
             since: at(-40),
             until: Some(at(-20)),
             counted_at: Some(at(-20)),
+            tally: None,
         });
         assert_eq!(are_posted(team), is_posted, "{scope} {minute}");
     }
