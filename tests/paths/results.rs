@@ -240,6 +240,17 @@ async fn a_fault_of_all_mail_has_one_post_and_one_end_and_a_second_domain_has_it
 }
 
 #[tokio::test]
+async fn an_alarm_that_cannot_grow_is_posted_again_for_six_mails_with_another_outcome() {
+    let world = world_with(|_| {}).await;
+    send_to_people(&world, 33, None, DEAD).await;
+    assert_says(&posts_within(&world, 20 * MINUTE).await, &["32 of the last 32"]);
+    for (people, parts) in [(5, &[][..]), (1, &["6 of them did not go out", "own suppression list"])] {
+        send_to_people(&world, people, None, "suppressed").await;
+        assert_says(&posts_within(&world, 20 * MINUTE).await, parts);
+    }
+}
+
+#[tokio::test]
 async fn a_dismissal_lasts_until_six_more_are_missing_and_silence_ends_it_only_after_a_week() {
     let world = world_with(|_| {}).await;
     send_to_people(&world, 6, None, "listed").await;

@@ -137,8 +137,11 @@ pub(super) struct Watch<'a> {
 }
 
 impl Watch<'_> {
-    fn finding(self, rules: &Rules<'_>) -> Finding {
+    /// The commonest outcome changes back and forth. So after the first post, it is a cause only if it alone is trouble.
+    fn finding(self, is_first: bool, rules: &Rules<'_>) -> Finding {
+        let is_a_cause = is_first || self.tally.alike.saturating_as::<usize>() >= MISSING_MIN;
         let finding = Finding {
+            is_known: !is_a_cause,
             out_of: self.tally.of,
             mails: self.tally.in_all,
             last_at: self.tally.news_at,
@@ -146,7 +149,8 @@ impl Watch<'_> {
             tally: Some(self.tally.clone()),
             ..Finding::new(self.trouble, self.tally.missing, self.since)
         };
-        finding.about(self.subject.clone(), "", rules)
+        let reason = if is_a_cause { self.tally.commonest.as_str() } else { "" };
+        finding.about(self.subject.clone(), reason, rules)
     }
 }
 
@@ -263,7 +267,12 @@ pub(super) fn find(told: &dyn Told, facts: &Facts, rules: &Rules<'_>, now: i64) 
             now.saturating_sub(watch.tally.last_at) < COUNTS_FOR_MS
                 && !facts.is_dismissed(watch.trouble, watch.tally.last_at)
         };
-        return Vec::from_iter(watches.into_iter().filter(lasts).map(|watch| watch.finding(rules)));
+        return Vec::from_iter(
+            watches
+                .into_iter()
+                .filter(lasts)
+                .map(|watch| watch.finding(false, rules)),
+        );
     };
     let rows = rows.chunk_by(|one, next| one.subject == next.subject);
     let mut samples = Vec::from_iter(rows.filter_map(|rows| Sample::of(rows, &watches, facts, rules)));
@@ -303,16 +312,15 @@ pub(super) fn find(told: &dyn Told, facts: &Facts, rules: &Rules<'_>, now: i64) 
         };
         let subject = sample.subject;
         explained.extend(sample.half_missing_at().map(|at| (subject, at)));
-        found.push(Finding {
-            is_known: 2 * share.missing.iter().filter(|mail| told.has_posted(mail)).count() > share.missing.len(),
-            ..Watch {
-                trouble,
-                subject,
-                since,
-                tally,
-            }
-            .finding(rules)
-        });
+        let watch = Watch {
+            trouble,
+            subject,
+            since,
+            tally,
+        };
+        let mut finding = watch.finding(sample.watch.is_none(), rules);
+        finding.is_known |= 2 * share.missing.iter().filter(|mail| told.has_posted(mail)).count() > share.missing.len();
+        found.push(finding);
     }
     found
 }
