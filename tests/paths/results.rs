@@ -251,6 +251,19 @@ async fn an_alarm_that_cannot_grow_is_posted_again_for_six_mails_with_another_ou
 }
 
 #[tokio::test]
+async fn an_alarm_about_missing_results_does_not_hide_a_blocked_address() {
+    let world = world_with(|_| {}).await;
+    send_and_report(&world, TEAM, "delivered").await;
+    report(&world, &message_ids(&world)[0], "complained").await;
+    send_to_people(&world, 12, None, "").await;
+    assert_says(&posts_within(&world, 20 * MINUTE).await, &["results_missing"]);
+    for _ in 0..6 {
+        send(&world, TEAM).await;
+    }
+    assert_says(&posts_within(&world, IN_TIME).await, &["has blocked the recipient"]);
+}
+
+#[tokio::test]
 async fn a_dismissal_lasts_until_six_more_are_missing_and_silence_ends_it_only_after_a_week() {
     let world = world_with(|_| {}).await;
     send_to_people(&world, 6, None, "listed").await;

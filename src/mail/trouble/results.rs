@@ -160,8 +160,8 @@ pub(super) trait Told {
     fn watches(&self) -> Vec<Watch<'_>>;
     /// Whether another alarm stands for this missing mail, or has done so.
     fn covers(&self, mail: &Latest) -> bool;
-    /// Whether a rule for fewer people has posted it, under the code that this rule would use.
-    fn has_posted(&self, mail: &Latest) -> bool;
+    /// If a rule for fewer people reports such mails: whether it has posted this one.
+    fn has_posted(&self, mail: &Latest) -> Option<bool>;
 }
 
 /// The mails of one subject that count, the newest first.
@@ -201,6 +201,17 @@ impl<'a> Sample<'a> {
             mail.is_missing() && earlier.filter(|mail| mail.is_missing()).count() >= MISSING_MIN
         })?;
         Some(mail.at)
+    }
+
+    /// The trouble that begins now, and its time. Half must be missing without the mails that are explained, or with
+    /// them if they are the fewer.
+    fn beginning(&self, all: &Share<'_>, is_explained: &dyn Fn(&Latest) -> bool, now: i64) -> Option<(Trouble, i64)> {
+        let mut news = self.mails.clone();
+        news.retain(|mail| !(mail.is_missing() && is_explained(mail)));
+        let news = Share::of(&news, now);
+        let unexplained = all.missing.iter().filter(|mail| !is_explained(mail)).count();
+        (news.is_half() || (all.is_half() && 2 * unexplained > all.missing.len())).then_some(())?;
+        Some((commonest(&news.missing)?.result.trouble(), news.missing.last()?.at))
     }
 
     fn tally(&self, share: &Share<'_>, since: i64) -> Option<Tally> {
@@ -288,30 +299,28 @@ pub(super) fn find(told: &dyn Told, facts: &Facts, rules: &Rules<'_>, now: i64) 
         ];
         (sample.watch.is_none(), Reverse(balance), width)
     });
-    let (mut found, mut explained) = (Vec::new(), Vec::<(&Subject, i64)>::new());
+    let (mut found, mut explained) = (Vec::new(), Vec::<(&Subject, i64, bool)>::new());
     for sample in &samples {
+        // A subject may have joined another rule's alarm without a post. It then explains only that rule's mails.
         let is_explained = |mail: &Latest| {
-            let mut subjects = explained.iter();
-            subjects.any(|(subject, until)| mail.at <= *until && mail.is_of(subject, rules)) || told.covers(mail)
+            let by_subject = explained.iter().any(|(subject, until, has_joined)| {
+                mail.at <= *until && mail.is_of(subject, rules) && (!has_joined || told.has_posted(mail).is_some())
+            });
+            by_subject || told.covers(mail)
         };
         let share = Share::of(&sample.mails, now);
         let trouble = if sample.watch.is_some() {
             sample.watch.filter(|_| share.missing.len() * OVER_AT_ONE_IN > share.of)
         } else {
-            let mut news = sample.mails.clone();
-            news.retain(|mail| !(mail.is_missing() && is_explained(mail)));
-            let news = Share::of(&news, now);
-            let ends = commonest(&news.missing)
-                .zip(news.missing.last())
-                .filter(|_| news.is_half());
-            ends.map(|(commonest, first)| (commonest.result.trouble(), first.at))
+            sample.beginning(&share, &is_explained, now)
         };
         let Some((trouble, since)) = trouble else { continue };
         let Some(tally) = &sample.tally(&share, since) else {
             continue;
         };
         let subject = sample.subject;
-        explained.extend(sample.half_missing_at().map(|at| (subject, at)));
+        let has_joined = commonest(&share.missing).is_some_and(|mail| told.has_posted(mail).is_some());
+        explained.extend(sample.half_missing_at().map(|at| (subject, at, has_joined)));
         let watch = Watch {
             trouble,
             subject,
@@ -319,7 +328,8 @@ pub(super) fn find(told: &dyn Told, facts: &Facts, rules: &Rules<'_>, now: i64) 
             tally,
         };
         let mut finding = watch.finding(sample.watch.is_none(), rules);
-        finding.is_known |= 2 * share.missing.iter().filter(|mail| told.has_posted(mail)).count() > share.missing.len();
+        let posted = share.missing.iter().filter(|mail| told.has_posted(mail) == Some(true));
+        finding.is_known |= 2 * posted.count() > share.missing.len();
         found.push(finding);
     }
     found

@@ -75,10 +75,8 @@ impl Told for Posts<'_> {
             || losses.into_iter().any(is_dismissed)
     }
 
-    fn has_posted(&self, mail: &Latest) -> bool {
-        self.findings_about(mail).any(|finding| {
-            let told_at = self.facts.alarm(finding.trouble).and_then(|alarm| alarm.told_at);
-            Some(mail.at) <= told_at
-        })
+    fn has_posted(&self, mail: &Latest) -> Option<bool> {
+        let alarm = self.facts.alarm(self.findings_about(mail).next()?.trouble);
+        Some(Some(mail.at) <= alarm.and_then(|alarm| alarm.told_at))
     }
 }
