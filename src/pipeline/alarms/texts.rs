@@ -313,7 +313,7 @@ pub fn outcome(alarm: &EndedAlarm) -> String {
             "No email is overdue for it any more. If the emails have only expired, the fault may still be there."
         }
         (Ending::Cleared, Trouble::MailsBounced | Trouble::MailsDropped) => {
-            "Such email arrives again, none has been lost that way lately, or those emails were sent again or are no longer wanted."
+            "Little or no email has been lost that way lately, or those emails were sent again or are no longer wanted. Sealpost sends none again by itself, and blocked recipients stay blocked."
         }
         (Ending::Cleared, Trouble::MailsDeferred | Trouble::DeliveriesLate) => {
             "Those emails have their results now, or later email has been delivered."
