@@ -263,6 +263,71 @@ async fn an_alarm_about_missing_results_does_not_hide_a_blocked_address() {
     assert_says(&posts_within(&world, IN_TIME).await, &["has blocked the recipient"]);
 }
 
+/// The team's address is blocked, and its alarm has been posted for its domain.
+async fn world_with_a_blocked_team() -> TestWorld {
+    let world = world_with(|_| {}).await;
+    send_and_report(&world, TEAM, DEAD).await;
+    for _ in 0..7 {
+        send(&world, TEAM).await;
+        other_family_arrives(&world).await;
+        other_family_arrives(&world).await;
+    }
+    assert_says(&posts_within(&world, 20 * MINUTE).await, &["to example.com"]);
+    world
+}
+
+#[tokio::test]
+async fn the_family_keeps_the_alarm_standing_when_other_mail_reaches_the_domain() {
+    let world = world_with_a_blocked_team().await;
+    for colleague in 0..12 {
+        let mut intent = report_intent(&format!("c{colleague}"), Json::Null);
+        intent["to"] = json!({ "email": format!("c{colleague}@example.com") });
+        attempt(&world, intent).await;
+        report(&world, message_ids(&world).last().unwrap(), "delivered").await;
+    }
+    assert_says(&posts_within(&world, HOUR).await, &[]);
+    let page = Browser::sign_in(&world).await.page;
+    assert!(page.contains("8 of the last 8 emails of the family notice"), "{page}");
+}
+
+#[tokio::test]
+async fn a_mailing_to_blocked_people_does_not_end_the_alarm() {
+    let world = world_with_a_blocked_team().await;
+    copy_rows(&world, "outbox", "'id', 'idempotency_key', 'provider_message_id'", 260).await;
+    let as_mailing = "UPDATE outbox SET bulk = 1, settled_at = settled_at + 600000 WHERE seq > 22";
+    world.sql(as_mailing, vec![]).await;
+    other_family_arrives(&world).await;
+    assert_says(&posts_within(&world, HOUR).await, &[]);
+}
+
+#[tokio::test]
+async fn a_dismissal_takes_all_outcomes_of_its_subject() {
+    let world = world_with_a_blocked_team().await;
+    ok(operator_post(&world, "/v1/alarms/mails_dropped/dismiss", &json!({})).await);
+    assert_says(&posts_within(&world, MINUTE).await, &["dismissed"]);
+    for (requests, parts) in [(5, &[][..]), (1, &["6 of the last 6"])] {
+        for _ in 0..requests {
+            send(&world, TEAM).await;
+        }
+        let posts = posts_within(&world, HOUR).await;
+        assert_says(&posts, parts);
+        assert_eq!(posts.matches("Alarm ").count(), parts.len(), "{posts}");
+    }
+}
+
+#[tokio::test]
+async fn bots_in_all_mail_do_not_hide_a_blocked_address() {
+    let world = world_with(|_| {}).await;
+    send_and_report(&world, TEAM, "complained").await;
+    send_to_people(&world, 33, None, DEAD).await;
+    assert_says(&posts_within(&world, 20 * MINUTE).await, &["mails_bounced"]);
+    for _ in 0..6 {
+        send(&world, TEAM).await;
+        send_to_people(&world, 3, None, DEAD).await;
+    }
+    assert_says(&posts_within(&world, IN_TIME).await, &["has blocked the recipient"]);
+}
+
 #[tokio::test]
 async fn a_dismissal_lasts_until_six_more_are_missing_and_silence_ends_it_only_after_a_week() {
     let world = world_with(|_| {}).await;

@@ -3,7 +3,7 @@
 --
 -- `known_at` is when a mail's fate was last reported.
 SELECT
-  seq, family, coalesce(app, '') AS app, {domain_scope} AS domain, {due_at} AS at,
+  seq, family, coalesce(app, '') AS app, {domain_scope} AS domain, recipient_hash AS person, {due_at} AS at,
   coalesce(iif(delivery = 'delayed', NULL, delivery_at), settled_at, {due_at}) AS known_at
 FROM (
   SELECT * FROM (

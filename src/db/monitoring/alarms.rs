@@ -83,9 +83,10 @@ fn tally_of(stored: &Value) -> Option<Tally> {
         alike: number(3)?,
         last_at: number(4)?,
         news_at: number(5)?,
-        commonest: Outcome::of(text(6)?)?,
-        outbox_id: text(7)?.to_owned(),
-        fault: text(8).and_then(Blame::of),
+        posted_until: number(6)?,
+        commonest: Outcome::of(text(7)?)?,
+        outbox_id: text(8)?.to_owned(),
+        fault: text(9).and_then(Blame::of),
     })
 }
 
@@ -95,7 +96,16 @@ pub(super) fn stops_of(alarm: &Alarm) -> Option<String> {
         let (scope, app) = stop.subject.stored();
         let mut item = serde_json::json!([scope, app, stop.level.as_str(), stop.since, stop.until, stop.counted_at]);
         if let (Some(members), Some(own)) = (item.as_array_mut(), &stop.tally) {
-            let numbers = [own.missing, own.of, own.in_all, own.alike, own.last_at, own.news_at].map(Value::from);
+            let numbers = [
+                own.missing,
+                own.of,
+                own.in_all,
+                own.alike,
+                own.last_at,
+                own.news_at,
+                own.posted_until,
+            ]
+            .map(Value::from);
             let texts = [
                 own.commonest.as_str(),
                 &own.outbox_id,

@@ -31,13 +31,18 @@ words!(Outcome);
 #[rustfmt::skip]
 row!(Latest { subject, id, family, own_app, person, domain, at, ended_at, is_accepted, result, fault });
 
-/// A row of `latest_results.sql`. The one without a mail says that the sample was read.
-pub(super) struct SampleRow(pub(super) Option<Latest>);
+/// A row of `latest_results.sql`.
+pub(super) enum SampleRow {
+    Mail(Box<Latest>),
+    ReadFrom(i64),
+}
 
 impl FromRow for SampleRow {
     fn from_row(row: Row<'_>) -> Result<Self, DatabaseError> {
-        let id = row.get::<Option<String>>("id")?;
-        Ok(Self(id.map(|_| Latest::from_row(row)).transpose()?))
+        Ok(match row.get::<Option<String>>("id")? {
+            Some(_) => Self::Mail(Box::new(Latest::from_row(row)?)),
+            None => Self::ReadFrom(row.get("at")?),
+        })
     }
 }
 

@@ -230,9 +230,7 @@ impl Measuring {
 
     pub(in crate::db) fn read(self, results: &Results, config: &Config) -> Result<Measured, DatabaseError> {
         let service = results.one(&self.service)?;
-        let latest = results.all_or_empty(self.news.latest)?;
         let mut facts = Facts {
-            latest: (!latest.is_empty()).then(|| latest.into_iter().filter_map(|row| row.0).collect()),
             late_hand_overs: results.all_or_empty(self.late_hand_overs)?,
             counts: results.all_or_empty(self.counts)?,
             rates: results.all_or_empty(self.rates)?,
@@ -256,6 +254,12 @@ impl Measuring {
             Reader::Tick { stuck_messages } => stuck_messages,
             Reader::Monitor | Reader::Operator => facts.alarm(Trouble::QueueStuck).map_or(0, |alarm| alarm.figure),
         };
+        for row in results.all_or_empty(self.news.latest)? {
+            match row {
+                results::SampleRow::Mail(mail) => facts.latest.push(*mail),
+                results::SampleRow::ReadFrom(at) => facts.latest_read_from = Some(at),
+            }
+        }
         for stored in results.all(&self.stalls)? {
             match stored {
                 StoredStall::Stall(stall) => facts.stalls.push(stall),

@@ -262,9 +262,11 @@ pub struct Facts {
     pub acceptances: Vec<Acceptance>,
     /// Whether those have arrived.
     pub arrivals: Arrivals,
-    /// The latest mails of each subject of which many are missing, by subject and the newest first. `None` if
-    /// they were not read, because no mail has just gone missing.
-    pub latest: Option<Vec<Latest>>,
+    /// The latest mails of each subject of which many are missing, by subject and the newest first.
+    pub latest: Vec<Latest>,
+    /// Missing mails from before this time may have been overlooked. `None` if none were read, because no mail has just
+    /// gone missing.
+    pub latest_read_from: Option<i64>,
     /// The open stalls, and those that have ended.
     pub stalls: Vec<Stall>,
     /// When an operator has last dismissed each code.

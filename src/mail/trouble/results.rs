@@ -52,7 +52,7 @@ string_enum! {
 
 impl Outcome {
     /// The trouble of a subject where this is the commonest outcome.
-    const fn trouble(self) -> Trouble {
+    pub(super) const fn trouble(self) -> Trouble {
         match self {
             Self::Bounced | Self::AddressRefused => Trouble::HalfBounced,
             Self::PutOff => Trouble::HalfPutOff,
@@ -125,6 +125,8 @@ pub struct Tally {
     pub last_at: i64,
     /// When it last had news for a reminder (Unix ms).
     pub news_at: i64,
+    /// When the newest missing mail of its first post was due (Unix ms), or 0 if it has joined an alarm without a post.
+    pub posted_until: i64,
 }
 
 /// A subject whose trouble has an alarm. It keeps the code with which it began.
@@ -160,32 +162,32 @@ pub(super) trait Told {
     fn watches(&self) -> Vec<Watch<'_>>;
     /// Whether another alarm stands for this missing mail, or has done so.
     fn covers(&self, mail: &Latest) -> bool;
-    /// If a rule for fewer people reports such mails: whether it has posted this one.
-    fn has_posted(&self, mail: &Latest) -> Option<bool>;
+    /// Whether a rule for fewer people has posted it.
+    fn has_posted(&self, mail: &Latest) -> bool;
+    /// Whether an operator has dismissed an alarm about it.
+    fn has_dismissed(&self, mail: &Latest) -> bool;
 }
 
 /// The mails of one subject that count, the newest first.
 struct Sample<'a> {
     subject: &'a Subject,
-    watch: Option<(Trouble, i64)>,
+    watch: Option<Watch<'a>>,
     mails: Vec<&'a Latest>,
 }
 
 impl<'a> Sample<'a> {
     /// A person's urgent mails count once. At a domain all their mails do, unless it is the sender's own, where one
     /// address may take the team's mail.
-    fn of(rows: &'a [Latest], watches: &[Watch<'_>], facts: &Facts, rules: &Rules<'_>) -> Option<Self> {
+    fn of(rows: &'a [Latest], watches: &[Watch<'a>], told: &dyn Told, rules: &Rules<'_>) -> Option<Self> {
         let subject = &rows.first()?.subject;
-        let watch = watches.iter().find(|watch| watch.subject == subject);
-        let watch = watch.map(|watch| (watch.trouble, watch.since));
+        let watch = watches.iter().copied().find(|watch| watch.subject == subject);
         let counts_people = matches!(subject, Subject::Domain(name) if !name.contains('.'));
         let counts_once = |mail: &Latest| counts_people || rules.family(&mail.family).is_some_and(|own| own.urgent);
         let mut mails = Vec::<&Latest>::new();
         for mail in rows {
             let is_repeated =
                 counts_once(mail) && mails.iter().any(|new| new.person == mail.person && counts_once(new));
-            let trouble = watch.map_or(mail.result.trouble(), |(trouble, _)| trouble);
-            let is_dismissed = mail.is_missing() && facts.is_dismissed(trouble, mail.at);
+            let is_dismissed = mail.is_missing() && told.has_dismissed(mail);
             if !is_repeated && !is_dismissed {
                 mails.push(mail);
             }
@@ -214,7 +216,7 @@ impl<'a> Sample<'a> {
         Some((commonest(&news.missing)?.result.trouble(), news.missing.last()?.at))
     }
 
-    fn tally(&self, share: &Share<'_>, since: i64) -> Option<Tally> {
+    fn tally(&self, share: &Share<'_>, since: i64, posted_until: i64) -> Option<Tally> {
         let example = commonest(&share.missing)?;
         let alike = || self.mails.iter().filter(|mail| mail.result == example.result);
         // An app that keeps writing to the same blocked people gets no reminder.
@@ -232,6 +234,7 @@ impl<'a> Sample<'a> {
             fault: example.fault,
             last_at: share.missing.first()?.at,
             news_at: new_person.map_or(since, |mail| mail.at.max(since)),
+            posted_until,
         })
     }
 }
@@ -271,26 +274,16 @@ fn commonest<'a>(mails: &[&'a Latest]) -> Option<&'a Latest> {
     mails.iter().copied().max_by_key(|mail| (count(mail), mail.at))
 }
 
-pub(super) fn find(told: &dyn Told, facts: &Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
-    let watches = told.watches();
-    let Some(rows) = &facts.latest else {
-        let lasts = |watch: &Watch<'_>| {
-            now.saturating_sub(watch.tally.last_at) < COUNTS_FOR_MS
-                && !facts.is_dismissed(watch.trouble, watch.tally.last_at)
-        };
-        return Vec::from_iter(
-            watches
-                .into_iter()
-                .filter(lasts)
-                .map(|watch| watch.finding(false, rules)),
-        );
-    };
-    let rows = rows.chunk_by(|one, next| one.subject == next.subject);
-    let mut samples = Vec::from_iter(rows.filter_map(|rows| Sample::of(rows, &watches, facts, rules)));
-    // One fault shows in several subjects. It is posted for the one with the most missing mails and the fewest others,
-    // and among equals for the narrowest.
+/// The samples in the order in which they may explain each other. One fault shows in several subjects. It is posted for
+/// the one with the most missing mails that no watch has and the fewest others, and among equals for the narrowest.
+fn ranked<'a>(mut samples: Vec<Sample<'a>>, watches: &[Watch<'_>], rules: &Rules<'_>, now: i64) -> Vec<Sample<'a>> {
     samples.order_by_key(|sample| {
-        let Share { missing, of_shown, .. } = Share::of(&sample.mails, now);
+        let mut news = sample.mails.clone();
+        news.retain(|mail| {
+            let mut watches = watches.iter();
+            !watches.any(|watch| mail.result == watch.tally.commonest && mail.is_of(watch.subject, rules))
+        });
+        let Share { missing, of_shown, .. } = Share::of(&news, now);
         let balance = (2 * missing.len()).saturating_as::<i64>() - of_shown.saturating_as::<i64>();
         let width = [
             matches!(sample.subject, Subject::App(_)),
@@ -299,38 +292,80 @@ pub(super) fn find(told: &dyn Told, facts: &Facts, rules: &Rules<'_>, now: i64) 
         ];
         (sample.watch.is_none(), Reverse(balance), width)
     });
-    let (mut found, mut explained) = (Vec::new(), Vec::<(&Subject, i64, bool)>::new());
+    samples
+}
+
+pub(super) fn find(told: &dyn Told, facts: &Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
+    let mut watches = told.watches();
+    watches.retain(|watch| !facts.is_dismissed(watch.trouble, watch.since));
+    let rows = facts.latest.chunk_by(|one, next| one.subject == next.subject);
+    let samples = rows.filter_map(|rows| Sample::of(rows, &watches, told, rules));
+    let samples = ranked(samples.collect(), &watches, rules, now);
+
+    let (mut found, mut explaining) = (Vec::<Finding>::new(), Vec::<(&Subject, i64, Tally)>::new());
     for sample in &samples {
-        // A subject may have joined another rule's alarm without a post. It then explains only that rule's mails.
         let is_explained = |mail: &Latest| {
-            let by_subject = explained.iter().any(|(subject, until, has_joined)| {
-                mail.at <= *until && mail.is_of(subject, rules) && (!has_joined || told.has_posted(mail).is_some())
-            });
-            by_subject || told.covers(mail)
+            let mut subjects = explaining.iter().filter(|(subject, ..)| mail.is_of(subject, rules));
+            told.covers(mail)
+                || subjects.any(|(_, until, tally)| {
+                    mail.at <= tally.posted_until || (mail.at <= *until && mail.result == tally.commonest)
+                })
         };
-        let share = Share::of(&sample.mails, now);
-        let trouble = if sample.watch.is_some() {
-            sample.watch.filter(|_| share.missing.len() * OVER_AT_ONE_IN > share.of)
-        } else {
-            sample.beginning(&share, &is_explained, now)
+        let (subject, share) = (sample.subject, Share::of(&sample.mails, now));
+        let trouble = match sample.watch {
+            Some(watch) => (share.missing.len() * OVER_AT_ONE_IN > share.of).then_some((watch.trouble, watch.since)),
+            None => sample.beginning(&share, &is_explained, now),
         };
-        let Some((trouble, since)) = trouble else { continue };
-        let Some(tally) = &sample.tally(&share, since) else {
+        let (Some((trouble, since)), Some(newest)) = (trouble, share.missing.first()) else {
             continue;
         };
-        let subject = sample.subject;
-        let has_joined = commonest(&share.missing).is_some_and(|mail| told.has_posted(mail).is_some());
-        explained.extend(sample.half_missing_at().map(|at| (subject, at, has_joined)));
+        // A subject takes over without a post from one whose watch ends now.
+        let was_watched = |mail: &Latest| {
+            let mut ending = watches
+                .iter()
+                .filter(|watch| found.iter().all(|own| own.subject != *watch.subject));
+            sample.watch.is_none()
+                && ending.any(|watch| mail.at <= watch.tally.last_at && mail.is_of(watch.subject, rules))
+        };
+        let known = share
+            .missing
+            .iter()
+            .filter(|mail| told.has_posted(mail) || was_watched(mail));
+        let is_known = 2 * known.count() > share.missing.len();
+        let posted_until = match sample.watch {
+            Some(watch) => watch.tally.posted_until,
+            None if is_known => 0,
+            None => newest.at,
+        };
+        let Some(tally) = &sample.tally(&share, since, posted_until) else {
+            continue;
+        };
         let watch = Watch {
             trouble,
             subject,
             since,
             tally,
         };
-        let mut finding = watch.finding(sample.watch.is_none(), rules);
-        let posted = share.missing.iter().filter(|mail| told.has_posted(mail) == Some(true));
-        finding.is_known |= 2 * posted.count() > share.missing.len();
-        found.push(finding);
+        let finding = watch.finding(sample.watch.is_none(), rules);
+        found.push(Finding {
+            is_known: is_known || finding.is_known,
+            ..finding
+        });
+        explaining.push((subject, sample.half_missing_at().unwrap_or(0), tally.clone()));
+    }
+
+    // A watch goes on while its mails were not read, unless enough have arrived since.
+    for watch in &watches {
+        let mails = samples
+            .iter()
+            .filter(|sample| sample.subject == watch.subject)
+            .flat_map(|sample| &sample.mails);
+        let arrivals = mails.filter(|mail| !mail.is_missing()).count();
+        let goes_on = facts.latest_read_from.is_none_or(|from| watch.since < from)
+            && arrivals < LATEST_MAILS - LATEST_MAILS / OVER_AT_ONE_IN
+            && now.saturating_sub(watch.tally.last_at) < COUNTS_FOR_MS
+            && found.iter().all(|own| own.subject != *watch.subject);
+        found.extend(goes_on.then(|| watch.finding(false, rules)));
     }
     found
 }

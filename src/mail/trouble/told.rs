@@ -75,8 +75,17 @@ impl Told for Posts<'_> {
             || losses.into_iter().any(is_dismissed)
     }
 
-    fn has_posted(&self, mail: &Latest) -> Option<bool> {
-        let alarm = self.facts.alarm(self.findings_about(mail).next()?.trouble);
-        Some(Some(mail.at) <= alarm.and_then(|alarm| alarm.told_at))
+    fn has_posted(&self, mail: &Latest) -> bool {
+        self.findings_about(mail).any(|finding| {
+            let told_at = self.facts.alarm(finding.trouble).and_then(|alarm| alarm.told_at);
+            Some(mail.at) <= told_at
+        })
+    }
+
+    fn has_dismissed(&self, mail: &Latest) -> bool {
+        // A subject's alarm has had one code for all outcomes.
+        let was_watched = |stop: &Stop| stop.level == Level::Result && self.is_covered(mail, stop);
+        let mut dismissals = self.facts.dismissals.iter().filter(|(_, at)| mail.at <= *at);
+        dismissals.any(|(code, _)| *code == mail.result.trouble().as_str() || self.stops.iter().any(was_watched))
     }
 }

@@ -15,12 +15,15 @@ use sealpost_testkit::{
 async fn unreadable_rows_are_quarantined_and_delay_no_other() {
     let world = TestWorld::new().await;
     let noise = "\u{1}".repeat(1_500_000);
+    // Compare the largest database request or response of a tick with that of an idle one.
+    world.transport.take_largest_round_trip_bytes();
+    world.tick().await;
+    let idle_bytes = world.transport.take_largest_round_trip_bytes();
     world.put_in_letterbox("letter-noise", &noise).await;
-    // Measure the largest database request and response of the next tick.
     world.transport.take_largest_round_trip_bytes();
     world.tick().await;
     assert!(
-        world.transport.take_largest_round_trip_bytes() < 100_000,
+        world.transport.take_largest_round_trip_bytes() < idle_bytes + 5_000,
         "the invalid row's text is not transferred"
     );
     world.put_in_letterbox("letter-text", "no json").await;

@@ -1,8 +1,10 @@
 -- Lists the latest mails of each subject of which many may be missing, as `Latest`: at most :rows_max that have arrived
 -- and as many that have not, from a time in which all were read.
 --
--- Trouble begins with a missing mail. So the sample is read only until such a mail is older than :busy_since, and for
--- a subject that an alarm watches, once in :review_ms while anything happens. Then there is also one row of NULLs.
+-- Trouble begins with a missing mail. So the sample is read only if, since the last judgement, one has been reported,
+-- or has become older than :until or :busy_since. For a subject that an alarm watches, it is also read once in
+-- :review_ms while anything happens. Then there is also a row without a mail, whose `at` is the time before which
+-- missing mails may have been overlooked.
 WITH watched AS MATERIALIZED (
   SELECT stop.value ->> 0 AS scope, stop.value ->> 1 AS app
   FROM alarms CROSS JOIN json_each(alarms.stops) stop
@@ -15,18 +17,19 @@ reporting AS MATERIALIZED (
 bounds AS MATERIALIZED (
   SELECT fresh_after, CASE
     WHEN EXISTS (SELECT 1 FROM watched)
-        AND (SELECT coalesce(judged_at, 0) / :review_ms FROM relay_health WHERE id = 1) <> :now / :review_ms
+        AND judged_at / :review_ms <> :now / :review_ms
         AND (SELECT at FROM events WHERE seq = (SELECT max(seq) FROM events)) > fresh_after - :review_ms
       OR EXISTS (SELECT 1 FROM owed_mails WHERE owed_since > fresh_after AND owed_since <= :until)
       OR EXISTS (
         SELECT 1
         FROM (
           SELECT * FROM (
-            SELECT seq FROM unreached_mails WHERE settled_at > fresh_after ORDER BY settled_at DESC LIMIT :scan_max
+            SELECT seq, settled_at > news_after AS is_reported FROM unreached_mails
+            WHERE settled_at > fresh_after ORDER BY settled_at DESC LIMIT :scan_max
           )
           UNION ALL
           SELECT * FROM (
-            SELECT seq FROM outbox INDEXED BY outbox_undelivered
+            SELECT seq, false FROM outbox INDEXED BY outbox_undelivered
             WHERE status = 'sent' AND pruned_at IS NULL
               AND (delivery IS NULL OR delivery IN ('scheduled', 'sent', 'delayed'))
               AND settled_at > fresh_after AND settled_at <= :until
@@ -34,18 +37,25 @@ bounds AS MATERIALIZED (
           )
           -- A bounce may come hours after its mail.
           UNION ALL
-          SELECT (SELECT seq FROM outbox WHERE id = outbox_id)
+          SELECT (SELECT seq FROM outbox WHERE id = outbox_id), true
           FROM (
             SELECT outbox_id, news FROM receipts INDEXED BY receipts_old
-            WHERE received_at > {news_after} ORDER BY received_at DESC LIMIT :scan_max
+            WHERE received_at > news_after ORDER BY received_at DESC LIMIT :scan_max
           )
           WHERE news IN ('failed', 'suppressed', 'bounced')
         )
         CROSS JOIN outbox o USING (seq)
+        CROSS JOIN json_each(json_array(:until, :busy_since)) line
         WHERE bulk = 0 AND NOT {counts_as_arrived}
+          AND line.value - iif(status = 'sent', settled_at, {due_at})
+            BETWEEN 0 AND iif(is_reported, :now, :now - judged_at - 1)
       )
     THEN :scan_max ELSE 0 END AS scan_max
-  FROM (SELECT {news_after} - (:now - :busy_since) AS fresh_after)
+  FROM (
+    SELECT *, news_after - (:now - :busy_since) AS fresh_after,
+      coalesce((SELECT judged_at FROM relay_health WHERE id = 1), 0) AS judged_at
+    FROM (SELECT {news_after} AS news_after)
+  )
 ),
 missing AS MATERIALIZED ({missing_mails}),
 subjects AS MATERIALIZED (
@@ -53,12 +63,16 @@ subjects AS MATERIALIZED (
   FROM (
     SELECT
       CASE kind.value WHEN 'family' THEN family WHEN 'domain' THEN domain ELSE '*' END AS scope,
-      iif(kind.value = 'app', app, '') AS app, at, known_at
+      iif(kind.value = 'app', app, '') AS app, at, known_at,
+      -- At a domain, people count, unless it is the sender's own.
+      iif(kind.value = 'domain' AND instr(domain, '.') = 0, person, seq) AS counted
     FROM missing CROSS JOIN json_each('["all", "app", "family", "domain"]') kind
     WHERE kind.value <> 'app' OR app <> ''
   )
   GROUP BY scope, app
-  HAVING is_watched OR (count(*) >= :missing_min AND max(known_at) > (SELECT fresh_after FROM bounds))
+  -- When a watch ends, another subject with the same mails may have to take over.
+  HAVING is_watched OR count(DISTINCT counted) >= :missing_min
+    AND (max(known_at) > (SELECT fresh_after FROM bounds) OR EXISTS (SELECT 1 FROM watched))
   ORDER BY is_watched DESC, count(*) DESC
   LIMIT :subjects_max
 ),
@@ -145,5 +159,20 @@ WHERE (is_watched OR json_array_length(s.missed) >= :missing_min)
   -- A copy counts in place of its original.
   AND CASE WHEN {counts_as_arrived} THEN true ELSE {why_not_owed} IS NULL END
 UNION ALL
-SELECT NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL FROM bounds WHERE scan_max > 0
+SELECT NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL,
+CASE WHEN EXISTS (SELECT 1 FROM watched) THEN max(
+  (SELECT iif(count(*) = :missing_max, min(at), 0) FROM missing),
+  coalesce((
+    SELECT settled_at FROM unreached_mails WHERE settled_at > :since AND settled_at <= :until
+    ORDER BY settled_at DESC LIMIT 1 OFFSET :scan_max
+  ), 0),
+  coalesce((
+    SELECT settled_at FROM outbox INDEXED BY outbox_undelivered
+    WHERE status = 'sent' AND pruned_at IS NULL AND (delivery IS NULL OR delivery IN ('scheduled', 'sent', 'delayed'))
+      AND settled_at > iif(EXISTS (SELECT 1 FROM reporting), :since, :until) AND settled_at <= :until
+    ORDER BY settled_at DESC LIMIT 1 OFFSET :scan_max
+  ), 0)
+) ELSE 0 END, NULL
+FROM bounds
+WHERE scan_max > 0
 ORDER BY 1, 2, 12 DESC, 3 DESC
