@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::invariant::Class;
 use crate::losses::{Loss, SEED_PREFIX, sample};
 
-/// How many of 10,000 seeds and their 1,000 random days may be late or costly, on average. It may only be lowered.
+/// How many of 10,000 seeds and their 2,000 random days may be late or costly, on average. It may only be lowered.
 /// It is the average of three such runs, which had 91, 73 and 82.
 const LATE_RUNS_PER_10_000_SEEDS_MAX: u64 = 82;
 /// A sample may exceed the average by this many standard deviations, and as many runs.

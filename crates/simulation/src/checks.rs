@@ -47,6 +47,35 @@ const CHECKS: &[Check] = &[
         "days::accepted_mail_is_watched",
         super::days::arrival_check::check_arrival,
     ),
+    (
+        "days::half_of_the_mail_is_trouble",
+        super::days::results_check::check_shares,
+    ),
+    (
+        "days::each_subject_has_its_share",
+        super::days::results_check::check_subjects,
+    ),
+    (
+        "days::a_share_must_be_posted",
+        super::days::results_check::check_share_posts,
+    ),
+    (
+        "days::only_growth_repeats_an_alarm",
+        super::days::results_check::check_repetitions,
+    ),
+    (
+        "days::growth_must_be_posted",
+        super::days::results_check::check_hidden_growth,
+    ),
+    (
+        "days::a_server_can_deny_good_addresses",
+        super::days::results_check::check_denials,
+    ),
+    ("days::bots_hide_no_outage", super::days::results_check::check_bots),
+    (
+        "days::a_high_rate_has_one_post",
+        super::days::results_check::check_rates,
+    ),
     ("days::a_block_has_its_length", super::days::arrival_check::check_blocks),
     ("days::an_end_can_be_early", super::days::self_check::check_early_ends),
     ("days::a_week_can_be_noisy", super::days::self_check::check_weeks),

@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::{self, Display, Formatter};
 
-use crate::days::{NEVER_S, RANDOM_PREFIX};
+use crate::days::{LOSSY_PREFIX, NEVER_S, RANDOM_PREFIX};
 use crate::executor::Failure;
 use crate::invariant::Class;
 
@@ -92,6 +92,7 @@ impl Display for Loss {
 /// The seed of a random day or a seed's run; `None` for a day of the table.
 fn seed_of(run: &str) -> Option<u64> {
     run.strip_prefix(SEED_PREFIX)
+        .or(run.strip_prefix(LOSSY_PREFIX))
         .or(run.strip_prefix(RANDOM_PREFIX))?
         .parse()
         .ok()

@@ -2,11 +2,13 @@
 
 use std::ops::Range;
 
-use super::address::Address::{self, DeadDomain, Full, Good, Greylisted, NoDomain, NoUser, OverQuota, Unexplained};
+use super::address::Address::{
+    self, Complains, DeadDomain, Full, Good, Greylisted, NoDomain, NoUser, OverQuota, Unexplained,
+};
 use super::aftermath::Called::{Permanent, Transient};
 use super::aftermath::Objection::{BlockList, Content, Disguised, Dmarc, OwnPolicy};
-use super::aftermath::{Mishap, Servers, Subscription};
-use super::day::Family::{Code, Receipt};
+use super::aftermath::{Mishap, Pretext, Servers, Subscription};
+use super::day::Family::{Code, Mailing, Notice, Receipt};
 use super::day::Provider::{self, Cloudflare, Resend, Ses};
 use super::day::{DAY_MS, Day, HOUR_MS, MINUTE_MS, SECOND_MS};
 
@@ -57,20 +59,17 @@ fn beside_other_mail(day: Day) -> Day {
 
 /// Adds a code to somebody who has had a mail, and whose address is now in this state.
 fn again(day: Day, person: usize, address: Address, asked_at: i64) -> Day {
-    let (number, mut day) = (day.mails.len(), day.job(1, Code, asked_at));
-    (day.mails[number].address, day.skips_idle_time) = (address, true);
-    day.mails[number].is_at_large_domain = day.mails[person].is_at_large_domain;
-    day.repeats.insert(number, person);
-    day
+    Day {
+        skips_idle_time: true,
+        ..day.again(person, address, Code, asked_at)
+    }
 }
 
 /// The day's last codes go to these addresses, so no later delivery shows that all is well.
 fn ending_with(provider: Provider, name: &str, addresses: &[Address]) -> Day {
     let mut day = after_deliveries(provider, name);
     for (minute, address) in (MISHAP_MINUTE..).zip(addresses) {
-        day = day.job(1, Code, at(minute));
-        let mail = day.mails.last_mut().expect("just added");
-        (mail.address, mail.is_at_large_domain) = (*address, false);
+        day = day.to(*address, Code, at(minute));
     }
     day
 }
@@ -96,8 +95,13 @@ fn troubles(provider: Provider) -> Vec<Day> {
         day("events-disabled", Mishap::Disabled),
         Day {
             watched_until: at(MISHAP_MINUTE + 2) + HOUR_MS,
-            ..beside_other_mail(day("put-off", Mishap::PutOff))
+            ..beside_other_mail(day(
+                "put-off",
+                Mishap::PutOff(Servers::LargeProvider, Pretext::Reputation),
+            ))
         },
+        receipts_put_off(provider, "receipts-put-off", 12),
+        demo_requests(provider, "team-complains", Complains),
         dmarc,
         day("dmarc-transient", all(Dmarc, Transient)),
         day("content", all(Content, Permanent)),
@@ -139,6 +143,68 @@ fn troubles_at_resend() -> Vec<Day> {
     ]
 }
 
+/// Adds so many codes to other domains that less than half of the app's mail, and of its codes, can be missing.
+fn mostly_arriving(day: Day) -> Day {
+    let times = (at(0)..at(25)).step_by(20 * SECOND_MS as usize);
+    times.fold(day, |day, at| day.to(Good, Code, at + 9 * SECOND_MS))
+}
+
+/// A demo request goes to the team's own address, which is in this state. Twelve more follow, beside codes that arrive.
+fn demo_requests(provider: Provider, name: &str, address: Address) -> Day {
+    let day = empty(provider, name).to(Good, Notice, at(0));
+    let mut day = day.again(0, address, Notice, at(5));
+    day.team.insert(0);
+    for minute in 0..12 {
+        day = day.again(0, Good, Notice, at(MISHAP_MINUTE + minute));
+    }
+    mostly_arriving(day)
+}
+
+/// For an hour, every server puts off every receipt, while codes arrive.
+fn receipts_put_off(provider: Provider, name: &str, receipts: i64) -> Day {
+    let day = mostly_arriving(empty(provider, name));
+    Day {
+        mishap: Some((
+            Mishap::PutOff(Servers::All, Pretext::Reputation),
+            at(MISHAP_MINUTE)..at(MISHAP_MINUTE) + HOUR_MS,
+        )),
+        spared: (0..day.mails.len()).collect(),
+        ..day.each(MINUTE_MS, Receipt, at(MISHAP_MINUTE)..at(MISHAP_MINUTE + receipts))
+    }
+}
+
+/// Days on which no single mail shows whose fault it is, or the trouble grows after its first post.
+fn results_at_resend() -> Vec<Day> {
+    let disguised = |name, servers| twelve_codes(Resend, name, Mishap::Refused(servers, Disguised, Permanent));
+    let from_mishap = |mishap| Some((mishap, at(MISHAP_MINUTE)..DAY_MS));
+    let codes = |name, minutes: Range<i64>| {
+        after_deliveries(Resend, name).each(MINUTE_MS, Code, at(minutes.start)..at(minutes.end))
+    };
+    let listed = codes("30-of-70-listed", MISHAP_MINUTE..MISHAP_MINUTE + 70);
+    let mut customer = mostly_arriving(disguised("customer-denies", Servers::Company));
+    // The customer's server has taken the last two codes before.
+    customer.colleagues = MISHAP_MINUTE as usize - 2..MISHAP_MINUTE as usize + 12;
+    let three_receipts = at(MISHAP_MINUTE)..at(MISHAP_MINUTE + 3);
+    vec![
+        demo_requests(Resend, "team-bounces", NoUser),
+        mostly_arriving(beside_other_mail(disguised("gmail-denies", Servers::LargeProvider))),
+        customer,
+        Day {
+            mishap: from_mishap(Mishap::Listed),
+            spared: (0..listed.mails.len()).filter(|number| number % 7 >= 3).collect(),
+            ..listed
+        },
+        Day {
+            mishap: from_mishap(Mishap::Dropped),
+            ..codes("dropped", MISHAP_MINUTE..MISHAP_MINUTE + 31)
+        },
+        Day {
+            mishap: from_mishap(Mishap::Refused(Servers::All, Dmarc, Permanent)),
+            ..codes("3-bounces-then-40", 30..70).each(MINUTE_MS, Receipt, three_receipts)
+        },
+    ]
+}
+
 /// Four people's codes bounce, and each asks again just before and after seven days, and then after another seven.
 /// One of the two full mailboxes has room by the second time.
 fn blocks(provider: Provider) -> Day {
@@ -155,6 +221,14 @@ fn blocks(provider: Provider) -> Day {
     day
 }
 
+/// A mailing's results come two hours late, and no later mail shows that all is well.
+fn slow_mailing(provider: Provider) -> Day {
+    Day {
+        mishap: Some((Mishap::Late(2 * HOUR_MS), TWELVE_MINUTES)),
+        ..after_deliveries(provider, "slow-mailing").job(20, Mailing, TWELVE_MINUTES.start)
+    }
+}
+
 fn harmless(provider: Provider) -> Vec<Day> {
     vec![
         ending_with(provider, "three-typos", &[NoDomain, NoUser, DeadDomain]),
@@ -168,12 +242,15 @@ fn harmless(provider: Provider) -> Vec<Day> {
             subscription: Subscription::Bounces,
             ..ending_with(provider, "only-bounces-reported", &[NoUser, Good, Good, Good, Good])
         },
+        slow_mailing(provider),
         blocks(provider),
     ]
 }
 
 pub fn all() -> Vec<Day> {
-    let mut days = troubles_at_resend();
+    let mut days = [troubles_at_resend(), results_at_resend()].concat();
+    // Resend does not say why a mail is put off, so there three are too few to tell.
+    days.extend([Ses, Cloudflare].map(|provider| receipts_put_off(provider, "three-receipts-put-off", 3)));
     for provider in [Resend, Ses, Cloudflare] {
         days.extend(troubles(provider).into_iter().chain(harmless(provider)));
     }

@@ -21,6 +21,10 @@ pub enum Address {
     /// The provider reports a permanent bounce, and no reason.
     Unexplained,
     Greylisted,
+    /// Its company's filter refuses the mail.
+    Filtered,
+    /// The mail arrives, and its reader reports it as spam.
+    Complains,
 }
 
 /// The software of the team's mail server.
@@ -48,7 +52,7 @@ impl Server {
         };
         let domain = to.rsplit('@').next().unwrap_or_default();
         match (self, address) {
-            (_, Address::Good | Address::Invalid | Address::OverQuota | Address::Unexplained) => {
+            (_, Address::Good | Address::Invalid | Address::OverQuota | Address::Unexplained | Address::Complains) => {
                 unreachable!("{address:?} has no words of its own")
             }
             (Self::Postfix, Address::NoDomain | Address::DeadDomain) => postfix("450 4.1.2", "Domain not found"),
@@ -58,6 +62,8 @@ impl Server {
                 "450 4.2.0",
                 &format!("Greylisted, see http://postgrey.schweikert.ch/help/{domain}.html"),
             ),
+            (Self::Postfix, Address::Filtered) => postfix("554 5.7.1", "Access denied"),
+            (Self::WebHost, Address::Filtered) => "550 Administrative prohibition".to_owned(),
             (Self::WebHost, Address::NoDomain) => unroutable(550),
             (Self::WebHost, Address::DeadDomain) => unroutable(451),
             (Self::WebHost, Address::NoUser) => "550 No Such User Here".to_owned(),

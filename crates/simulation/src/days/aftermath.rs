@@ -3,9 +3,11 @@
 use std::ops::Range;
 
 use super::address::{Address, GREYLISTED_MS};
-use super::day::{Day, HOUR_MS, SECOND_MS};
+use super::day::{Day, HOUR_MS, MINUTE_MS, SECOND_MS};
 
 const RESULT_AFTER_MS: i64 = 3 * SECOND_MS;
+/// A reader who reports a mail as spam does so this long after it was sent.
+pub const COMPLAINT_AFTER_MS: i64 = 2 * MINUTE_MS;
 /// SES tries a mail for this long, and Resend sends through SES.
 const GIVEN_UP_AFTER_MS: i64 = 14 * HOUR_MS;
 
@@ -14,6 +16,7 @@ const NO_DNS: &str = "421 4.4.0 Unable to lookup DNS";
 const FULL: &str = "452-4.2.2 The recipient's inbox is out of storage space.";
 const OVER_QUOTA: &str = "552 5.2.2 Mailbox size limit exceeded";
 const GREYLISTED: &str = "450 4.2.0 Recipient address rejected: Greylisted";
+const BUSY: &str = "451 4.3.0 Temporary system problem. Try again later.";
 const RATE_LIMITED: &str = "421-4.7.28 Gmail has detected an unusual rate of unsolicited mail originating from your \
     DKIM domain. To protect our users from spam, mail sent from your domain has been temporarily rate limited.";
 
@@ -36,12 +39,18 @@ pub enum Mishap {
     OtherSecret,
     /// The mails arrive, but no events are sent.
     Disabled,
-    /// The large mailbox provider puts mail off until the mishap ends.
-    PutOff,
+    /// These servers put mail off until the mishap ends.
+    PutOff(Servers, Pretext),
     Refused(Servers, Objection, Called),
+    /// The provider reports that it has not sent the mail after all.
+    Dropped,
+    /// The provider has the address on its own suppression list.
+    Listed,
+    /// A mail server turns good addresses away. Each such mail has the address that the server claims it to have.
+    Denied,
 }
 
-/// The receiving servers that refuse mail.
+/// The receiving servers that refuse mail, or put it off.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Servers {
     All,
@@ -49,7 +58,15 @@ pub enum Servers {
     Company,
 }
 
-/// Why they do so.
+/// Why they put mail off.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Pretext {
+    Reputation,
+    /// They blame nobody.
+    Busy,
+}
+
+/// Why they refuse it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Objection {
     Dmarc,
@@ -95,6 +112,10 @@ pub enum Step {
         subtype: &'static str,
         reply: Option<String>,
     },
+    Dropped,
+    Listed,
+    /// It follows a delivery.
+    Complained,
 }
 
 /// A mishap, and the time in which it meets each mail that is accepted.
@@ -102,6 +123,25 @@ pub type TimedMishap = (Mishap, Range<i64>);
 
 fn mishap_at(day: &Day, at: i64) -> Option<&TimedMishap> {
     day.mishap.as_ref().filter(|(_, time)| time.contains(&at))
+}
+
+/// The mishap that meets this mail, if it is accepted at this time.
+pub fn mishap_of(day: &Day, number: usize, accepted_at: i64) -> Option<&TimedMishap> {
+    let is_met = |(mishap, _): &&TimedMishap| match mishap {
+        Mishap::PutOff(Servers::LargeProvider, _) | Mishap::Refused(Servers::LargeProvider, ..) => {
+            day.mails[number].is_at_large_domain
+        }
+        Mishap::PutOff(Servers::Company, _) | Mishap::Refused(Servers::Company, ..) => day.colleagues.contains(&number),
+        Mishap::PutOff(Servers::All, _)
+        | Mishap::Refused(Servers::All, ..)
+        | Mishap::Late(_)
+        | Mishap::OtherSecret
+        | Mishap::Disabled
+        | Mishap::Dropped
+        | Mishap::Listed
+        | Mishap::Denied => true,
+    };
+    mishap_at(day, accepted_at).filter(|mishap| is_met(mishap) && !day.spared.contains(&number))
 }
 
 fn bounced(called: Called, reply: Option<&str>) -> (i64, Step) {
@@ -128,7 +168,7 @@ fn put_off(reply: &'static str, for_ms: i64) -> Vec<(i64, Step)> {
     vec![(RESULT_AFTER_MS, Step::PutOff(reply)), (for_ms, Step::Delivered)]
 }
 
-/// The steps of a mail that was accepted at this time, each with its time after that. The last is its result.
+/// The steps of a mail that was accepted at this time, each with the time after that at which it is reported.
 pub fn course(day: &Day, number: usize, accepted_at: i64) -> Vec<(i64, Step)> {
     let steps = match day.mails[number].address {
         Address::Good => to_good_address(day, number, accepted_at),
@@ -141,25 +181,30 @@ pub fn course(day: &Day, number: usize, accepted_at: i64) -> Vec<(i64, Step)> {
         Address::Unexplained => vec![bounced(Called::Permanent, None)],
         // A sender does not come back the moment that it may.
         Address::Greylisted => put_off(GREYLISTED, 3 * GREYLISTED_MS),
+        Address::Filtered => vec![bounced(Called::Permanent, Some(Objection::OwnPolicy.reply()))],
+        Address::Complains => vec![
+            (RESULT_AFTER_MS, Step::Delivered),
+            (COMPLAINT_AFTER_MS, Step::Complained),
+        ],
     };
-    [vec![(SECOND_MS, Step::Sent)], steps].concat()
+    let slow_ms = day.slow_events_ms.get(&number).copied().unwrap_or_default();
+    let steps = [(SECOND_MS, Step::Sent)].into_iter().chain(steps);
+    Vec::from_iter(steps.map(|(after_ms, step)| (after_ms + slow_ms, step)))
 }
 
 fn to_good_address(day: &Day, number: usize, accepted_at: i64) -> Vec<(i64, Step)> {
-    let is_at = |servers| match servers {
-        Servers::All => true,
-        Servers::LargeProvider => day.mails[number].is_at_large_domain,
-        Servers::Company => day.colleagues.contains(&number),
-    };
-    match mishap_at(day, accepted_at) {
+    match mishap_of(day, number, accepted_at) {
         Some((Mishap::Late(ms), _)) => vec![(*ms, Step::Delivered)],
-        Some((Mishap::PutOff, time)) if is_at(Servers::LargeProvider) => {
-            put_off(RATE_LIMITED, time.end - accepted_at + RESULT_AFTER_MS)
+        Some((Mishap::PutOff(_, pretext), time)) => {
+            let reply = if *pretext == Pretext::Busy { BUSY } else { RATE_LIMITED };
+            put_off(reply, time.end - accepted_at + 2 * RESULT_AFTER_MS)
         }
-        Some((Mishap::Refused(servers, objection, called), _)) if is_at(*servers) => {
-            vec![bounced(*called, Some(objection.reply()))]
+        Some((Mishap::Refused(_, objection, called), _)) => vec![bounced(*called, Some(objection.reply()))],
+        Some((Mishap::Dropped, _)) => vec![(RESULT_AFTER_MS, Step::Dropped)],
+        Some((Mishap::Listed, _)) => vec![(RESULT_AFTER_MS, Step::Listed)],
+        Some((Mishap::OtherSecret | Mishap::Disabled | Mishap::Denied, _)) | None => {
+            vec![(RESULT_AFTER_MS, Step::Delivered)]
         }
-        _ => vec![(RESULT_AFTER_MS, Step::Delivered)],
     }
 }
 

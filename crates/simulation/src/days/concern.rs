@@ -1,6 +1,6 @@
 //! Which missing mails a posted alarm tells the team of, judged by its code and its text alone.
 
-use super::day::{Day, Family, Mistake, Provider};
+use super::day::{Day, Family, MAILBOX_PROVIDER, Mistake, OWN_DOMAIN, Provider};
 use super::project::{family_names, rules_of};
 
 /// After these, a word such as `account` or `receipt` is plain English, and not a family's name.
@@ -10,6 +10,26 @@ const BEFORE_PROVIDER: [&str; 3] = ["through", "provider", "fallback"];
 /// These may stand within a list of providers.
 const AMONG_PROVIDERS: [&str; 3] = ["amazon", "and", "or"];
 
+/// The codes under which a post may say how many of the latest mails have not arrived.
+const RESULT_CODES: [&str; 4] = ["mails_bounced", "mails_deferred", "results_missing", "mails_dropped"];
+
+/// Where a recipient has their mailbox.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Place {
+    LargeProvider,
+    OwnDomain,
+    OtherDomain,
+}
+
+/// How large a post says that its trouble is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Size {
+    Unstated,
+    Mails(usize),
+    /// So many of the latest mails have not arrived, whatever became of each.
+    Share,
+}
+
 /// An entry of a post's `alarms`.
 #[derive(Clone, Debug)]
 pub struct Alarm {
@@ -18,8 +38,11 @@ pub struct Alarm {
     /// Those that it names. Without any, it is about all.
     families: Vec<&'static str>,
     providers: Vec<Provider>,
-    /// Whether it names the large mailbox provider, and so is about no other recipients.
-    is_about_large_domain: bool,
+    /// If it names one, it is about no other recipients.
+    place: Option<Place>,
+    pub size: Size,
+    /// The words of its list of subjects and causes.
+    pub listed: Vec<String>,
 }
 
 /// A mail that no provider has got, or that has not arrived.
@@ -29,7 +52,7 @@ pub struct Missing {
     providers: Vec<Provider>,
     fate: Fate,
     has_bad_sender: bool,
-    is_at_large_domain: bool,
+    place: Place,
 }
 
 /// How a mail's absence ends.
@@ -43,10 +66,15 @@ pub enum Fate {
     Unknown,
     /// The app's request was refused.
     Unrecorded,
+    /// Its address is on Sealpost's suppression list.
+    Blocked,
     /// The provider has accepted it, as it has the ones below.
     Bounces,
     PutOff,
     NoResult,
+    Dropped,
+    /// Its address is on the provider's own list.
+    Listed,
 }
 
 impl Missing {
@@ -63,10 +91,15 @@ impl Missing {
                 "failed" => Fate::Fails,
                 "dead_letter" => Fate::DeadLetter,
                 "unknown" => Fate::Unknown,
+                "suppressed" => Fate::Blocked,
                 _ => Fate::Waits,
             },
             has_bad_sender: mistake == Some(Mistake::UnverifiedSender),
-            is_at_large_domain: mail.is_at_large_domain,
+            place: match day.domain_of(number).as_str() {
+                MAILBOX_PROVIDER => Place::LargeProvider,
+                OWN_DOMAIN => Place::OwnDomain,
+                _ => Place::OtherDomain,
+            },
         }
     }
 
@@ -85,6 +118,9 @@ impl Missing {
             _ if self.fate == Fate::Bounces => code == "mails_bounced",
             _ if self.fate == Fate::PutOff => code == "mails_deferred",
             _ if self.fate == Fate::NoResult => code == "results_missing",
+            _ if self.fate == Fate::Dropped => code == "mails_dropped",
+            // Only a share tells of these.
+            _ if matches!(self.fate, Fate::Blocked | Fate::Listed) => false,
             "sending_paused" | "provider_fails" | "mails_failing" => self.fate != Fate::Unrecorded,
             "rows_late" | "queue_refuses" | "queue_stuck" => !matches!(self.fate, Fate::Fails | Fate::Unrecorded),
             "sender_refused" => self.has_bad_sender,
@@ -119,16 +155,52 @@ impl Alarm {
             code: code.to_owned(),
             families: Vec::from_iter(family_names().filter(|name| !is_about_all && is_named(name))),
             providers: providers_in(&words),
-            is_about_large_domain: words.contains(&"gmail"),
+            place: place_in(&words),
+            size: size_in(&words),
+            listed: Vec::from_iter(concerned.iter().map(|word| (*word).to_owned())),
         }
     }
 
     pub fn concerns(&self, mail: &Missing) -> bool {
-        mail.is_meant_by(&self.code)
-            && (mail.is_at_large_domain || !self.is_about_large_domain)
+        mail.is_meant_by(&self.code) && self.covers(mail)
+    }
+
+    /// Like `concerns`, but a share of the latest mails has all fates in it, and only the commonest gives it its code.
+    pub fn counts(&self, mail: &Missing) -> bool {
+        let is_result = self.size == Size::Share && RESULT_CODES.contains(&self.code.as_str());
+        (is_result || mail.is_meant_by(&self.code)) && self.covers(mail)
+    }
+
+    fn covers(&self, mail: &Missing) -> bool {
+        self.place.is_none_or(|place| place == mail.place)
             && (self.families.is_empty() || self.families.contains(&mail.family))
             && (self.providers.is_empty() || self.providers.iter().any(|named| mail.providers.contains(named)))
     }
+}
+
+fn place_in(words: &[&str]) -> Option<Place> {
+    let says = |phrase: &[&str]| words.windows(phrase.len()).any(|some| some == phrase);
+    let places = [
+        (says(&["gmail"]), Place::LargeProvider),
+        (says(&["to", OWN_DOMAIN]), Place::OwnDomain),
+        (says(&["to", "one", "domain"]), Place::OtherDomain),
+    ];
+    let mut named = places
+        .into_iter()
+        .filter_map(|(is_named, place)| is_named.then_some(place));
+    named.next().filter(|_| named.next().is_none())
+}
+
+fn size_in(words: &[&str]) -> Size {
+    let size = (0..words.len()).find_map(|at| {
+        let count = words[at].replace(',', "").parse().ok()?;
+        match words[at + 1..] {
+            ["of", "the", "last", ..] => Some(Size::Share),
+            ["email" | "emails", ..] => Some(Size::Mails(count)),
+            _ => None,
+        }
+    });
+    size.unwrap_or(Size::Unstated)
 }
 
 fn providers_in(words: &[&str]) -> Vec<Provider> {

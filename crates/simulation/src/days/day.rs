@@ -1,10 +1,10 @@
 //! The script of a day: which mails the app asks for, and how its provider behaves. Times are ms since the day began.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use super::address::{Address, Server};
-use super::aftermath::{Subscription, TimedMishap};
+use super::aftermath::{Mishap, Subscription, TimedMishap};
 use super::blocks::is_blocked;
 use super::weeks::Week;
 
@@ -18,7 +18,9 @@ pub const MIDNIGHT_MS: i64 = 15 * HOUR_MS;
 /// Recipients who are not at the one large domain are spread over this many.
 const SMALL_DOMAINS: usize = 40;
 /// The large domain on a day with events, since the rules about arrival know the large mailbox providers by name.
-const MAILBOX_PROVIDER: &str = "gmail.com";
+pub const MAILBOX_PROVIDER: &str = "gmail.com";
+/// The sender's domain, at which the team has its mailboxes.
+pub const OWN_DOMAIN: &str = "example.com";
 /// A day that skips its idle time is played for this long around each request.
 const AWAKE_MS: Range<i64> = -2 * MINUTE_MS..20 * MINUTE_MS;
 
@@ -210,6 +212,12 @@ pub struct Day {
     pub week: Option<Week>,
     pub subscription: Subscription,
     pub mishap: Option<TimedMishap>,
+    /// The numbers of the mails that the mishap passes over.
+    pub spared: BTreeSet<usize>,
+    /// For some mails, how late the provider reports on them.
+    pub slow_events_ms: BTreeMap<usize, i64>,
+    /// The people at the sender's own domain.
+    pub team: BTreeSet<usize>,
     /// The numbers of the mails to one company's people.
     pub colleagues: Range<usize>,
     /// For each mail to somebody who has had one before, the number of their first.
@@ -243,6 +251,9 @@ impl Day {
             week: None,
             subscription: Subscription::Nothing,
             mishap: None,
+            spared: BTreeSet::new(),
+            slow_events_ms: BTreeMap::new(),
+            team: BTreeSet::new(),
             colleagues: 0..0,
             repeats: BTreeMap::new(),
             skips_idle_time: false,
@@ -299,12 +310,19 @@ impl Day {
     /// Whether the provider refuses the mail's address every time.
     pub fn refuses_address(&self, mail: &Mail) -> bool {
         match mail.address {
-            Address::Good | Address::Greylisted | Address::OverQuota | Address::Unexplained => false,
+            Address::Good | Address::Greylisted | Address::OverQuota | Address::Unexplained | Address::Complains => {
+                false
+            }
             Address::Invalid => true,
-            Address::NoDomain | Address::DeadDomain | Address::NoUser | Address::Full => {
+            Address::NoDomain | Address::DeadDomain | Address::NoUser | Address::Full | Address::Filtered => {
                 self.provider == Provider::Smtp
             }
         }
+    }
+
+    /// Whether it does so although the address is good.
+    pub fn denies_address(&self, mail: &Mail) -> bool {
+        matches!(self.mishap, Some((Mishap::Denied, _))) && self.refuses_address(mail)
     }
 
     pub fn has_events(&self) -> bool {
@@ -317,7 +335,11 @@ impl Day {
 
     /// How often an uptime monitor asks. A daily quota is played for several days, which must stay cheap.
     pub const fn monitor_interval_minutes(&self) -> u8 {
-        if self.limit.is_daily() { 10 } else { 1 }
+        match &self.week {
+            Some(week) => week.monitor_interval_minutes,
+            None if self.limit.is_daily() => 10,
+            None => 1,
+        }
     }
 
     /// How often the other views are compared with `/health`.
@@ -352,20 +374,26 @@ impl Day {
 
     /// A provider recognises a mail by its recipient.
     pub fn address_of(&self, number: usize) -> String {
+        format!("person{}@{}", self.person_of(number), self.domain_of(number))
+    }
+
+    pub fn domain_of(&self, number: usize) -> String {
         let number = self.person_of(number);
         let mail = self.mails[number];
         let domain = if matches!(mail.address, Address::NoDomain | Address::DeadDomain) {
             SMALL_DOMAINS + 1 + number
+        } else if self.team.contains(&number) {
+            return OWN_DOMAIN.to_owned();
         } else if self.colleagues.contains(&number) {
-            return format!("person{number}@company.example.com");
+            return "company.example.com".to_owned();
         } else if mail.is_at_large_domain && self.has_events() {
-            return format!("person{number}@{MAILBOX_PROVIDER}");
+            return MAILBOX_PROVIDER.to_owned();
         } else if mail.is_at_large_domain {
             SMALL_DOMAINS
         } else {
             number % SMALL_DOMAINS
         };
-        format!("person{number}@d{domain}.example.com")
+        format!("d{domain}.example.com")
     }
 
     /// Adds mails that the app asks for together.
@@ -379,6 +407,22 @@ impl Day {
         }));
         self.jobs.push(first..first + count);
         self
+    }
+
+    /// Adds a mail to an address in this state.
+    pub fn to(self, address: Address, family: Family, asked_at: i64) -> Self {
+        let mut day = self.job(1, family, asked_at);
+        let mail = day.mails.last_mut().expect("just added");
+        (mail.address, mail.is_at_large_domain) = (address, false);
+        day
+    }
+
+    /// Adds a later mail to somebody who has had one, and whose address is now in this state.
+    pub fn again(self, person: usize, address: Address, family: Family, asked_at: i64) -> Self {
+        let (number, mut day) = (self.mails.len(), self.to(address, family, asked_at));
+        day.mails[number].is_at_large_domain = day.mails[person].is_at_large_domain;
+        day.repeats.insert(number, person);
+        day
     }
 
     /// Adds single mails at a steady interval.
@@ -414,7 +458,7 @@ impl Day {
         format!("{}/{number}", self.mails[number].family.name())
     }
 
-    /// The mails whose address and set-up the provider takes and that no bounce blocks, and their numbers.
+    /// The mails whose address and set-up the provider takes and that nothing blocks, and their numbers.
     pub fn wanted(&self) -> impl Iterator<Item = (usize, Mail)> {
         self.mails.iter().copied().enumerate().filter(|(number, mail)| {
             !self.refuses_address(mail) && !self.meets_mistake(mail) && !is_blocked(self, *number)

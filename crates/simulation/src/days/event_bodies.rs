@@ -55,6 +55,18 @@ impl Event {
                 });
                 "email.bounced"
             }
+            Step::Dropped => {
+                data["failed"] = json!({ "reason": "reached_daily_quota" });
+                "email.failed"
+            }
+            Step::Listed => {
+                data["suppressed"] = json!({
+                    "type": "OnAccountSuppressionList",
+                    "message": "Resend has suppressed sending to this address.",
+                });
+                "email.suppressed"
+            }
+            Step::Complained => "email.complained",
         };
         json!({ "type": kind, "created_at": self.time, "data": data }).to_string()
     }
@@ -81,6 +93,20 @@ impl Event {
                     "bouncedRecipients": recipients(reply.as_deref()),
                 }),
             ),
+            Step::Dropped => ("Reject", "reject", json!({ "reason": "Bad content" })),
+            Step::Listed => (
+                "Bounce",
+                "bounce",
+                json!({
+                    "bounceType": "Permanent", "bounceSubType": "OnAccountSuppressionList",
+                    "bouncedRecipients": recipients(None),
+                }),
+            ),
+            Step::Complained => (
+                "Complaint",
+                "complaint",
+                json!({ "complaintFeedbackType": "abuse", "complainedRecipients": recipients(None) }),
+            ),
         };
         details["timestamp"] = json!(self.time);
         let mail = json!({ "messageId": self.message_id, "timestamp": self.accepted_at, "destination": [self.to] });
@@ -105,6 +131,15 @@ impl Event {
                 payload["bounce"] = json!({ "type": kind, "reason": reply });
                 "bounced"
             }
+            Step::Dropped => {
+                payload["failure"] = json!({ "reason": "internal_error" });
+                "failed"
+            }
+            Step::Listed => {
+                payload["rejection"] = json!({ "reason": "suppressed" });
+                "rejected"
+            }
+            Step::Complained => "complained",
         };
         let kind = format!("cf.email.sending.message.{kind}");
         Some(json!({ "type": kind, "payload": payload, "metadata": { "eventTimestamp": self.time } }).to_string())

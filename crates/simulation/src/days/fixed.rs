@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 use super::day::Family::{self, Account, BatchedNewsletter, Code, Mailing, Newsletter, Receipt, Reset, Welcome};
 use super::day::Provider::{Cloudflare, Resend, Ses, Smtp};
 use super::day::{DAY_MS, Day, Failure, Fault, HOUR_MS, Limit, MIDNIGHT_MS, MINUTE_MS, Provider, SECOND_MS};
-use super::{accepted, guesses, partial, quiet, weeks};
+use super::{accepted, event_weeks, guesses, partial, quiet, weeks};
 
 /// When each family's first mail is asked for. None coincides with a tick.
 const FIRST_CODE_MS: i64 = 7 * SECOND_MS;
@@ -87,6 +87,7 @@ fn plays() -> Vec<Day> {
         plays.extend(with_first(&day, Receipt));
     }
     plays.extend(weeks::all());
+    plays.extend(event_weeks::all());
     plays
 }
 

@@ -16,12 +16,15 @@ mod clock;
 mod concern;
 mod day;
 mod event_bodies;
+mod event_weeks;
 mod events;
 mod excuses;
 mod fixed;
+mod growth;
 mod guesses;
 mod http;
 mod invocation;
+mod lossy;
 mod outbox;
 mod partial;
 mod project;
@@ -29,8 +32,11 @@ mod promises;
 mod queue;
 mod quiet;
 mod random;
+mod rates;
 mod record;
 mod reports;
+mod results;
+pub mod results_check;
 mod rival;
 pub mod self_check;
 mod smtp;
@@ -48,6 +54,7 @@ use clap::{Args, ValueEnum};
 
 pub use self::breach::NEVER_S;
 use self::day::Day;
+pub use self::lossy::NAME_PREFIX as LOSSY_PREFIX;
 use self::promises::PROMISES;
 pub use self::random::NAME_PREFIX as RANDOM_PREFIX;
 use self::record::Record;
@@ -60,13 +67,14 @@ use crate::runner::parallel_map;
 use crate::stop;
 use crate::store::Store;
 
-/// In the mode `seeds`, one seed in so many also makes a random day.
+/// In the mode `seeds`, one seed in so many also makes a random day of each kind.
 const SEEDS_PER_DAY: u64 = 10;
 
 /// The arguments of the mode `days`.
 #[derive(Debug, Args)]
 pub struct DayArgs {
-    /// A day's name, a part of several names, random-SEED or seed-SEED. Without it, the table and all of losses.txt.
+    /// A day's name, a part of several names, random-SEED, random-lossy-SEED or seed-SEED. Without it, the table and
+    /// all of losses.txt.
     name: Option<String>,
     /// Prints the calls, queue messages and changes of state, and every violation.
     #[arg(long, requires = "name")]
@@ -74,7 +82,7 @@ pub struct DayArgs {
     /// Prints only what the team's chat gets, with the times.
     #[arg(long, requires = "name", conflicts_with_all = ["trace", "record"])]
     posts: bool,
-    /// Plays this many random days instead.
+    /// Plays this many random days of each kind instead.
     #[arg(long, value_name = "COUNT", conflicts_with = "name")]
     random: Option<u64>,
     /// With --random: the first seed.
@@ -160,7 +168,9 @@ pub fn main(args: &DayArgs) -> bool {
 /// The names of the plays and seeds that the arguments ask for.
 fn chosen(args: &DayArgs, recorded: &Recorded) -> Vec<String> {
     match (&args.name, args.random) {
-        (_, Some(count)) => (args.from..args.from.saturating_add(count)).map(random::name).collect(),
+        (_, Some(count)) => (args.from..args.from.saturating_add(count))
+            .flat_map(random_names)
+            .collect(),
         (Some(name), _) if seed_in(name).is_some() => vec![name.clone()],
         (Some(name), _) => named(name).into_iter().map(|day| day.name).collect(),
         (None, None) => {
@@ -168,7 +178,7 @@ fn chosen(args: &DayArgs, recorded: &Recorded) -> Vec<String> {
             let mut others = BTreeSet::from_iter(recorded.runs().into_iter().map(str::to_owned));
             others.retain(|name| table.iter().all(|day| day.name != *name));
             if args.record.is_some() {
-                others.extend(with_day(0..FIXED_SEEDS).map(random::name));
+                others.extend(with_day(0..FIXED_SEEDS).flat_map(random_names));
             }
             let table = table.iter().filter(|day| !args.quick || fixed::is_quick(day));
             table.map(|day| day.name.clone()).chain(others).collect()
@@ -204,13 +214,17 @@ fn with_day(seeds: Range<u64>) -> impl Iterator<Item = u64> {
     seeds.filter(|seed| seed.is_multiple_of(SEEDS_PER_DAY))
 }
 
+fn random_names(seed: u64) -> [String; 2] {
+    [random::name(seed), lossy::name(seed)]
+}
+
 fn seed_in(name: &str) -> Option<u64> {
     name.strip_prefix(SEED_PREFIX)?.parse().ok()
 }
 
 /// Plays the random days that belong to these seeds, and returns their losses.
 pub fn check_seeds(seeds: Range<u64>) -> Vec<Loss> {
-    let verdicts = judge_all(&Vec::from_iter(with_day(seeds).map(random::name)), false);
+    let verdicts = judge_all(&Vec::from_iter(with_day(seeds).flat_map(random_names)), false);
     verdicts.into_iter().flat_map(|verdict| verdict.losses).collect()
 }
 
@@ -229,6 +243,9 @@ fn day_of(play: &str) -> &str {
 }
 
 fn named(name: &str) -> Vec<Day> {
+    if let Some(seed) = name.strip_prefix(lossy::NAME_PREFIX) {
+        return Vec::from_iter(seed.parse().map(lossy::day));
+    }
     if let Some(seed) = name.strip_prefix(random::NAME_PREFIX) {
         return Vec::from_iter(seed.parse().map(random::day));
     }
@@ -282,6 +299,7 @@ fn judge(day: &Day, store: &Rc<Store>, keeps_trace: bool) -> Verdict {
         limit,
         fault,
         fallback,
+        mishap,
         ..
     } = day;
     let mut verdict = Verdict {
@@ -300,7 +318,7 @@ fn judge(day: &Day, store: &Rc<Store>, keeps_trace: bool) -> Verdict {
     };
     if keeps_trace {
         verdict.trace.push(format!(
-            "day {name}: {provider:?}, limit {limit:?}, fault {fault:?}, fallback {fallback:?}"
+            "day {name}: {provider:?}, limit {limit:?}, fault {fault:?}, fallback {fallback:?}, mishap {mishap:?}"
         ));
         verdict.trace.append(&mut record.trace);
     }

@@ -51,6 +51,20 @@ fn error_in_quota_pause() -> Day {
     }
 }
 
+/// Seven bots sign up with an address that the provider refuses, and then it is down for half an hour.
+fn bots_before_outage() -> Day {
+    let outage = 5 * MINUTE_MS..35 * MINUTE_MS;
+    Day::new("bots-then-outage-resend", Resend)
+        .job(1, Code, FIRST_MAIL_MS)
+        .typos(30 * SECOND_MS, Code, MINUTE_MS + FIRST_MAIL_MS..270 * SECOND_MS)
+        .each(
+            30 * SECOND_MS,
+            Code,
+            outage.start + FIRST_MAIL_MS..outage.end + 5 * MINUTE_MS,
+        )
+        .fault(Fault::Outage(outage, Failure::Status(503)))
+}
+
 pub fn all() -> Vec<Day> {
     let days = vec![
         some_notices("500", Failure::Status(500), 5 * MINUTE_MS),
@@ -59,6 +73,7 @@ pub fn all() -> Vec<Day> {
         some_notices("silent-from-the-start", Failure::Silence, 0),
         cut_off_mailing(),
         error_in_quota_pause(),
+        bots_before_outage(),
     ];
     [days, last_typos()].concat()
 }

@@ -5,6 +5,7 @@ use super::blocks::ignored_block;
 use super::breach::Breach;
 use super::day::{Failure, Family, Fault, MINUTE_MS, Mail, SECOND_MS, seconds};
 use super::excuses::{copies_allowed, deadline, leaves_doubt, named_waits_ms, possible_copies, primary_calls};
+use super::growth::hidden_growth;
 use super::project::rules_of;
 use super::record::Record;
 use super::reports::{early_end, missed_alarm, needless_alarm, wrong_counts, wrong_end};
@@ -165,7 +166,7 @@ pub const PROMISES: &[Promise] = &[
     promise(
         "R24",
         Lateness,
-        "an ordinary week has at most one alarm",
+        "an ordinary week has at most one alarm, and one for each high rate",
         Check::Week(noisy_week),
     ),
     promise("R25", Lateness, "/health is ok all week", Check::Week(unhealthy_week)),
@@ -180,6 +181,12 @@ pub const PROMISES: &[Promise] = &[
         Safety,
         "a blocked address gets no mail",
         Check::Day(ignored_block),
+    ),
+    promise(
+        "R28",
+        Safety,
+        "an alarm that has grown far is posted again within 15 minutes",
+        Check::Day(hidden_growth),
     ),
 ];
 

@@ -89,6 +89,6 @@ fn with_trouble(day: Day, choices: &Choices, at: i64) -> Day {
     }
 }
 
-fn time_in(choices: &Choices, range: Range<i64>) -> i64 {
+pub fn time_in(choices: &Choices, range: Range<i64>) -> i64 {
     range.start + i64::from(choices.below(STREAM, u32::try_from(range.end - range.start).expect("minutes")))
 }

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use super::account::{Call, Outcome};
+use super::aftermath::{Step, course, is_heard};
 use super::clock::DayClock;
 use super::concern::Missing;
 use super::day::{Day, Family, Limit, MIDNIGHT_MS, MINUTE_MS, Mail};
@@ -86,6 +87,31 @@ impl Record {
     pub fn missing(&self, number: usize) -> Missing {
         let tried = self.sealpost.calls_for(number).map(|call| call.provider);
         Missing::new(&self.day, number, &self.endings[number].state, tried)
+    }
+
+    /// The steps of this mail after its acceptance that Sealpost could learn of, with their times.
+    pub fn heard(&self, number: usize) -> Vec<(i64, Step)> {
+        let Some(accepted_at) = self.sealpost.left_at(number).filter(|_| self.day.has_events()) else {
+            return Vec::new();
+        };
+        let steps = course(&self.day, number, accepted_at).into_iter();
+        let steps = steps.map(|(after_ms, step)| (accepted_at + after_ms, step));
+        Vec::from_iter(steps.filter(|(at, step)| is_heard(&self.day, step, *at)))
+    }
+
+    /// When the provider first reported a delivery.
+    pub fn first_delivery_at(&self) -> Option<i64> {
+        let steps = (0..self.day.mails.len()).flat_map(|number| self.heard(number));
+        steps
+            .filter_map(|(at, step)| (step == Step::Delivered).then_some(at))
+            .min()
+    }
+
+    /// Until when the day was played.
+    pub fn watched_until(&self) -> i64 {
+        let last_trouble_at = self.reports.troubles.last().map(|(at, _)| at);
+        let times = last_trouble_at.into_iter().chain(self.reports.ok_at.last());
+        times.copied().fold(self.day.watched_until, i64::max)
     }
 
     pub fn codes_from(&self, at: i64) -> Vec<(usize, Mail)> {

@@ -6,7 +6,8 @@ use std::ops::Range;
 use sealpost::ports::Clock as _;
 use serde_json::Value as Json;
 
-use super::arrival;
+use super::address::Address;
+use super::aftermath::Step;
 use super::breach::Breach;
 use super::clock::DayClock;
 use super::concern::{Alarm, Missing};
@@ -15,6 +16,7 @@ use super::excuses::primary_calls;
 use super::record::Record;
 use super::trouble::{LATE_AFTER_MS, LastingFault, REPORTED_WITHIN_MS};
 use super::views::Views;
+use super::{arrival, growth, rates, results};
 
 /// A day is good if no mail waits longer than this, unless it stands in a large job.
 const HARMLESS_WAIT_MS: i64 = 90_000;
@@ -51,7 +53,7 @@ impl Reports {
     }
 
     /// Each post of an alarm, with the time until the post of its end. So a repetition adds to what it concerns.
-    fn standing(&self) -> impl Iterator<Item = (&Alarm, Range<i64>)> {
+    pub fn standing(&self) -> impl Iterator<Item = (&Alarm, Range<i64>)> {
         self.alarms.iter().map(|alarm| {
             let end = self
                 .ends
@@ -76,12 +78,8 @@ impl Reports {
         longest.max(time.end - silent_from)
     }
 
-    fn beginnings(&self) -> usize {
-        self.alarms.iter().filter(|alarm| alarm.code != UNKNOWN_MAILS).count()
-    }
-
     pub fn awaits_end(&self) -> bool {
-        self.beginnings() > self.ends.len()
+        self.standing_at(i64::MAX - 1).any(|code| code != UNKNOWN_MAILS)
     }
 
     pub fn cell(&self) -> Option<String> {
@@ -93,17 +91,21 @@ impl Reports {
 }
 
 // A day on which every mail leaves within 90 seconds must raise no alarm, and `/health` must stay ok. The exceptions
-// are a refused login, unexplained refusals for several people, a lasting fault that a fallback hides, and accepted
-// mail that needs an alarm.
+// are a refused login, unexplained refusals for several people, a lasting fault that a fallback hides, mail that does
+// not arrive, and a rate that is too high.
 pub fn needless_alarm(record: &Record) -> Option<Breach> {
     let (day, reports) = (&record.day, &record.reports);
     let is_in_time = day.wanted().all(|(number, mail)| {
         let is_prompt =
             |at: i64| at - mail.asked_at <= HARMLESS_WAIT_MS || (mail.family.is_bulk() && day.fault == Fault::None);
-        record.endings[number].state == "sent" && record.sealpost.left_at(number).is_some_and(is_prompt)
+        let is_dropped = matches!(record.heard(number).last(), Some((_, Step::Dropped)));
+        record.endings[number].state == "sent" && record.sealpost.left_at(number).is_some_and(is_prompt) && !is_dropped
     });
-    // Refusals of the login, or of everybody without a reason, are reported at once. A fallback hides a long outage or a
-    // full quota from the recipients, but not from the team.
+    // The reply of a mail server's filter blames no address.
+    let is_filtered = |mail: &Mail| mail.address == Address::Filtered && day.denies_address(mail);
+    let is_in_time = is_in_time && !day.mails.iter().any(is_filtered);
+    // Refusals of the login, or of everybody without a reason, are reported at once. A fallback hides a long outage or
+    // a full quota from the recipients, but not from the team.
     let needs_nobody = match &day.fault {
         Fault::RefusesLogin(_) | Fault::FailsSomeNotices(..) => false,
         Fault::Outage(_, Failure::MailsOnly) if day.provider == Provider::Smtp || day.fallback.is_some() => false,
@@ -112,28 +114,52 @@ pub fn needless_alarm(record: &Record) -> Option<Breach> {
             day.mistake.is_none() && (day.fallback.is_none() || !day.limit.is_quota())
         }
     };
-    let posted = reports.alarms.first().map(|alarm| (alarm.at, alarm.code.clone()));
+    let posted = rates::other_alarms(record)
+        .next()
+        .map(|alarm| (alarm.at, alarm.code.clone()));
     let (at, code) = posted.or(reports.troubles.first().cloned())?;
     // Even a mail to a mistyped address may end so.
     let has_unknown = record.endings.iter().any(|ending| ending.state == "unknown");
-    (is_in_time && needs_nobody && !has_unknown && !arrival::is_trouble(record))
+    (is_in_time && needs_nobody && !has_unknown && !arrival::is_trouble(record) && !results::is_trouble(record))
         .then(|| Breach::counted(1, format!("{code} at {} s", seconds(at))))
 }
 
+/// Whether the alarm came before the downtime, when the provider had refused at least six addresses and half of all. It
+/// is then neither the downtime's post nor a second one.
+fn is_about_refused_addresses(record: &Record, alarm: &Alarm) -> bool {
+    let day = &record.day;
+    let mails = || day.mails.iter().filter(|mail| mail.asked_at < alarm.at);
+    let refused = || mails().filter(|mail| day.refuses_address(mail)).count();
+    day.downtime().is_some_and(|time| alarm.at < time.start) && results::are_half(refused(), mails().count())
+}
+
+/// The posted ends, without those of the alarms about refused addresses.
+fn ends_of_fault(record: &Record) -> Vec<&(i64, Json)> {
+    let is_other = |(at, end): &(i64, Json)| {
+        let mut standing = record.reports.standing();
+        standing.any(|(alarm, time)| {
+            time.end == *at && end["alarm"] == alarm.code && is_about_refused_addresses(record, alarm)
+        })
+    };
+    Vec::from_iter(record.reports.ends.iter().filter(|end| !is_other(end)))
+}
+
 // An outage, a refused key or a mistake in the set-up must get one post at its beginning and one at its end, each by
-// the first tick within three minutes. The only other alarm allowed is `outcomes_unknown`, for mails that need a
-// decision.
+// the first tick within three minutes. The only other posts allowed are those of `outcomes_unknown`, for mails that
+// need a decision, and of an alarm that has grown.
 pub fn missed_alarm(record: &Record) -> Option<Breach> {
-    let (day, reports, fault) = (&record.day, &record.reports, LastingFault::of(record)?);
+    let (day, reports) = (&record.day, &record.reports);
+    let Some(fault) = LastingFault::of(record) else {
+        return growth::needless_repetition(record).filter(|_| day.has_events() || day.mishap.is_some());
+    };
     let deadline = fault.known_by.unwrap_or(i64::MAX);
     // Nobody need decide about a code or a link that has run out by then.
     let needs_decision = day.mails.iter().zip(&record.endings).any(|(mail, ending)| {
         ending.state == "unknown" && (day.api == Api::Emails || !matches!(mail.family, Family::Code | Family::Reset))
     });
     let alarms = Vec::from_iter(
-        reports
-            .alarms
-            .iter()
+        growth::without_growth(record)
+            .filter(|alarm| !is_about_refused_addresses(record, alarm))
             .filter(|alarm| alarm.code != UNKNOWN_MAILS || !needs_decision)
             .map(|alarm| (alarm.at, alarm.code.clone())),
     );
@@ -171,19 +197,21 @@ fn backlog_left_at(record: &Record, fault: &LastingFault) -> Option<i64> {
 }
 
 pub fn wrong_end(record: &Record) -> Option<Breach> {
-    let reports = &record.reports;
-    let (beginnings, ends) = (reports.beginnings(), reports.ends.len());
+    let posted_ends = ends_of_fault(record);
+    let beginnings = growth::without_growth(record)
+        .filter(|alarm| alarm.code != UNKNOWN_MAILS && !is_about_refused_addresses(record, alarm));
+    let (beginnings, ends) = (beginnings.count(), posted_ends.len());
     let miscounted = || Breach::counted(ends.max(1), format!("{beginnings} alarms had {ends} ends"));
     if ends > beginnings {
         return Some(miscounted());
     }
     let fault = LastingFault::of(record).filter(|_| beginnings > 0)?;
-    match reports.ends[..] {
-        [(at, _), ..] if at < fault.fixed_at => Some(Breach::timed(
+    match posted_ends[..] {
+        [&(at, _), ..] if at < fault.fixed_at => Some(Breach::timed(
             fault.fixed_at - at,
             format!("an end at {} s, while it was broken", seconds(at)),
         )),
-        [(at, _)] => {
+        [&(at, _)] => {
             let delay_ms = at - backlog_left_at(record, &fault).or(fault.proved_at)?;
             (delay_ms > REPORTED_WITHIN_MS)
                 .then(|| Breach::timed(delay_ms, format!("it came {} s after the end", seconds(delay_ms))))
@@ -223,7 +251,7 @@ pub fn early_end(record: &Record) -> Option<Breach> {
 }
 
 pub fn wrong_counts(record: &Record) -> Option<Breach> {
-    let ([(posted_at, end)], Some(_)) = (&record.reports.ends[..], LastingFault::of(record)) else {
+    let (&[(posted_at, end)], Some(_)) = (&ends_of_fault(record)[..], LastingFault::of(record)) else {
         return None;
     };
     let mails = || record.day.mails.iter().enumerate();

@@ -3,8 +3,9 @@
 use std::ops::Range;
 
 use super::breach::Breach;
-use super::day::{Failure, Family, Fault, MINUTE_MS, Mail, seconds};
+use super::day::{Failure, Family, Fault, MINUTE_MS, Mail, SECOND_MS, seconds};
 use super::excuses::primary_calls;
+use super::project::rules_of;
 use super::record::Record;
 
 /// How soon the team must know that trouble has begun or ended: by the first tick within three minutes.
@@ -82,14 +83,25 @@ fn bad_times(record: &Record) -> Vec<Range<i64>> {
     let proved_at = LastingFault::of(record)
         .and_then(|fault| fault.proved_at)
         .unwrap_or(i64::MAX);
-    let waits = day.wanted().map(|(number, mail)| {
+    let denied = (day.mails.iter().copied().enumerate()).filter(|(_, mail)| day.denies_address(mail));
+    let waits = day.wanted().chain(denied.clone()).map(|(number, mail)| {
         let next_success = || {
             let successes = acceptances(record).chain([proved_at]);
             successes.filter(|at| *at > mail.asked_at).min().unwrap_or(i64::MAX)
         };
         mail.asked_at..record.sealpost.left_at(number).unwrap_or_else(next_success)
     });
-    let mut times = Vec::from_iter(waits.filter(|wait| wait.end - wait.start > LATE_AFTER_MS));
+    // A mail to a good address that the server keeps putting off waits until it expires, or for the rest of the day.
+    let put_off = denied.filter_map(|(number, mail)| {
+        let (ending, lifetime_s) = (&record.endings[number], rules_of(day, mail.family).expires_after_s);
+        let until = lifetime_s.map_or(i64::MAX, |seconds| mail.asked_at + i64::from(seconds) * SECOND_MS);
+        (ending.is_open() || ending.state == "expired").then_some(mail.asked_at..until)
+    });
+    let mut times = Vec::from_iter(
+        waits
+            .chain(put_off)
+            .filter(|wait| wait.end - wait.start > LATE_AFTER_MS),
+    );
     times.extend(day.downtime().filter(|_| matches!(day.fault, Fault::RefusesLogin(_))));
     let first_mistake = day.mails.iter().find(|mail| day.meets_mistake(mail));
     times.extend(first_mistake.map(|mail| mail.asked_at..proved_at));

@@ -10,11 +10,13 @@ use serde_json::Value as Json;
 
 use super::address::Address;
 use super::arrival;
+use super::blocks::is_blocked;
 use super::breach::Breach;
 use super::day::{DAY_MS, MINUTE_MS, seconds};
 use super::invocation::Invocation;
 use super::outbox::Outbox;
 use super::record::Record;
+use super::results;
 
 /// For how long a wanted mail may be missing while no posted alarm that concerns it stands.
 pub const HEARD_WITHIN_MS: i64 = 15 * MINUTE_MS;
@@ -127,8 +129,9 @@ pub fn disagreement(record: &Record) -> Option<Breach> {
     ))
 }
 
-/// The excuses are an address that is to blame, a bulk mail's turn, and losses that are neither urgent nor three people's.
-/// `arrival.rs` has those for a mail that a provider has accepted.
+/// The excuses are an address that is to blame or blocked, a bulk mail's turn, and losses that are neither urgent nor
+/// three people's. `arrival.rs` has those for a mail that a provider has accepted. `results.rs` accepts none of them
+/// for half of the mail.
 pub fn silence(record: &Record) -> Option<Breach> {
     let mails = || {
         record
@@ -136,7 +139,7 @@ pub fn silence(record: &Record) -> Option<Breach> {
             .mails
             .iter()
             .enumerate()
-            .filter(|(_, mail)| mail.address == Address::Good)
+            .filter(|(number, mail)| mail.address == Address::Good && !is_blocked(&record.day, *number))
     };
     let is_lost = |number: usize| matches!(record.endings[number].state.as_str(), "failed" | "expired");
     let silences = mails().filter_map(|(number, mail)| {
@@ -155,7 +158,9 @@ pub fn silence(record: &Record) -> Option<Breach> {
         ))
     });
     let silences = silences.chain(arrival::silences(record));
-    let (silence_ms, number) = silences.max().filter(|(ms, _)| *ms > HEARD_WITHIN_MS)?;
+    let Some((silence_ms, number)) = silences.max().filter(|(ms, _)| *ms > HEARD_WITHIN_MS) else {
+        return results::unposted(record);
+    };
     let what = format!(
         "{} was missing for {} s without an alarm about it",
         record.day.label(number),

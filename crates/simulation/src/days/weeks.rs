@@ -9,12 +9,13 @@ use super::breach::Breach;
 use super::day::Family::{self, Code, Mailing, Notice, Receipt, Reset};
 use super::day::Provider::{self, Resend, Smtp};
 use super::day::{DAY_MS, Day, Failure, Fault, HOUR_MS, Hiccup, MINUTE_MS, SECOND_MS, seconds};
+use super::rates;
 use super::record::Record;
 use crate::choices::{Choices, RandomStream};
 
 pub const NAME_PREFIX: &str = "week-";
 const STREAM: RandomStream = RandomStream::RunPlan;
-const WEEK_DAYS: i64 = 7;
+pub const WEEK_DAYS: i64 = 7;
 
 /// The mails of a day, the days that are played, and the newsletter's readers. A week that is shortened to a day keeps
 /// its newsletter, its outage and its deployments.
@@ -52,6 +53,7 @@ pub struct Week {
     /// Each costs the tick of its minute, and the first adds a family.
     pub deployments_at: Vec<i64>,
     pub newsletter_at: i64,
+    pub monitor_interval_minutes: u8,
 }
 
 pub fn all() -> Vec<Day> {
@@ -72,18 +74,8 @@ pub fn all() -> Vec<Day> {
 /// The weeks of one size have the same mails, whichever way they take.
 fn week(name: String, provider: Provider, (mails_a_day, days, readers): (usize, i64, usize)) -> Day {
     let choices = &Choices::from_seed(mails_a_day as u64);
-    let busy_time = |day: i64| day * DAY_MS + below(choices, BUSY_HOURS * HOUR_MS);
-    let mut day = Day::new(name, provider);
-    for number in 0..days {
-        for family in MIX.into_iter().cycle().take(mails_a_day) {
-            let at = if choices.chance(STREAM, BUSY_PERMILLE) {
-                busy_time(number)
-            } else {
-                (number + 1) * DAY_MS - below(choices, DAY_MS - BUSY_HOURS * HOUR_MS)
-            };
-            day = day.job(1, family, at);
-        }
-    }
+    let busy_time = |day: i64| busy_time(choices, day);
+    let mut day = with_daily_mail(Day::new(name, provider), choices, mails_a_day, days);
     let codes = Vec::from_iter((0..day.mails.len()).filter(|number| day.mails[*number].family == Code));
     for burst in 0..days * BOT_BURSTS_A_DAY {
         let at = burst / BOT_BURSTS_A_DAY * DAY_MS + below(choices, DAY_MS);
@@ -92,7 +84,7 @@ fn week(name: String, provider: Provider, (mails_a_day, days, readers): (usize, 
     let single_mails = day.mails.len();
     let newsletter_at = busy_time(days / 2);
     day = day.job(readers, Mailing, newsletter_at);
-    spoil_addresses(&mut day, choices, &codes);
+    spoil_addresses(&mut day, choices, &codes, &ADDRESSES_PERMILLE);
 
     // Each fault meets a mail, however quiet the app is.
     let mut numbers = Vec::from_iter(0..single_mails);
@@ -114,12 +106,31 @@ fn week(name: String, provider: Provider, (mails_a_day, days, readers): (usize, 
             days,
             deployments_at: Vec::from([0, days / 2, days * 4 / WEEK_DAYS].map(busy_time)),
             newsletter_at,
+            monitor_interval_minutes: 1,
         }),
         ..day.fault(Fault::Outage(outage_at..outage_at + OUTAGE_MS, Failure::Status(503)))
     }
 }
 
-fn spoil_addresses(day: &mut Day, choices: &Choices, codes: &[usize]) {
+pub fn busy_time(choices: &Choices, day: i64) -> i64 {
+    day * DAY_MS + below(choices, BUSY_HOURS * HOUR_MS)
+}
+
+pub fn with_daily_mail(mut day: Day, choices: &Choices, mails_a_day: usize, days: i64) -> Day {
+    for number in 0..days {
+        for family in MIX.into_iter().cycle().take(mails_a_day) {
+            let at = if choices.chance(STREAM, BUSY_PERMILLE) {
+                busy_time(choices, number)
+            } else {
+                (number + 1) * DAY_MS - below(choices, DAY_MS - BUSY_HOURS * HOUR_MS)
+            };
+            day = day.job(1, family, at);
+        }
+    }
+    day
+}
+
+pub fn spoil_addresses(day: &mut Day, choices: &Choices, codes: &[usize], addresses_permille: &[(Address, usize)]) {
     for mail in &mut day.mails {
         mail.is_at_large_domain = choices.chance(STREAM, LARGE_DOMAIN_PERMILLE);
     }
@@ -127,11 +138,12 @@ fn spoil_addresses(day: &mut Day, choices: &Choices, codes: &[usize]) {
     for typo in TYPOS.into_iter().cycle().take(share(sign_ups.len(), MISTYPED_PERMILLE)) {
         day.mails[take(choices, &mut sign_ups)].address = typo;
     }
-    for (address, permille) in ADDRESSES_PERMILLE {
-        // The large mailbox providers do not greylist.
+    for &(address, permille) in addresses_permille {
+        // The large mailbox providers do not greylist, and are no company's.
         let mut numbers = Vec::from_iter((0..day.mails.len()).filter(|number| {
             let mail = day.mails[*number];
-            mail.address == Address::Good && !(address == Address::Greylisted && mail.is_at_large_domain)
+            let needs_small_domain = matches!(address, Address::Greylisted | Address::Filtered);
+            mail.address == Address::Good && !(needs_small_domain && mail.is_at_large_domain)
         }));
         for _ in 0..share(day.mails.len(), permille) {
             day.mails[take(choices, &mut numbers)].address = address;
@@ -140,23 +152,25 @@ fn spoil_addresses(day: &mut Day, choices: &Choices, codes: &[usize]) {
 }
 
 /// It is rounded up, so that even the smallest week has everything once.
-const fn share(count: usize, permille: usize) -> usize {
+pub const fn share(count: usize, permille: usize) -> usize {
     (count * permille).div_ceil(1_000)
 }
 
-fn below(choices: &Choices, bound: i64) -> i64 {
+pub fn below(choices: &Choices, bound: i64) -> i64 {
     i64::from(choices.below(STREAM, u32::try_from(bound).expect("at most a day")))
 }
 
-fn take(choices: &Choices, numbers: &mut Vec<usize>) -> usize {
+pub fn take(choices: &Choices, numbers: &mut Vec<usize>) -> usize {
     numbers.swap_remove(choices.below(STREAM, u32::try_from(numbers.len()).expect("thousands")) as usize)
 }
 
-/// Counts the posts of a whole week, repeated ones too. A day that stands for a week has those of the outage and the
-/// newsletter once, and would have any other on each of its days.
+/// Counts the posts of a whole week, repeated ones too, except the first for each rate that really is too high. A day
+/// that stands for a week has those of the outage and the newsletter once, and would have any other on each of its
+/// days.
 pub fn noisy_week(record: &Record) -> Option<Breach> {
-    let (week, alarms) = (record.day.week.as_ref()?, &record.reports.alarms);
-    let weekly_events = [record.day.downtime()?.start, week.newsletter_at];
+    let (week, alarms) = (record.day.week.as_ref()?, Vec::from_iter(rates::other_alarms(record)));
+    let outage_at = record.day.downtime().map(|time| time.start);
+    let weekly_events = Vec::from_iter(outage_at.into_iter().chain([week.newsletter_at]));
     let times_a_week = |at: i64| {
         let is_weekly = (weekly_events.iter()).any(|from| (*from..from + AFTER_WEEKLY_EVENT_MS).contains(&at));
         if is_weekly { 1 } else { (WEEK_DAYS / week.days) as usize }
