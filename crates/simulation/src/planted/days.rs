@@ -11,7 +11,7 @@ pub struct DayBug {
     pub sql: Rewrites,
 }
 
-pub static ALL: [DayBug; 30] = [
+pub static ALL: [DayBug; 36] = [
     DayBug {
         name: "day: a lone mail waits for a batch to its domain",
         day: "crowd-resend-emails",
@@ -207,7 +207,7 @@ pub static ALL: [DayBug; 30] = [
     },
     DayBug {
         name: "day: a result that is missing is not read",
-        day: "arrival-resend-events-disabled",
+        day: "arrival-resend-disabled-quiet-app",
         breaks: "R23",
         sql: &[(
             "AND +o.provider = delivered.key",
@@ -216,7 +216,7 @@ pub static ALL: [DayBug; 30] = [
     },
     DayBug {
         name: "day: a result that is put off is not read",
-        day: "arrival-resend-put-off",
+        day: "arrival-ses-three-receipts-put-off",
         breaks: "R23",
         sql: &[(
             "AND +o.provider = delivered.key",
@@ -230,6 +230,45 @@ pub static ALL: [DayBug; 30] = [
         sql: &[(
             "json_each((SELECT last_delivered FROM relay_health WHERE id = 1)) delivered",
             "json_each(json_object('resend', 0)) delivered",
+        )],
+    },
+    DayBug {
+        name: "day: a domain has no share of its own",
+        day: "arrival-resend-gmail-denies",
+        breaks: "R23",
+        sql: &[(r#""family", "domain"]') kind"#, r#""family"]') kind"#)],
+    },
+    DayBug {
+        name: "day: a family has no share of its own",
+        day: "arrival-resend-receipts-put-off",
+        breaks: "R23",
+        sql: &[(r#""family", "domain"]') kind"#, r#""domain"]') kind"#)],
+    },
+    DayBug {
+        name: "day: a blocked mail counts as arrived",
+        day: "arrival-resend-team-complains",
+        breaks: "R23",
+        sql: &[("'suppressed' THEN 'blocked'", "'suppressed' THEN 'arrived'")],
+    },
+    DayBug {
+        name: "day: a mail on the provider's list counts as arrived",
+        day: "arrival-resend-30-of-70-listed",
+        breaks: "R23",
+        sql: &[("THEN 'on_providers_list'", "THEN 'arrived'")],
+    },
+    DayBug {
+        name: "day: a mailing's slow results are missing",
+        day: "arrival-resend-slow-mailing",
+        breaks: "R10",
+        sql: &[("'set_up*' OR bulk = 0 AND (", "'set_up*' OR (")],
+    },
+    DayBug {
+        name: "day: an alarm never counts as grown",
+        day: "refused-password-smtp",
+        breaks: "R28",
+        sql: &[(
+            "told_at, told_figure, unheard, apps, stops FROM",
+            "told_at, 1000 AS told_figure, unheard, apps, stops FROM",
         )],
     },
 ];
