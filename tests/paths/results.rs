@@ -316,6 +316,24 @@ async fn a_dismissal_takes_all_outcomes_of_its_subject() {
 }
 
 #[tokio::test]
+async fn an_earlier_dismissal_does_not_end_a_later_alarm() {
+    let world = world_with(|_| {}).await;
+    send_and_report(&world, TEAM, DEAD).await;
+    send_to_people(&world, 6, Some("gmail.com"), "suppressed").await;
+    assert_says(&posts_within(&world, 20 * MINUTE).await, &["mails_dropped"]);
+    ok(operator_post(&world, "/v1/alarms/mails_dropped/dismiss", &json!({})).await);
+    assert_says(&posts_within(&world, MINUTE).await, &["dismissed"]);
+    for _ in 0..6 {
+        send(&world, TEAM).await;
+    }
+    let posts = posts_within(&world, HOUR).await;
+    assert!(
+        posts.contains("has blocked the recipient") && !posts.contains("is over"),
+        "{posts}"
+    );
+}
+
+#[tokio::test]
 async fn bots_in_all_mail_do_not_hide_a_blocked_address() {
     let world = world_with(|_| {}).await;
     send_and_report(&world, TEAM, "complained").await;

@@ -18,6 +18,8 @@ use crate::ports::database::{Database, DatabaseError, Statement};
 const SCANNED_MAILS_MAX: i64 = 2_000;
 /// How many of those are sorted into subjects.
 const MISSING_MAILS_MAX: i64 = 1_000;
+/// On the free plan, both are so many times fewer. Its day has few rows, and its mails are few too.
+const FREE_PLAN_DIVISOR: i64 = 8;
 /// How many subjects are compared with their arrivals.
 const SUBJECTS_MAX: i64 = 24;
 /// Among how many sent mails those are looked for. The search ends as soon as it has a sample.
@@ -29,7 +31,7 @@ const COUNTED_MAILS_MAX: i64 = 10_000;
 
 words!(Outcome);
 #[rustfmt::skip]
-row!(Latest { subject, id, family, own_app, person, domain, at, ended_at, is_accepted, result, fault });
+row!(Latest { subject, id, family, own_app, person, domain, at, ended_at, is_accepted, result, fault, is_fresh });
 
 /// A row of `latest_results.sql`.
 pub(super) enum SampleRow {
@@ -49,6 +51,7 @@ impl FromRow for SampleRow {
 /// The statement that reads them. It needs the time of the last judgement, so a tick runs it before it notes its own.
 pub(super) fn latest(config: &Config, now: Millis) -> Statement {
     let until = now.minus(LATE_MAX);
+    let divisor = if config.is_free_plan { FREE_PLAN_DIVISOR } else { 1 };
     query!(
         "troubles/latest_results",
         now,
@@ -60,9 +63,9 @@ pub(super) fn latest(config: &Config, now: Millis) -> Statement {
         review_ms = REVIEW_MS,
         sent_max = SENT_MAILS_MAX,
         missing_min = MISSING_MIN,
-        missing_max = MISSING_MAILS_MAX,
+        missing_max = MISSING_MAILS_MAX / divisor,
         subjects_max = SUBJECTS_MAX,
-        scan_max = SCANNED_MAILS_MAX,
+        scan_max = SCANNED_MAILS_MAX / divisor,
         rows_max = SAMPLE_MAILS
     )
 }

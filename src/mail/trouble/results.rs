@@ -89,6 +89,8 @@ pub struct Latest {
     pub result: Outcome,
     /// Whom its last refusal blames.
     pub fault: Option<Blame>,
+    /// Whether a mail of its subject has just gone missing.
+    pub is_fresh: bool,
 }
 
 impl Latest {
@@ -206,12 +208,17 @@ impl<'a> Sample<'a> {
     }
 
     /// The trouble that begins now, and its time. Half must be missing without the mails that are explained, or with
-    /// them if they are the fewer.
-    fn beginning(&self, all: &Share<'_>, is_explained: &dyn Fn(&Latest) -> bool, now: i64) -> Option<(Trouble, i64)> {
+    /// them if they are the fewer. For the latter, a subject that has been posted explains its mails of any outcome.
+    fn beginning(
+        &self,
+        all: &Share<'_>,
+        is_explained: &dyn Fn(&Latest, bool) -> bool,
+        now: i64,
+    ) -> Option<(Trouble, i64)> {
         let mut news = self.mails.clone();
-        news.retain(|mail| !(mail.is_missing() && is_explained(mail)));
+        news.retain(|mail| !(mail.is_missing() && is_explained(mail, false)));
         let news = Share::of(&news, now);
-        let unexplained = all.missing.iter().filter(|mail| !is_explained(mail)).count();
+        let unexplained = all.missing.iter().filter(|mail| !is_explained(mail, true)).count();
         (news.is_half() || (all.is_half() && 2 * unexplained > all.missing.len())).then_some(())?;
         Some((commonest(&news.missing)?.result.trouble(), news.missing.last()?.at))
     }
@@ -297,18 +304,19 @@ fn ranked<'a>(mut samples: Vec<Sample<'a>>, watches: &[Watch<'_>], rules: &Rules
 
 pub(super) fn find(told: &dyn Told, facts: &Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
     let mut watches = told.watches();
-    watches.retain(|watch| !facts.is_dismissed(watch.trouble, watch.since));
+    watches.retain(|watch| !facts.is_dismissed(watch.trouble, watch.tally.last_at));
     let rows = facts.latest.chunk_by(|one, next| one.subject == next.subject);
     let samples = rows.filter_map(|rows| Sample::of(rows, &watches, told, rules));
     let samples = ranked(samples.collect(), &watches, rules, now);
 
     let (mut found, mut explaining) = (Vec::<Finding>::new(), Vec::<(&Subject, i64, Tally)>::new());
     for sample in &samples {
-        let is_explained = |mail: &Latest| {
+        let is_explained = |mail: &Latest, whatever_its_outcome: bool| {
             let mut subjects = explaining.iter().filter(|(subject, ..)| mail.is_of(subject, rules));
             told.covers(mail)
                 || subjects.any(|(_, until, tally)| {
-                    mail.at <= tally.posted_until || (mail.at <= *until && mail.result == tally.commonest)
+                    let fits = mail.result == tally.commonest || (whatever_its_outcome && tally.posted_until > 0);
+                    mail.at <= tally.posted_until || (mail.at <= *until && fits)
                 })
         };
         let (subject, share) = (sample.subject, Share::of(&sample.mails, now));
@@ -332,6 +340,9 @@ pub(super) fn find(told: &dyn Told, facts: &Facts, rules: &Rules<'_>, now: i64) 
             .iter()
             .filter(|mail| told.has_posted(mail) || was_watched(mail));
         let is_known = 2 * known.count() > share.missing.len();
+        if sample.watch.is_none() && !newest.is_fresh && !share.missing.iter().any(|mail| was_watched(mail)) {
+            continue;
+        }
         let posted_until = match sample.watch {
             Some(watch) => watch.tally.posted_until,
             None if is_known => 0,

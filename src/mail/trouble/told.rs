@@ -83,9 +83,17 @@ impl Told for Posts<'_> {
     }
 
     fn has_dismissed(&self, mail: &Latest) -> bool {
-        // A subject's alarm has had one code for all outcomes.
-        let was_watched = |stop: &Stop| stop.level == Level::Result && self.is_covered(mail, stop);
+        // A subject's alarm has had one code for all outcomes, and its watch has ended soon after the dismissal.
+        let has_ended_its_watch = |at: i64| {
+            let mut stops = self.stops.iter();
+            stops.any(|stop| {
+                let ended = stop
+                    .until
+                    .is_some_and(|until| (at..at.saturating_add(LATE_MS)).contains(&until));
+                stop.level == Level::Result && ended && mail.is_of(&stop.subject, self.rules)
+            })
+        };
         let mut dismissals = self.facts.dismissals.iter().filter(|(_, at)| mail.at <= *at);
-        dismissals.any(|(code, _)| *code == mail.result.trouble().as_str() || self.stops.iter().any(was_watched))
+        dismissals.any(|(code, at)| *code == mail.result.trouble().as_str() || has_ended_its_watch(*at))
     }
 }

@@ -59,7 +59,8 @@ bounds AS MATERIALIZED (
 ),
 missing AS MATERIALIZED ({missing_mails}),
 subjects AS MATERIALIZED (
-  SELECT scope, app, min(at) AS first_at, (scope, app) IN (SELECT * FROM watched) AS is_watched
+  SELECT scope, app, min(at) AS first_at, (scope, app) IN (SELECT * FROM watched) AS is_watched,
+    max(known_at) > (SELECT fresh_after FROM bounds) AS is_fresh
   FROM (
     SELECT
       CASE kind.value WHEN 'family' THEN family WHEN 'domain' THEN domain ELSE '*' END AS scope,
@@ -71,8 +72,7 @@ subjects AS MATERIALIZED (
   )
   GROUP BY scope, app
   -- When a watch ends, another subject with the same mails may have to take over.
-  HAVING is_watched OR count(DISTINCT counted) >= :missing_min
-    AND (max(known_at) > (SELECT fresh_after FROM bounds) OR EXISTS (SELECT 1 FROM watched))
+  HAVING is_watched OR count(DISTINCT counted) >= :missing_min AND (is_fresh OR EXISTS (SELECT 1 FROM watched))
   ORDER BY is_watched DESC, count(*) DESC
   LIMIT :subjects_max
 ),
@@ -150,7 +150,8 @@ SELECT
     WHEN o.delivery = 'delayed' OR (o.status <> 'sent' AND {blames_address}) THEN 'put_off'
     WHEN o.status = 'sent' THEN 'no_result'
     ELSE o.status
-  END AS result
+  END AS result,
+  is_fresh
 FROM compared s
 CROSS JOIN outbox o ON o.seq IN (
   SELECT value FROM json_each(s.missed) UNION ALL SELECT value FROM json_each(s.arrived)
@@ -172,7 +173,7 @@ CASE WHEN EXISTS (SELECT 1 FROM watched) THEN max(
       AND settled_at > iif(EXISTS (SELECT 1 FROM reporting), :since, :until) AND settled_at <= :until
     ORDER BY settled_at DESC LIMIT 1 OFFSET :scan_max
   ), 0)
-) ELSE 0 END, NULL
+) ELSE 0 END, NULL, NULL
 FROM bounds
 WHERE scan_max > 0
 ORDER BY 1, 2, 12 DESC, 3 DESC
