@@ -35,14 +35,22 @@ pub enum Size {
 pub struct Alarm {
     pub at: i64,
     pub code: String,
+    /// It tells of the mails of each.
+    subjects: Vec<Subject>,
+    pub size: Size,
+    /// The words of its list of subjects and causes.
+    pub listed: Vec<String>,
+}
+
+/// What one paragraph of a post is about, or one of its sentences that begin with a share.
+#[derive(Clone, Debug)]
+struct Subject {
     /// Those that it names. Without any, it is about all.
     families: Vec<&'static str>,
     providers: Vec<Provider>,
     /// If it names one, it is about no other recipients.
     place: Option<Place>,
-    pub size: Size,
-    /// The words of its list of subjects and causes.
-    pub listed: Vec<String>,
+    is_share: bool,
 }
 
 /// A mail that no provider has got, or that has not arrived.
@@ -133,17 +141,25 @@ impl Missing {
     }
 }
 
-impl Alarm {
-    pub fn read(at: i64, code: &str, text: &str) -> Self {
-        let text = text.to_lowercase();
-        let words = text.split_whitespace();
-        let words = Vec::from_iter(words.map(|word| word.trim_matches(['.', ',', ':', ';', '(', ')', '`', '"'])));
-        let concerned = words.iter().skip_while(|word| **word != "concerns");
-        let concerned = Vec::from_iter(concerned.take_while(|word| **word != "alarm").copied());
+fn words_of(text: &str) -> Vec<&str> {
+    let words = text.split_whitespace();
+    Vec::from_iter(words.map(|word| word.trim_matches(['.', ',', ':', ';', '(', ')', '`', '"'])))
+}
+
+/// The words of a text's list of subjects and causes.
+fn listed_in<'a>(words: &[&'a str]) -> Vec<&'a str> {
+    let listed = words.iter().skip_while(|word| **word != "concerns");
+    Vec::from_iter(listed.take_while(|word| **word != "alarm").copied())
+}
+
+impl Subject {
+    fn read(text: &str) -> Self {
+        let words = words_of(text);
+        let concerned = listed_in(&words);
         let is_named = |name: &&str| {
-            // Every post counts emails, so the built-in family of that name is meant only in the list.
+            // Every post counts emails, so the built-in family of that name is meant only in the list, or as a family.
             if *name == "emails" {
-                return concerned.contains(name);
+                return concerned.contains(name) || words.windows(2).any(|pair| pair == ["family", "emails"]);
             }
             let is_plain_english = |before: &str| DETERMINERS.contains(&before) || before.ends_with("'s");
             let mut pairs = [""].iter().chain(&words).zip(&words);
@@ -151,30 +167,49 @@ impl Alarm {
         };
         let is_about_all = words.windows(2).any(|pair| pair == ["all", "email"]);
         Self {
-            at,
-            code: code.to_owned(),
             families: Vec::from_iter(family_names().filter(|name| !is_about_all && is_named(name))),
             providers: providers_in(&words),
             place: place_in(&words),
-            size: size_in(&words),
-            listed: Vec::from_iter(concerned.iter().map(|word| (*word).to_owned())),
+            is_share: size_in(&words) == Size::Share,
         }
-    }
-
-    pub fn concerns(&self, mail: &Missing) -> bool {
-        mail.is_meant_by(&self.code) && self.covers(mail)
-    }
-
-    /// Like `concerns`, but a share of the latest mails has all fates in it, and only the commonest gives it its code.
-    pub fn counts(&self, mail: &Missing) -> bool {
-        let is_result = self.size == Size::Share && RESULT_CODES.contains(&self.code.as_str());
-        (is_result || mail.is_meant_by(&self.code)) && self.covers(mail)
     }
 
     fn covers(&self, mail: &Missing) -> bool {
         self.place.is_none_or(|place| place == mail.place)
             && (self.families.is_empty() || self.families.contains(&mail.family))
             && (self.providers.is_empty() || self.providers.iter().any(|named| mail.providers.contains(named)))
+    }
+}
+
+impl Alarm {
+    pub fn read(at: i64, code: &str, text: &str) -> Self {
+        let text = text.to_lowercase();
+        let subjects = text.split("\n\n").flat_map(|paragraph| {
+            let shares = Vec::from_iter(paragraph.split(". ").map(Subject::read).filter(|one| one.is_share));
+            if shares.len() > 1 {
+                shares
+            } else {
+                vec![Subject::read(paragraph)]
+            }
+        });
+        let words = words_of(&text);
+        Self {
+            at,
+            code: code.to_owned(),
+            subjects: subjects.collect(),
+            size: size_in(&words),
+            listed: Vec::from_iter(listed_in(&words).into_iter().map(str::to_owned)),
+        }
+    }
+
+    pub fn concerns(&self, mail: &Missing) -> bool {
+        mail.is_meant_by(&self.code) && self.subjects.iter().any(|subject| subject.covers(mail))
+    }
+
+    /// Like `concerns`, but a share of the latest mails has all fates in it, and only the commonest gives it its code.
+    pub fn counts(&self, mail: &Missing) -> bool {
+        let mut shares = self.subjects.iter().filter(|subject| subject.is_share);
+        self.concerns(mail) || (RESULT_CODES.contains(&self.code.as_str()) && shares.any(|share| share.covers(mail)))
     }
 }
 
