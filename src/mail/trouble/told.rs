@@ -31,11 +31,13 @@ impl Posts<'_> {
 
     /// The other rules' findings for what has become of this mail. None is about an address or a block.
     fn findings_about(&self, mail: &Latest) -> impl Iterator<Item = &Finding> {
+        let blames_set_up = mail.fault.is_some_and(Blame::is_set_up);
+        let is_urgent = self.rules.family(&mail.family).is_some_and(|family| family.urgent);
         let trouble = match mail.result {
             _ if mail.fault.is_some_and(Blame::is_address) => None,
             Outcome::Arrived | Outcome::AddressRefused | Outcome::Blocked | Outcome::OnProvidersList => None,
-            Outcome::Bounced => Some(Trouble::MailsBounced),
-            Outcome::PutOff => Some(Trouble::MailsDeferred),
+            Outcome::Bounced => blames_set_up.then_some(Trouble::MailsBounced),
+            Outcome::PutOff => (blames_set_up || is_urgent).then_some(Trouble::MailsDeferred),
             Outcome::NoResult => Some(Trouble::EventsMissing),
             Outcome::Dropped => Some(Trouble::MailsDropped),
             Outcome::Failed => Some(Trouble::MailsFailed),
