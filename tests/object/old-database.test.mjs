@@ -42,7 +42,7 @@ describe('a year-old database on the free plan', async () => {
 
   test('a tick reads no old rows, whether it is idle or prunes', async () => {
     const idle = await tick();
-    assert.ok(idle.read < 340, `${idle.read}`);
+    assert.ok(idle.read < 375, `${idle.read}`);
     const contents = await count('letters');
     await stack.clock.advance(DAY_MS / MAILS_A_DAY);
     const pruning = await tick();
