@@ -334,6 +334,18 @@ async fn the_alarm_about_one_lost_code_does_not_hide_that_all_codes_fail_for_the
 }
 
 #[tokio::test]
+async fn the_post_about_a_lost_code_counts_those_that_were_lost_just_after_it() {
+    let world = world_with(like_a_code).await;
+    let refusal = json!({ "name": "validation_error", "message": "The `subject` field is too long." });
+    for (person, parts) in [(0, &[][..]), (1, &["has refused 2 emails for good"])] {
+        world.mailer.script_response(422, &refusal);
+        attempt(&world, mail(person, &json!({}))).await;
+        attempt(&world, mail(10 + person, &json!({}))).await;
+        assert_says(&posts_within(&world, MINUTE).await, parts);
+    }
+}
+
+#[tokio::test]
 async fn mails_that_expire_among_flowing_mail_are_posted_unless_their_addresses_were_refused() {
     let block_list = (
         "Recipient",

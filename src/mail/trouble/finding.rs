@@ -209,12 +209,14 @@ impl Finding {
         }
     }
 
-    /// Adds it to a list, as a part of the finding with the same trouble, subject and reason.
+    /// Whether it has the same trouble, subject and reason.
+    pub(super) fn is_like(&self, other: &Self) -> bool {
+        (other.trouble, &other.subject, &other.reason) == (self.trouble, &self.subject, &self.reason)
+    }
+
+    /// Adds it to a list, as a part of the finding that is like it.
     pub(super) fn add_to(self, found: &mut Vec<Self>) {
-        let is_same = |other: &&mut Self| {
-            (other.trouble, &other.subject, &other.reason) == (self.trouble, &self.subject, &self.reason)
-        };
-        let Some(group) = found.iter_mut().find(is_same) else {
+        let Some(group) = found.iter_mut().find(|other| other.is_like(&self)) else {
             return found.push(self);
         };
         group.mails += self.mails;

@@ -66,6 +66,16 @@ impl<'a> Loss<'a> {
         (mail.is_a_row() || now.saturating_sub(at) < DAY_MS).then_some(Self { mail, trouble, at })
     }
 
+    /// Whether a stall would have been found by now, whose post would stand for it.
+    fn has_waited(&self, now: i64) -> bool {
+        let refused_since = self.mail.failing_since.filter(|_| !self.mail.is_recorded());
+        now.saturating_sub(refused_since.unwrap_or(self.at)) >= STALL_MS
+    }
+
+    fn finding(&self, rules: &Rules<'_>) -> Finding {
+        Finding::of_mail(self.trouble, self.mail, self.reason(), self.at, rules)
+    }
+
     fn has_expired_on_arrival(&self) -> bool {
         self.mail.fate == Fate::Expired && self.mail.not_after.is_some_and(|end| end <= self.mail.due_at)
     }
@@ -120,17 +130,10 @@ pub(super) fn are_usual(family: &str, losses: &[(&str, i64)], facts: &Facts, now
 }
 
 pub(super) fn find(mails: &[&Unsent], facts: &Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
-    let mut losses = Vec::from_iter(mails.iter().filter_map(|mail| Loss::of(mail, rules, now)));
-    // The wait lets losses that come together be posted together.
-    losses.retain(|loss| {
-        now.saturating_sub(
-            loss.mail
-                .failing_since
-                .filter(|_| !loss.mail.is_recorded())
-                .unwrap_or(loss.at),
-        ) >= STALL_MS
-            && !loss.is_excused(facts, rules)
-    });
+    let losses = mails.iter().filter_map(|mail| Loss::of(mail, rules, now));
+    let (mut losses, newest): (Vec<_>, Vec<_>) = losses
+        .filter(|loss| !loss.is_excused(facts, rules))
+        .partition(|loss| loss.has_waited(now));
     let mut unusual = distinct(losses.iter().map(|loss| loss.mail.family.as_str()));
     unusual.retain(|family| {
         let own = losses.iter().filter(|loss| loss.mail.family == *family);
@@ -145,7 +148,15 @@ pub(super) fn find(mails: &[&Unsent], facts: &Facts, rules: &Rules<'_>, now: i64
     let mut found = Vec::new();
     for loss in losses.iter().filter(|loss| !loss.mail.is_made_good(rules)) {
         if are_many || rules.is_urgent(loss.mail) {
-            Finding::of_mail(loss.trouble, loss.mail, loss.reason(), loss.at, rules).add_to(&mut found);
+            loss.finding(rules).add_to(&mut found);
+        }
+    }
+    // Losses that come together are posted together, so those that follow the first need not wait too.
+    for loss in newest.iter().filter(|loss| !loss.mail.is_made_good(rules)) {
+        let own = loss.finding(rules);
+        let follows = |first: &Finding| first.is_like(&own) && loss.at.saturating_sub(first.since) < LATE_MS;
+        if found.iter().any(follows) {
+            own.add_to(&mut found);
         }
     }
     found
