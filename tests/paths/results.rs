@@ -150,6 +150,20 @@ async fn it_takes_half_of_twelve_or_of_five_minutes_worth() {
 }
 
 #[tokio::test]
+async fn half_is_found_when_older_arrivals_leave_the_five_minutes() {
+    let world = world_with(|_| {}).await;
+    for (people, event, minutes) in [(12, "delivered", 3), (6, "listed", 1), (6, "delivered", 0)] {
+        send_to_people(&world, people, None, event).await;
+        assert_says(&posts_within(&world, minutes * MINUTE).await, &[]);
+    }
+    // The missing mails are 12 minutes old by the end of this.
+    assert_says(
+        &posts_within(&world, 11 * MINUTE + 30 * SECOND).await,
+        &["6 of the last 12"],
+    );
+}
+
+#[tokio::test]
 async fn one_persons_codes_count_once_and_a_persons_order_not_at_all() {
     let world = world_with_a_delivery().await;
     send_and_report(&world, "ada@gmial.com", DEAD).await;

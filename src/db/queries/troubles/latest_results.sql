@@ -1,10 +1,10 @@
 -- Lists the latest mails of each subject of which many may be missing, as `Latest`: at most :rows_max that have arrived
 -- and as many that have not, from a time in which all were read.
 --
--- Trouble begins with a missing mail. So the sample is read only if, since the last judgement, one has been reported,
--- or has become older than :until or :busy_since. For a subject that an alarm watches, it is also read once in
--- :review_ms while anything happens. Then there is also a row without a mail, whose `at` is the time before which
--- missing mails may have been overlooked.
+-- The sample is read only if a share may have grown: since the last judgement, a missing mail has been reported or has
+-- become older than :until, or :missing_min have been among those after :busy_since, where older arrivals drop out. For
+-- a subject that an alarm watches, it is also read once in :review_ms while anything happens. Then there is also a row
+-- without a mail, whose `at` is the time before which missing mails may have been overlooked.
 WITH watched AS MATERIALIZED (
   SELECT stop.value ->> 0 AS scope, stop.value ->> 1 AS app
   FROM alarms CROSS JOIN json_each(alarms.stops) stop
@@ -20,8 +20,10 @@ bounds AS MATERIALIZED (
         AND judged_at / :review_ms <> :now / :review_ms
         AND (SELECT at FROM events WHERE seq = (SELECT max(seq) FROM events)) > fresh_after - :review_ms
       OR EXISTS (SELECT 1 FROM owed_mails WHERE owed_since > fresh_after AND owed_since <= :until)
-      OR EXISTS (
-        SELECT 1
+      OR (
+        SELECT max(is_reported OR iif(status = 'sent', settled_at, {due_at}) > :until - (:now - judged_at))
+          OR :missing_min <= count(DISTINCT seq)
+            FILTER (WHERE iif(status = 'sent', settled_at, {due_at}) > :busy_since - (:now - judged_at))
         FROM (
           SELECT * FROM (
             SELECT seq, settled_at > news_after AS is_reported FROM unreached_mails
@@ -45,10 +47,7 @@ bounds AS MATERIALIZED (
           WHERE news IN ('failed', 'suppressed', 'bounced')
         )
         CROSS JOIN outbox o USING (seq)
-        CROSS JOIN json_each(json_array(:until, :busy_since)) line
-        WHERE bulk = 0 AND NOT {counts_as_arrived}
-          AND line.value - iif(status = 'sent', settled_at, {due_at})
-            BETWEEN 0 AND iif(is_reported, :now, :now - judged_at - 1)
+        WHERE bulk = 0 AND NOT {counts_as_arrived} AND iif(status = 'sent', settled_at, {due_at}) <= :until
       )
     THEN :scan_max ELSE 0 END AS scan_max
   FROM (
