@@ -265,6 +265,53 @@ async fn an_alarm_that_cannot_grow_is_posted_again_for_six_mails_with_another_ou
 }
 
 #[tokio::test]
+async fn an_outcome_that_has_been_posted_is_no_news_when_another_becomes_the_commonest() {
+    let world = world_with(|_| {}).await;
+    send_to_people(&world, 1, None, "delivered").await;
+    for (people, event, parts) in [
+        (33, "delivery_delayed", &["32 of the last 32"][..]),
+        (7, "suppressed", &["own suppression list"]),
+    ] {
+        send_to_people(&world, people, None, event).await;
+        assert_says(&posts_within(&world, 20 * MINUTE).await, parts);
+    }
+    for _ in 0..6 {
+        send_to_people(&world, 1, Some("gmail.com"), "delivery_delayed").await;
+        send_to_people(&world, 2, None, "suppressed").await;
+    }
+    assert_says(&posts_within(&world, 20 * MINUTE).await, &[]);
+}
+
+#[tokio::test]
+async fn a_mail_of_two_subjects_counts_once_for_their_alarm() {
+    let world = world_with(|_| {}).await;
+    among_deliveries(&world, "gmail.com", 6, "suppressed").await;
+    assert_says(&posts_within(&world, 20 * MINUTE).await, &["to Gmail"]);
+    among_deliveries(&world, "gmail.com", 9, "suppressed").await;
+    assert_says(&posts_within(&world, 20 * MINUTE).await, &[]);
+    for _ in 0..7 {
+        send_to_people(&world, 1, Some("gmail.com"), "suppressed").await;
+        send_to_people(&world, 1, None, "suppressed").await;
+    }
+    let posts = posts_within(&world, 20 * MINUTE).await;
+    assert_says(
+        &posts,
+        &["of the family notice", "to Gmail", "In all, this affects 29 emails."],
+    );
+}
+
+#[tokio::test]
+async fn the_recovery_of_all_mail_is_no_news_of_a_domain_that_has_had_no_mail_since() {
+    let world = world_with(|_| {}).await;
+    send_to_people(&world, 33, None, "listed").await;
+    assert_says(&posts_within(&world, 20 * MINUTE).await, &["32 of the last 32"]);
+    send_to_people(&world, 6, Some("gmail.com"), "listed").await;
+    send_to_people(&world, 7, None, "listed").await;
+    send_to_people(&world, 3, None, "delivered").await;
+    assert_says(&posts_within(&world, 20 * MINUTE).await, &[]);
+}
+
+#[tokio::test]
 async fn an_alarm_about_missing_results_does_not_hide_a_blocked_address() {
     let world = world_with(|_| {}).await;
     send_and_report(&world, TEAM, "delivered").await;

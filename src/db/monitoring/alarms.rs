@@ -87,6 +87,7 @@ fn tally_of(stored: &Value) -> Option<Tally> {
         commonest: Outcome::of(text(7)?)?,
         outbox_id: text(8)?.to_owned(),
         fault: text(9).and_then(Blame::of),
+        causes: text(10)?.split(' ').filter_map(Outcome::of).collect(),
     })
 }
 
@@ -106,10 +107,12 @@ pub(super) fn stops_of(alarm: &Alarm) -> Option<String> {
                 own.posted_until,
             ]
             .map(Value::from);
+            let causes = Vec::from_iter(own.causes.iter().map(|cause| cause.as_str())).join(" ");
             let texts = [
                 own.commonest.as_str(),
                 &own.outbox_id,
                 own.fault.map_or("", Blame::as_str),
+                &causes,
             ];
             members.push(numbers.into_iter().chain(texts.map(Value::from)).collect());
         }

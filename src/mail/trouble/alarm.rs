@@ -112,10 +112,10 @@ pub fn figure_of(unit: Unit, findings: &[&Finding]) -> i64 {
 fn alarm_size(entry: &Entry, findings: &[&Finding]) -> i64 {
     let sum = |of: &dyn Fn(&Finding) -> i64| findings.iter().map(|finding| of(finding)).sum::<i64>();
     // The rule about results may count the same mails as another.
-    let mails_of = |is_result| {
+    let mails_of = |is_result: bool| {
         sum(&|finding| match finding.mails {
             _ if (finding.level == Level::Result) != is_result => 0,
-            0 if finding.trouble.entry().unit == Unit::Count("email") => finding.figure,
+            0 if !is_result && finding.trouble.entry().unit == Unit::Count("email") => finding.figure,
             mails => mails,
         })
     };
@@ -125,7 +125,9 @@ fn alarm_size(entry: &Entry, findings: &[&Finding]) -> i64 {
         (Unit::Time, 0) => 1,
         (unit, 0) => figure_of(unit, findings),
         // Any number of mails may stand behind a full sample.
-        _ if findings.iter().any(|finding| finding.mails >= SAMPLE_MAILS) => mails.saturating_mul(GROWTH),
+        _ if mails_of(true) >= SAMPLE_MAILS || findings.iter().any(|finding| finding.mails >= SAMPLE_MAILS) => {
+            mails.saturating_mul(GROWTH)
+        }
         _ => mails,
     };
     size.max(SIZE_MIN)

@@ -4,6 +4,7 @@
 //! so it has none but a person's order, which the sample leaves out.
 
 use core::cmp::Reverse;
+use std::collections::BTreeSet;
 
 use az::SaturatingAs as _;
 
@@ -114,7 +115,8 @@ pub struct Tally {
     pub missing: i64,
     /// How many there are from the first of those on, which says more than twelve.
     pub of: i64,
-    /// How many of those that were read have gone missing since the trouble began.
+    /// How many of those that were read have gone missing since the trouble began, and count for no other subject of
+    /// its alarm.
     pub in_all: i64,
     /// The commonest outcome of the latest missing ones.
     pub commonest: Outcome,
@@ -124,6 +126,8 @@ pub struct Tally {
     pub outbox_id: String,
     /// Whom its refusal blames.
     pub fault: Option<Blame>,
+    /// The outcomes of the latest missing ones that its alarm has named for it.
+    pub causes: Vec<Outcome>,
     /// When the newest missing mail was due (Unix ms).
     pub last_at: i64,
     /// When it last had news for a reminder (Unix ms).
@@ -142,9 +146,13 @@ pub(super) struct Watch<'a> {
 }
 
 impl Watch<'_> {
-    /// The commonest outcome changes back and forth. So after the first post, it is a cause only if it alone is trouble.
-    fn finding(self, is_first: bool, rules: &Rules<'_>) -> Finding {
-        let is_a_cause = is_first || self.tally.alike.saturating_as::<usize>() >= MISSING_MIN;
+    /// Whether its alarm has named this mail's outcome for it.
+    fn stands_for(&self, mail: &Latest, rules: &Rules<'_>) -> bool {
+        self.tally.causes.contains(&mail.result) && mail.is_of(self.subject, rules)
+    }
+
+    fn finding(self, rules: &Rules<'_>) -> Finding {
+        let is_a_cause = self.tally.causes.contains(&self.tally.commonest);
         let finding = Finding {
             is_known: !is_a_cause,
             out_of: self.tally.of,
@@ -210,12 +218,13 @@ impl<'a> Sample<'a> {
         Some(mail.at)
     }
 
-    /// Whether several of the other's mails that are not its own have arrived while its newest went missing. Then its
-    /// fault may be another one, even if the words are the same.
-    fn may_differ_from(&self, other: &Self, rules: &Rules<'_>) -> bool {
+    /// Whether several of the other's mails that are not its own have arrived while its newest went missing, and the
+    /// other's trouble lasted. Then its fault may be another one, even if the words are the same.
+    fn may_differ_from(&self, other: &Self, until: i64, rules: &Rules<'_>) -> bool {
         let first = self.mails.iter().filter(|mail| mail.is_missing()).nth(MISSING_MIN - 1);
         let arrivals = other.mails.iter().filter(|mail| {
-            !mail.is_missing() && first.is_some_and(|first| first.at < mail.at) && !mail.is_of(self.subject, rules)
+            let is_meanwhile = first.is_some_and(|first| first.at < mail.at) && mail.at <= until;
+            !mail.is_missing() && is_meanwhile && !mail.is_of(self.subject, rules)
         });
         arrivals.count().saturating_as::<i64>() >= SEVERAL_PEOPLE
     }
@@ -236,22 +245,53 @@ impl<'a> Sample<'a> {
         Some((commonest(&news.missing)?.result.trouble(), news.missing.last()?.at))
     }
 
-    fn tally(&self, share: &Share<'_>, since: i64, posted_until: i64) -> Option<Tally> {
+    /// The outcomes that are named for it. The commonest changes back and forth, and in several subjects at once. So
+    /// after the first post, it is a cause only if it alone is trouble, without the mails of other watches.
+    fn causes(&self, share: &Share<'_>, watches: &[Watch<'_>], rules: &Rules<'_>) -> Vec<Outcome> {
+        let commonest = commonest(&share.missing).map(|mail| mail.result);
+        let mut causes = self.watch.map(|watch| watch.tally.causes.clone()).unwrap_or_default();
+        causes.retain(|cause| share.missing.iter().any(|mail| mail.result == *cause));
+        let news = share
+            .missing
+            .iter()
+            .filter(|mail| Some(mail.result) == commonest && !watches.iter().any(|own| own.stands_for(mail, rules)));
+        causes.extend(commonest.filter(|_| self.watch.is_none() || news.count() >= MISSING_MIN));
+        causes
+    }
+
+    /// The ids of those that have gone missing since its trouble began.
+    fn missed(&self, share: &Share<'_>, since: i64) -> impl Iterator<Item = &'a str> {
+        let from = share.missing.last().map_or(since, |first| first.at.min(since));
+        let missed = self
+            .mails
+            .iter()
+            .filter(move |mail| mail.is_missing() && mail.at >= from);
+        missed.map(|mail| mail.id.as_str())
+    }
+
+    fn tally(
+        &self,
+        share: &Share<'_>,
+        since: i64,
+        in_all: usize,
+        causes: Vec<Outcome>,
+        posted_until: i64,
+    ) -> Option<Tally> {
         let example = commonest(&share.missing)?;
         let alike = || self.mails.iter().filter(|mail| mail.result == example.result);
         // An app that keeps writing to the same blocked people gets no reminder.
         let is_first = |mail: &&&Latest| !alike().any(|other| other.person == mail.person && other.at < mail.at);
         let new_person = alike().find(is_first).filter(|_| share.is_half());
-        let in_all = self.mails.iter().filter(|mail| mail.is_missing() && mail.at >= since);
         let latest_alike = share.missing.iter().filter(|mail| mail.result == example.result);
         Some(Tally {
             missing: share.missing.len().saturating_as(),
             of: share.of_shown.saturating_as(),
-            in_all: in_all.count().max(share.missing.len()).saturating_as(),
+            in_all: in_all.saturating_as(),
             commonest: example.result,
             alike: latest_alike.count().saturating_as(),
             outbox_id: example.id.clone(),
             fault: example.fault,
+            causes,
             last_at: share.missing.first()?.at,
             news_at: new_person.map_or(since, |mail| mail.at.max(since)),
             posted_until,
@@ -299,10 +339,7 @@ fn commonest<'a>(mails: &[&'a Latest]) -> Option<&'a Latest> {
 fn ranked<'a>(mut samples: Vec<Sample<'a>>, watches: &[Watch<'_>], rules: &Rules<'_>, now: i64) -> Vec<Sample<'a>> {
     samples.order_by_key(|sample| {
         let mut news = sample.mails.clone();
-        news.retain(|mail| {
-            let mut watches = watches.iter();
-            !watches.any(|watch| mail.result == watch.tally.commonest && mail.is_of(watch.subject, rules))
-        });
+        news.retain(|mail| !watches.iter().any(|watch| watch.stands_for(mail, rules)));
         let Share { missing, of_shown, .. } = Share::of(&news, now);
         let balance = (2 * missing.len()).saturating_as::<i64>() - of_shown.saturating_as::<i64>();
         let width = [
@@ -323,19 +360,20 @@ pub(super) fn find(told: &dyn Told, facts: &Facts, rules: &Rules<'_>, now: i64) 
     let samples = ranked(samples.collect(), &watches, rules, now);
 
     let (mut found, mut explaining) = (Vec::<Finding>::new(), Vec::<(&Sample<'_>, Tally)>::new());
+    let mut counted = BTreeSet::new();
     for sample in &samples {
         // A subject in trouble explains what it has posted, and later mails while half of its own are missing.
         let explained = Vec::from_iter(explaining.iter().map(|(other, tally)| {
             let until = other
                 .half_missing_at()
-                .filter(|_| !sample.may_differ_from(other, rules));
+                .filter(|until| !sample.may_differ_from(other, *until, rules));
             (other.subject, until, tally)
         }));
         let is_explained = |mail: &Latest, whatever_its_outcome: bool| {
             let mut subjects = explained.iter().filter(|(subject, ..)| mail.is_of(subject, rules));
             told.covers(mail)
                 || subjects.any(|(_, until, tally)| {
-                    let fits = mail.result == tally.commonest || (whatever_its_outcome && tally.posted_until > 0);
+                    let fits = tally.causes.contains(&mail.result) || (whatever_its_outcome && tally.posted_until > 0);
                     mail.at <= tally.posted_until || (Some(mail.at) <= *until && fits)
                 })
         };
@@ -368,7 +406,9 @@ pub(super) fn find(told: &dyn Told, facts: &Facts, rules: &Rules<'_>, now: i64) 
             None if is_known => 0,
             None => newest.at,
         };
-        let Some(tally) = &sample.tally(&share, since, posted_until) else {
+        let uncounted = sample.missed(&share, since).filter(|id| counted.insert((trouble, *id)));
+        let causes = sample.causes(&share, &watches, rules);
+        let Some(tally) = &sample.tally(&share, since, uncounted.count(), causes, posted_until) else {
             continue;
         };
         let watch = Watch {
@@ -377,7 +417,7 @@ pub(super) fn find(told: &dyn Told, facts: &Facts, rules: &Rules<'_>, now: i64) 
             since,
             tally,
         };
-        let finding = watch.finding(sample.watch.is_none(), rules);
+        let finding = watch.finding(rules);
         found.push(Finding {
             is_known: is_known || finding.is_known,
             ..finding
@@ -396,7 +436,7 @@ pub(super) fn find(told: &dyn Told, facts: &Facts, rules: &Rules<'_>, now: i64) 
             && arrivals < LATEST_MAILS - LATEST_MAILS / OVER_AT_ONE_IN
             && now.saturating_sub(watch.tally.last_at) < COUNTS_FOR_MS
             && found.iter().all(|own| own.subject != *watch.subject);
-        found.extend(goes_on.then(|| watch.finding(false, rules)));
+        found.extend(goes_on.then(|| watch.finding(rules)));
     }
     found
 }
