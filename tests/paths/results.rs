@@ -338,6 +338,16 @@ async fn world_with_a_blocked_team() -> TestWorld {
 }
 
 #[tokio::test]
+async fn an_alarm_about_a_blocked_address_does_not_hide_a_mail_that_the_provider_has_dropped() {
+    let world = world_with_a_blocked_team().await;
+    send_to_people(&world, 1, None, "failed").await;
+    assert_says(
+        &posts_within(&world, 2 * MINUTE).await,
+        &["1 email within the last day that it then did not send"],
+    );
+}
+
+#[tokio::test]
 async fn the_family_keeps_the_alarm_standing_when_other_mail_reaches_the_domain() {
     let world = world_with_a_blocked_team().await;
     for colleague in 0..12 {
