@@ -278,6 +278,16 @@ async fn a_provider_that_delays_every_second_mail_is_posted() {
 }
 
 #[tokio::test]
+async fn stray_mails_without_a_result_do_not_hide_three_in_a_row() {
+    let world = world_with_a_delivery().await;
+    for (silent, parts) in [(1, &[][..]), (2, &[]), (3, &["accepted 3 emails"]), (1, &[])] {
+        send_to_people(&world, silent, None, "sent").await;
+        send_to_people(&world, 20, None, "delivered").await;
+        assert_says(&posts_within(&world, 12 * MINUTE).await, parts);
+    }
+}
+
+#[tokio::test]
 async fn silence_does_not_end_the_alarm_and_a_dismissal_lasts_until_a_delivery_is_reported() {
     let world = world_with_a_delivery().await;
     send_to_people(&world, 3, None, "").await;

@@ -16,10 +16,12 @@ use crate::ports::database::DatabaseError;
 const WITHOUT_RESULT_MAILS: i64 = 2 * SAMPLE_MAILS;
 /// It is taken from so many, which may be a mailing's.
 const SCANNED_MAILS_MAX: i64 = 160;
+/// How many mails are read between two of them. That is enough to show that those two are far apart.
+const BETWEEN_MAILS_MAX: i64 = 4 * DELIVERIES_PER_SILENT_MAIL;
 
 #[rustfmt::skip]
 row!(Accepted {
-    id, family, provider, person, domain, accepted_at, delivery, reported_at, fault, is_owed, delivered_meanwhile
+    id, family, provider, person, domain, accepted_at, delivery, reported_at, fault, is_owed, delivered_before
 });
 row!(LastDelivery { provider, accepted_at });
 
@@ -44,7 +46,7 @@ impl Reading {
                 since = ago(RECENT_MS),
                 people_min = SEVERAL_PEOPLE,
                 rows_max = WITHOUT_RESULT_MAILS,
-                counted_max = WITHOUT_RESULT_MAILS * (DELIVERIES_PER_SILENT_MAIL + 1)
+                counted_max = BETWEEN_MAILS_MAX
             ),
         ];
         Self {

@@ -46,8 +46,8 @@ pub struct Accepted {
     pub fault: Option<Blame>,
     /// False if it has bounced, but was canceled, has arrived since, or has been sent again.
     pub is_owed: Option<bool>,
-    /// How many mails its provider has delivered between its first and its last recent silent one.
-    pub delivered_meanwhile: Option<i64>,
+    /// If it is silent and recent, how many mails its provider has delivered since the last such mail.
+    pub delivered_before: Option<i64>,
 }
 
 impl Accepted {
@@ -161,15 +161,33 @@ fn silent<'a>(mails: &[&'a Accepted], facts: &Facts, since: i64) -> Mails<'a> {
     if !are_several(&found) {
         found.clear();
     }
-    let recent = among(mails, &|mail| mail.accepted_at > since);
-    let delivered = recent.first().and_then(|mail| mail.delivered_meanwhile);
-    if are_several(&recent)
-        && delivered
-            .is_some_and(|delivered| (people(&recent) - SEVERAL_PEOPLE) * DELIVERIES_PER_SILENT_MAIL >= delivered)
-    {
-        found.extend(recent);
-    }
+    let all = series(&among(mails, &|mail| mail.accepted_at > since));
+    found.extend(all.into_iter().filter(|own| are_several(own)).flatten());
     found
+}
+
+/// The series of silent mails with few deliveries between them: none for three people, and a few for each further one.
+/// Each is judged by itself, so that a stray mail of an hour ago hides none.
+fn series<'a>(newest_first: &[&'a Accepted]) -> Vec<Mails<'a>> {
+    let (mut all, mut series) = (Vec::new(), Vec::new());
+    let (mut run, mut people, mut allowed) = (Vec::new(), Vec::new(), 0);
+    for mail in newest_first.iter().rev() {
+        allowed -= mail.delivered_before.unwrap_or(i64::MAX);
+        if allowed < 0 {
+            all.push(core::mem::take(&mut series));
+            (run, people, allowed) = (Vec::new(), Vec::new(), 0);
+        }
+        run.push(*mail);
+        if !people.contains(&&mail.person) {
+            people.push(&mail.person);
+            allowed += DELIVERIES_PER_SILENT_MAIL;
+        }
+        if allowed >= SEVERAL_PEOPLE * DELIVERIES_PER_SILENT_MAIL {
+            series.append(&mut run);
+        }
+    }
+    all.push(series);
+    all
 }
 
 /// One finding for all these mails, which may be listed twice. Without a `reason`, it is what most servers object to.

@@ -3,7 +3,7 @@
 -- was delivered. Mails that are put off are read for a day if the set-up is blamed, or while their alarm stands. Bulk
 -- mails are read only for the set-up.
 WITH sample AS MATERIALIZED (
-  SELECT {accepted_columns}, delivered.value AS delivered_until
+  SELECT {accepted_columns}, o.seq, delivered.value AS delivered_until
   FROM json_each((SELECT last_delivered FROM relay_health WHERE id = 1)) delivered
   CROSS JOIN outbox o ON o.seq IN (
     SELECT seq
@@ -23,19 +23,23 @@ WITH sample AS MATERIALIZED (
   WHERE delivered.key IN (SELECT value FROM json_each(:providers))
     AND +o.provider = delivered.key AND o.cause <> 'verdict_sent'
 ),
--- Counts the deliveries among the mails that were accepted between the first and the last silent one after :since.
+-- Counts the deliveries between each silent mail after :since and the one before it, among at most :counted_max mails.
 silence AS MATERIALIZED (
-  SELECT provider, (
+  SELECT seq, CASE WHEN from_at <= delivered_until THEN (
     SELECT count(*) FROM (
-      SELECT provider, delivery, bulk FROM outbox INDEXED BY outbox_sent
-      WHERE status = 'sent' AND settled_at >= first_at AND settled_at <= last_at LIMIT :counted_max
+      SELECT provider, delivery FROM outbox INDEXED BY outbox_sent
+      WHERE status = 'sent' AND (settled_at, seq) > (from_at, from_seq) AND (settled_at, seq) < (accepted_at, silent.seq)
+      LIMIT :counted_max
     ) other
-    WHERE other.provider = silent.provider AND bulk = 0 AND delivery IN ('delivered', 'complained')
-  ) AS delivered_meanwhile
+    WHERE other.provider = silent.provider AND delivery IN ('delivered', 'complained')
+  ) ELSE 0 END AS delivered_before
   FROM (
-    SELECT provider, min(accepted_at) AS first_at, min(max(accepted_at), delivered_until) AS last_at FROM sample
-    WHERE accepted_at > :since AND delivery IS NOT 'delayed'
-    GROUP BY provider HAVING count(*) >= :people_min
+    SELECT seq, provider, accepted_at, delivered_until,
+      lag(accepted_at) OVER by_time AS from_at, lag(seq) OVER by_time AS from_seq
+    FROM sample
+    WHERE accepted_at > :since AND delivery IS NOT 'delayed' AND (SELECT count(*) FROM sample) >= :people_min
+    WINDOW by_time AS (PARTITION BY provider ORDER BY accepted_at, seq)
   ) silent
 )
-SELECT sample.*, delivered_meanwhile FROM sample LEFT JOIN silence USING (provider)
+SELECT sample.*, delivered_before FROM sample LEFT JOIN silence USING (seq)
+ORDER BY accepted_at DESC, seq DESC

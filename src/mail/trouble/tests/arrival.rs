@@ -17,7 +17,7 @@ fn codes(people: i64, domain: Option<&str>, delivery: Option<EventKind>, fault: 
         reported_at: at(-19),
         fault,
         is_owed: None,
-        delivered_meanwhile: None,
+        delivered_before: None,
     };
     (0..people).map(code).collect()
 }
@@ -73,13 +73,15 @@ fn colleagues_count_as_one_and_a_large_family_has_its_share_unless_one_domain_na
 
 #[test]
 fn silence_takes_three_people_and_one_more_for_four_deliveries() {
-    for (delivered, needed) in [(0, 3), (1, 4), (4, 4), (5, 5), (40, 13)] {
+    for (between_each_two, needed) in [(0, Some(3)), (1, Some(4)), (2, Some(5)), (3, Some(9)), (4, None)] {
         let silent = |people| {
             let mut mails = codes(people, None, None, None);
-            mails[0].delivered_meanwhile = Some(delivered);
+            mails
+                .iter_mut()
+                .for_each(|mail| mail.delivered_before = Some(between_each_two));
             mails
         };
-        assert_eq!(people_needed(10, silent), Some(needed), "{delivered}");
+        assert_eq!(people_needed(10, silent), needed, "{between_each_two}");
     }
 }
 
@@ -88,7 +90,7 @@ fn silent_colleagues_count_as_one_while_the_providers_events_arrive() {
     for (delivery, needed) in [(Some(EventKind::Sent), 6), (None, 3)] {
         let silent = |people| {
             let mut mails = codes(people, Some("company"), delivery, None);
-            mails[0].delivered_meanwhile = Some(0);
+            mails.iter_mut().for_each(|mail| mail.delivered_before = Some(0));
             mails
         };
         assert_eq!(people_needed(10, silent), Some(needed));
