@@ -80,7 +80,7 @@ pub fn event(main: &Finding, findings: &[&Finding]) -> String {
     }
     // A repeated post must show what has grown.
     let said = match entry.news {
-        _ if main.level == Level::Result => sum(|finding| finding.figure),
+        _ if main.level == Level::Result => findings.iter().map(|finding| finding.figure).fold(0, i64::max),
         news if news.is_empty() || news.contains("{}") => count,
         _ => 0,
     };
@@ -259,8 +259,9 @@ pub fn size(trouble: Trouble, findings: &[&Finding]) -> Option<String> {
     Some(match entry.unit {
         Unit::None => return None,
         _ if entry.level == Level::Result => {
-            let out_of = findings.iter().map(|finding| finding.out_of).sum::<i64>();
-            format!("{figure} of the last {out_of} emails")
+            // Its subjects may have the same mails.
+            let largest = findings.iter().max_by_key(|finding| finding.figure)?;
+            format!("{} of the last {} emails", largest.figure, largest.out_of)
         }
         _ if entry.may_dismiss && trouble != Trouble::MailsDropped => {
             sampled(findings.iter().map(|finding| finding.mails).sum())
