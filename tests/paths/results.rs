@@ -15,13 +15,17 @@ use crate::stalls::{NO_DOMAIN, attempt, script};
 const TEAM: &str = "sales@example.com";
 const IN_TIME: std::time::Duration = MINUTE.saturating_mul(15);
 
-/// Sends a mail of another family to a stranger, and reports its delivery.
 async fn other_family_arrives(world: &TestWorld) {
+    other_family_meets(world, "delivered").await;
+}
+
+/// Sends a mail of another family to a stranger, and reports this event.
+async fn other_family_meets(world: &TestWorld, event: &str) {
     let number = message_ids(world).len();
     let mut intent = report_intent(&format!("r{number}"), Json::Null);
     intent["to"] = json!({ "email": format!("p{number}@d{number}.example") });
     attempt(world, intent).await;
-    report(world, &message_ids(world)[number], "delivered").await;
+    report(world, &message_ids(world)[number], event).await;
 }
 
 /// So many people at this domain meet this event, each beside three mails that arrive.
@@ -265,21 +269,22 @@ async fn an_alarm_that_cannot_grow_is_posted_again_for_six_mails_with_another_ou
 }
 
 #[tokio::test]
-async fn an_outcome_that_has_been_posted_is_no_news_when_another_becomes_the_commonest() {
+async fn an_outcome_that_was_posted_for_all_mail_is_no_news_of_the_app_when_another_becomes_the_commonest() {
     let world = world_with(|_| {}).await;
     send_to_people(&world, 1, None, "delivered").await;
-    for (people, event, parts) in [
-        (33, "delivery_delayed", &["32 of the last 32"][..]),
-        (7, "suppressed", &["own suppression list"]),
+    let (put_off, listed) = ("delivery_delayed", "suppressed");
+    for (events, parts) in [
+        (&[put_off; 17][..], &["32 of the last 32 emails have not"][..]),
+        (&[listed; 4], &["own suppression list"]),
+        (&[put_off, put_off, put_off, listed, listed, listed, listed], &[]),
     ] {
-        send_to_people(&world, people, None, event).await;
+        for event in events {
+            send_to_people(&world, 1, None, event).await;
+            other_family_meets(&world, event).await;
+        }
+        world.sql("UPDATE outbox SET app = 'shop'", vec![]).await;
         assert_says(&posts_within(&world, 20 * MINUTE).await, parts);
     }
-    for _ in 0..6 {
-        send_to_people(&world, 1, Some("gmail.com"), "delivery_delayed").await;
-        send_to_people(&world, 2, None, "suppressed").await;
-    }
-    assert_says(&posts_within(&world, 20 * MINUTE).await, &[]);
 }
 
 #[tokio::test]
@@ -298,17 +303,39 @@ async fn a_mail_of_two_subjects_counts_once_for_their_alarm() {
         &posts,
         &["of the family notice", "to Gmail", "In all, this affects 29 emails."],
     );
+    let causes = operator_get(&world, "/v1/causes").await.body;
+    assert_eq!(causes["troubles"][0]["size"], "12 of the last 12 emails");
 }
 
 #[tokio::test]
-async fn the_recovery_of_all_mail_is_no_news_of_a_domain_that_has_had_no_mail_since() {
+async fn a_mailbox_provider_that_goes_on_bouncing_after_the_bots_have_stopped_is_posted() {
     let world = world_with(|_| {}).await;
-    send_to_people(&world, 33, None, "listed").await;
+    send_to_people(&world, 33, None, "suppressed").await;
     assert_says(&posts_within(&world, 20 * MINUTE).await, &["32 of the last 32"]);
-    send_to_people(&world, 6, Some("gmail.com"), "listed").await;
-    send_to_people(&world, 7, None, "listed").await;
+    send_to_people(&world, 6, Some("gmail.com"), "suppressed").await;
     send_to_people(&world, 3, None, "delivered").await;
-    assert_says(&posts_within(&world, 20 * MINUTE).await, &[]);
+    assert_says(
+        &posts_within(&world, IN_TIME).await,
+        &["6 of the last 6 emails to Gmail"],
+    );
+}
+
+#[tokio::test]
+async fn the_outcome_of_bots_is_still_news_of_a_mailbox_provider() {
+    let world = world_with(|_| {}).await;
+    send_to_people(&world, 1, None, "delivered").await;
+    send_to_people(&world, 33, None, "suppressed").await;
+    assert_says(&posts_within(&world, 20 * MINUTE).await, &["32 of the last 32"]);
+    for (people, event, parts) in [
+        (33, "delivery_delayed", "try again later"),
+        (7, "suppressed", "to Gmail (on_providers_list)"),
+    ] {
+        for _ in 0..people {
+            send_to_people(&world, 1, Some("gmail.com"), event).await;
+            send_to_people(&world, 2, None, "suppressed").await;
+        }
+        assert_says(&posts_within(&world, 20 * MINUTE).await, &[parts]);
+    }
 }
 
 #[tokio::test]

@@ -146,11 +146,6 @@ pub(super) struct Watch<'a> {
 }
 
 impl Watch<'_> {
-    /// Whether its alarm has named this mail's outcome for it.
-    fn stands_for(&self, mail: &Latest, rules: &Rules<'_>) -> bool {
-        self.tally.causes.contains(&mail.result) && mail.is_of(self.subject, rules)
-    }
-
     fn finding(self, rules: &Rules<'_>) -> Finding {
         let is_a_cause = self.tally.causes.contains(&self.tally.commonest);
         let finding = Finding {
@@ -218,13 +213,12 @@ impl<'a> Sample<'a> {
         Some(mail.at)
     }
 
-    /// Whether several of the other's mails that are not its own have arrived while its newest went missing, and the
-    /// other's trouble lasted. Then its fault may be another one, even if the words are the same.
-    fn may_differ_from(&self, other: &Self, until: i64, rules: &Rules<'_>) -> bool {
+    /// Whether several of the other's mails that are not its own have arrived since its newest went missing. Then its
+    /// fault may be another one, even if the words are the same. After a recovery, that may cost a needless post.
+    fn may_differ_from(&self, other: &Self, rules: &Rules<'_>) -> bool {
         let first = self.mails.iter().filter(|mail| mail.is_missing()).nth(MISSING_MIN - 1);
         let arrivals = other.mails.iter().filter(|mail| {
-            let is_meanwhile = first.is_some_and(|first| first.at < mail.at) && mail.at <= until;
-            !mail.is_missing() && is_meanwhile && !mail.is_of(self.subject, rules)
+            !mail.is_missing() && first.is_some_and(|first| first.at < mail.at) && !mail.is_of(self.subject, rules)
         });
         arrivals.count().saturating_as::<i64>() >= SEVERAL_PEOPLE
     }
@@ -245,17 +239,26 @@ impl<'a> Sample<'a> {
         Some((commonest(&news.missing)?.result.trouble(), news.missing.last()?.at))
     }
 
-    /// The outcomes that are named for it. The commonest changes back and forth, and in several subjects at once. So
-    /// after the first post, it is a cause only if it alone is trouble, without the mails of other watches.
+    /// Whether this outcome is no news of it, because another subject's alarm has named that. All mail and an app only
+    /// add up the others. A family or a domain may have a fault of its own, in the same words as some bots.
+    fn leaves_to(&self, other: &Tally, outcome: Outcome) -> bool {
+        matches!(self.subject, Subject::AllMail | Subject::App(_)) && other.causes.contains(&outcome)
+    }
+
+    /// The outcomes that are named for it. The commonest changes back and forth. So after the first post, it is a cause
+    /// only if it alone is trouble.
     fn causes(&self, share: &Share<'_>, watches: &[Watch<'_>], rules: &Rules<'_>) -> Vec<Outcome> {
-        let commonest = commonest(&share.missing).map(|mail| mail.result);
         let mut causes = self.watch.map(|watch| watch.tally.causes.clone()).unwrap_or_default();
         causes.retain(|cause| share.missing.iter().any(|mail| mail.result == *cause));
-        let news = share
-            .missing
-            .iter()
-            .filter(|mail| Some(mail.result) == commonest && !watches.iter().any(|own| own.stands_for(mail, rules)));
-        causes.extend(commonest.filter(|_| self.watch.is_none() || news.count() >= MISSING_MIN));
+        let new = commonest(&share.missing)
+            .map(|mail| mail.result)
+            .filter(|own| !causes.contains(own));
+        let news = share.missing.iter().filter(|mail| {
+            let is_named =
+                |other: &Watch<'_>| self.leaves_to(other.tally, mail.result) && mail.is_of(other.subject, rules);
+            Some(mail.result) == new && !watches.iter().any(is_named)
+        });
+        causes.extend(new.filter(|_| self.watch.is_none() || news.count() >= MISSING_MIN));
         causes
     }
 
@@ -339,7 +342,10 @@ fn commonest<'a>(mails: &[&'a Latest]) -> Option<&'a Latest> {
 fn ranked<'a>(mut samples: Vec<Sample<'a>>, watches: &[Watch<'_>], rules: &Rules<'_>, now: i64) -> Vec<Sample<'a>> {
     samples.order_by_key(|sample| {
         let mut news = sample.mails.clone();
-        news.retain(|mail| !watches.iter().any(|watch| watch.stands_for(mail, rules)));
+        news.retain(|mail| {
+            let mut watches = watches.iter();
+            !watches.any(|watch| mail.result == watch.tally.commonest && mail.is_of(watch.subject, rules))
+        });
         let Share { missing, of_shown, .. } = Share::of(&news, now);
         let balance = (2 * missing.len()).saturating_as::<i64>() - of_shown.saturating_as::<i64>();
         let width = [
@@ -366,14 +372,16 @@ pub(super) fn find(told: &dyn Told, facts: &Facts, rules: &Rules<'_>, now: i64) 
         let explained = Vec::from_iter(explaining.iter().map(|(other, tally)| {
             let until = other
                 .half_missing_at()
-                .filter(|until| !sample.may_differ_from(other, *until, rules));
+                .filter(|_| !sample.may_differ_from(other, rules));
             (other.subject, until, tally)
         }));
         let is_explained = |mail: &Latest, whatever_its_outcome: bool| {
             let mut subjects = explained.iter().filter(|(subject, ..)| mail.is_of(subject, rules));
             told.covers(mail)
                 || subjects.any(|(_, until, tally)| {
-                    let fits = tally.causes.contains(&mail.result) || (whatever_its_outcome && tally.posted_until > 0);
+                    let fits = mail.result == tally.commonest
+                        || sample.leaves_to(tally, mail.result)
+                        || (whatever_its_outcome && tally.posted_until > 0);
                     mail.at <= tally.posted_until || (Some(mail.at) <= *until && fits)
                 })
         };
