@@ -22,7 +22,7 @@ pub fn phrase(code: &str) -> String {
         "server_policy" => "The servers name a policy or a limit for the sender",
         "provider_late" => "The provider is late, since its webhook still works",
         "no_events" => {
-            "No event about them has arrived, so the provider's events do not reach Sealpost, unless the provider is down"
+            "No event about them has arrived, so either the provider has not delivered them yet, or its events have not reached Sealpost"
         }
         "expired on arrival" => "It had expired when it came, as after a long wait in an app's outbox",
         "key_known_with_other_meaning" => "Its key belongs to another email, which may have been canceled",
