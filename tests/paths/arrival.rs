@@ -288,6 +288,25 @@ async fn stray_mails_without_a_result_do_not_hide_three_in_a_row() {
 }
 
 #[tokio::test]
+async fn a_mailing_neither_parts_mails_without_a_result_nor_joins_them() {
+    for (mailings_event, others, parts) in [
+        ("delivered", 0, &["accepted 3 emails"][..]),
+        ("delivery_delayed", 5, &[]),
+    ] {
+        let world = world_with_a_delivery().await;
+        for _ in 0..3 {
+            send_to_people(&world, 1, None, "sent").await;
+            send_to_people(&world, 17, None, mailings_event).await;
+            let as_mailing = "UPDATE outbox SET bulk = 1 WHERE seq > (SELECT max(seq) - 17 FROM outbox)";
+            world.sql(as_mailing, vec![]).await;
+            send_to_people(&world, others, None, "delivered").await;
+        }
+        send_to_people(&world, 1, None, "delivered").await;
+        assert_says(&posts_within(&world, 12 * MINUTE).await, parts);
+    }
+}
+
+#[tokio::test]
 async fn silence_does_not_end_the_alarm_and_a_dismissal_lasts_until_a_delivery_is_reported() {
     let world = world_with_a_delivery().await;
     send_to_people(&world, 3, None, "").await;

@@ -14,10 +14,10 @@ use crate::ports::database::DatabaseError;
 
 /// The sample of mails without a result is larger, because those that are put off for no fault take places in it.
 const WITHOUT_RESULT_MAILS: i64 = 2 * SAMPLE_MAILS;
-/// It is taken from so many, which may be a mailing's.
+/// It is taken from so many, which may be a mailing's. So are the deliveries between two of them.
 const SCANNED_MAILS_MAX: i64 = 160;
-/// How many mails are read between two of them. That is enough to show that those two are far apart.
-const BETWEEN_MAILS_MAX: i64 = 4 * DELIVERIES_PER_SILENT_MAIL;
+/// So many deliveries show that those two are far apart.
+const COUNTED_DELIVERIES_MAX: i64 = 4 * DELIVERIES_PER_SILENT_MAIL;
 
 #[rustfmt::skip]
 row!(Accepted {
@@ -46,7 +46,7 @@ impl Reading {
                 since = ago(RECENT_MS),
                 people_min = SEVERAL_PEOPLE,
                 rows_max = WITHOUT_RESULT_MAILS,
-                counted_max = BETWEEN_MAILS_MAX
+                counted_max = COUNTED_DELIVERIES_MAX
             ),
         ];
         Self {

@@ -23,15 +23,21 @@ WITH sample AS MATERIALIZED (
   WHERE delivered.key IN (SELECT value FROM json_each(:providers))
     AND +o.provider = delivered.key AND o.cause <> 'verdict_sent'
 ),
--- Counts the deliveries between each silent mail after :since and the one before it, among at most :counted_max mails.
+-- Counts at most :counted_max deliveries between each silent mail after :since and the one before it. A mailing's say
+-- nothing about other mail.
 silence AS MATERIALIZED (
   SELECT seq, CASE WHEN from_at <= delivered_until THEN (
     SELECT count(*) FROM (
-      SELECT provider, delivery FROM outbox INDEXED BY outbox_sent
-      WHERE status = 'sent' AND (settled_at, seq) > (from_at, from_seq) AND (settled_at, seq) < (accepted_at, silent.seq)
+      SELECT 1
+      FROM (
+        SELECT provider, delivery, bulk FROM outbox INDEXED BY outbox_sent
+        WHERE status = 'sent'
+          AND (settled_at, seq) > (from_at, from_seq) AND (settled_at, seq) < (accepted_at, silent.seq)
+        LIMIT :scan_max
+      ) other
+      WHERE other.provider = silent.provider AND bulk = 0 AND delivery IN ('delivered', 'complained')
       LIMIT :counted_max
-    ) other
-    WHERE other.provider = silent.provider AND delivery IN ('delivered', 'complained')
+    )
   ) ELSE 0 END AS delivered_before
   FROM (
     SELECT seq, provider, accepted_at, delivered_until,
