@@ -240,6 +240,19 @@ async fn it_is_silent_about_what_another_post_has_told_and_not_about_what_came_a
 }
 
 #[tokio::test]
+async fn a_post_about_one_mailbox_provider_does_not_stand_for_the_mail_to_others() {
+    let world = world_with_a_delivery().await;
+    send_to_people(&world, 3, Some("gmail.com"), "delivery_delayed").await;
+    world.clock.advance(3 * MINUTE);
+    send_to_people(&world, 4, None, "delivery_delayed").await;
+    assert_says(
+        &posts_within(&world, 9 * MINUTE).await,
+        &["put off 3 emails", "email to Gmail"],
+    );
+    assert_says(&posts_within(&world, 3 * MINUTE).await, &["7 of the last 7 emails"]);
+}
+
+#[tokio::test]
 async fn a_fault_of_all_mail_has_one_post_and_one_end_and_a_second_domain_has_its_own() {
     let world = world_with(|_| {}).await;
     for event in ["listed", "delivered"] {

@@ -201,26 +201,25 @@ fn finding(trouble: Trouble, reason: Option<&str>, mails: &[&Accepted], rules: &
         )
     };
     let example = mails.iter().max_by_key(|mail| (weight(mail), mail.accepted_at))?;
-    let objection = example.fault.and_then(Blame::objection);
+    let reason = reason.or_else(|| example.fault?.objection()).unwrap_or_default();
     let since = mails.iter().map(|mail| mail.accepted_at).min()?;
-    let mut finding = Finding {
+    let finding = Finding {
         mails: count(&mails),
         last_at: mails.iter().map(|mail| mail.reported_at).max()?,
         family: Some(example.family.clone()),
         fault: example.fault,
         outbox_id: Some(example.id.clone()),
         ..Finding::new(trouble, count(&mails), since)
-    }
-    .about(
-        Subject::Provider(example.provider.clone()),
-        reason.or(objection).unwrap_or_default(),
-        rules,
-    );
-    finding.name = match *different(&mails, |mail| &mail.domain) {
-        [name] if is_mailbox_provider(name) && trouble != Trouble::EventsMissing.as_str() => format!("email to {name}"),
-        _ => format!("email through {}", example.provider),
     };
-    Some(finding)
+    Some(match *different(&mails, |mail| &mail.domain) {
+        [name] if is_mailbox_provider(name) && trouble != Trouble::EventsMissing.as_str() => {
+            finding.about(Subject::Domain(name.to_owned()), reason, rules)
+        }
+        _ => Finding {
+            name: format!("email through {}", example.provider),
+            ..finding.about(Subject::Provider(example.provider.clone()), reason, rules)
+        },
+    })
 }
 
 pub(super) fn find(facts: &Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {

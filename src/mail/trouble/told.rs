@@ -29,7 +29,7 @@ impl Posts<'_> {
             && stop.until.is_none_or(|until| mail.at <= until)
     }
 
-    /// The other rules' findings for what has become of this mail. None is about an address or a block.
+    /// The other rules' findings for this mail and what has become of it. None is about an address or a block.
     fn findings_about(&self, mail: &Latest) -> impl Iterator<Item = &Finding> {
         let blames_set_up = mail.fault.is_some_and(Blame::is_set_up);
         let is_urgent = self.rules.family(&mail.family).is_some_and(|family| family.urgent);
@@ -44,7 +44,11 @@ impl Posts<'_> {
             Outcome::Expired => Some(Trouble::MailsExpired),
         };
         let found = self.found.iter();
-        found.filter(move |finding| finding.is_news && trouble.is_some_and(|own| finding.trouble == own.as_str()))
+        found.filter(move |finding| {
+            finding.is_news
+                && trouble.is_some_and(|own| finding.trouble == own.as_str())
+                && mail.is_of(&finding.subject, self.rules)
+        })
     }
 }
 
@@ -66,7 +70,7 @@ impl Told for Posts<'_> {
     }
 
     fn covers(&self, mail: &Latest) -> bool {
-        let is_loss = |finding: &Finding| finding.level > Level::Result && mail.is_of(&finding.subject, self.rules);
+        let is_loss = |finding: &Finding| finding.level > Level::Result;
         let losses = [
             (Outcome::Failed, Trouble::MailsFailed),
             (Outcome::Expired, Trouble::MailsExpired),
