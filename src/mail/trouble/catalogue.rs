@@ -374,7 +374,7 @@ troubles! {
     }
     /// No event has arrived for these emails within ten minutes. [Check the provider's webhook](runbook.md#accepted-email-without-a-result).
     EventsMissing = "results_missing" {
-        title: "The provider's events do not arrive",
+        title: "The provider has not reported on some emails",
         health: Health::Passes, post: Post::AtOnce, unit: Unit::Count("email"),
         advice: "Look up one of the emails in the provider's dashboard. If it was delivered, repair the webhook.",
         news: "Nobody knows whether {} arrived, which the provider accepted more than ten minutes ago.",

@@ -110,7 +110,7 @@ impl Provider for Ses {
     fn remedy(&self, code: &str) -> Option<&'static str> {
         Some(match code {
             "no_events" => {
-                "Open the configuration set at SES. It must publish deliveries to the topic SES_TOPIC_ARN, whose subscription must be confirmed."
+                "Open the configuration set at SES. It must publish deliveries to the topic SES_TOPIC_ARN, whose subscription must be confirmed. If so, follow Accepted email without a result in docs/runbook.md."
             }
             "unauthorized" => {
                 "Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY to a key whose policy allows ses:SendEmail and ses:SendRawEmail for the sender and the configuration set. Then lift the pause."
