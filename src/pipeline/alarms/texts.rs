@@ -65,9 +65,12 @@ pub fn event(main: &Finding, findings: &[&Finding]) -> String {
     let rate = as_percent(per_million(main.figure, main.out_of) / 100);
     let mut text = match (entry.news, mails) {
         _ if main.level == Level::Result => {
-            let mut newest = findings.to_vec();
-            newest.order_by_key(|finding| -finding.since);
-            Vec::from_iter(newest.into_iter().take(RESULTS_MAX).filter_map(results::news)).join(" ")
+            // All mail always has a sentence, since it stands for the subjects that get none.
+            let mut shown = findings.to_vec();
+            shown.order_by_key(|finding| (finding.subject != Subject::AllMail, -finding.since));
+            shown.truncate(RESULTS_MAX);
+            shown.order_by_key(|finding| -finding.since);
+            Vec::from_iter(shown.into_iter().filter_map(results::news)).join(" ")
         }
         ("", None) => format!("{}.", entry.title),
         ("", Some(size)) => format!("{}: {size}.", entry.title),
