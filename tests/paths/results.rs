@@ -528,6 +528,32 @@ async fn bots_do_not_hide_a_mailbox_provider_that_denies_most_people_in_the_same
 }
 
 #[tokio::test]
+async fn bots_do_not_hide_the_mailbox_provider_of_all_real_people() {
+    let world = world_with(|_| {}).await;
+    for (rounds, event, parts) in [
+        (16, "delivered", &["32 of the last 48"][..]),
+        (3, "delivered", &[]),
+        (6, "suppressed", &["6 of the last 6 emails to Gmail"]),
+    ] {
+        for _ in 0..rounds {
+            send_to_people(&world, 2, None, "suppressed").await;
+            send_to_people(&world, 1, Some("gmail.com"), event).await;
+        }
+        assert_says(&posts_within(&world, IN_TIME).await, parts);
+    }
+}
+
+#[tokio::test]
+async fn a_post_about_one_objection_does_not_stand_for_a_mailbox_provider_with_another() {
+    let world = world_with(|_| {}).await;
+    among_deliveries(&world, "icloud.com", 20, "554 5.7.1 Message rejected due to local policy").await;
+    assert_says(&posts_within(&world, 20 * MINUTE).await, &["email to iCloud"]);
+    among_deliveries(&world, "outlook.com", 6, DMARC).await;
+    let posts = posts_within(&world, IN_TIME).await;
+    assert_says(&posts, &["6 of the last 6 emails to Outlook"]);
+}
+
+#[tokio::test]
 async fn many_mails_to_one_blocked_person_do_not_hide_the_others_at_their_mailbox_provider() {
     let world = world_with(|_| {}).await;
     send_and_report(&world, "gone@gmail.com", DEAD).await;

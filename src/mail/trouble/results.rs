@@ -213,14 +213,15 @@ impl<'a> Sample<'a> {
         Some(mail.at)
     }
 
-    /// Whether several of the other's mails that are not its own have arrived since its newest went missing. Then its
-    /// fault may be another one, even if the words are the same. After a recovery, that may cost a needless post.
-    fn may_differ_from(&self, other: &Self, rules: &Rules<'_>) -> bool {
-        let first = self.mails.iter().filter(|mail| mail.is_missing()).nth(MISSING_MIN - 1);
-        let arrivals = other.mails.iter().filter(|mail| {
-            !mail.is_missing() && first.is_some_and(|first| first.at < mail.at) && !mail.is_of(self.subject, rules)
-        });
-        arrivals.count().saturating_as::<i64>() >= SEVERAL_PEOPLE
+    /// Whether its fault may be another one, even if the words are the same: since the other's trouble was posted or
+    /// began, that has spared several mails, and has had several that are not its own. After a recovery, this may cost
+    /// a needless post.
+    fn may_differ_from(&self, other: &Self, since: i64, rules: &Rules<'_>) -> bool {
+        let has_several = |is_one: &dyn Fn(&Latest) -> bool| {
+            let mails = other.mails.iter().filter(|mail| since < mail.at && is_one(mail));
+            mails.count().saturating_as::<i64>() >= SEVERAL_PEOPLE
+        };
+        has_several(&|mail| !mail.is_missing()) && has_several(&|mail| !mail.is_of(self.subject, rules))
     }
 
     /// The trouble that begins now, and its time. Half must be missing without the mails that are explained, or with
@@ -365,14 +366,14 @@ pub(super) fn find(told: &dyn Told, facts: &Facts, rules: &Rules<'_>, now: i64) 
     let samples = rows.filter_map(|rows| Sample::of(rows, &watches, told, rules));
     let samples = ranked(samples.collect(), &watches, rules, now);
 
-    let (mut found, mut explaining) = (Vec::<Finding>::new(), Vec::<(&Sample<'_>, Tally)>::new());
+    let (mut found, mut explaining) = (Vec::<Finding>::new(), Vec::<(&Sample<'_>, i64, Tally)>::new());
     let mut counted = BTreeSet::new();
     for sample in &samples {
         // A subject in trouble explains what it has posted, and later mails while half of its own are missing.
-        let explained = Vec::from_iter(explaining.iter().map(|(other, tally)| {
+        let explained = Vec::from_iter(explaining.iter().map(|(other, since, tally)| {
             let until = other
                 .half_missing_at()
-                .filter(|_| !sample.may_differ_from(other, rules));
+                .filter(|_| !sample.may_differ_from(other, *since, rules));
             (other.subject, until, tally)
         }));
         let is_explained = |mail: &Latest, whatever_its_outcome: bool| {
@@ -430,7 +431,7 @@ pub(super) fn find(told: &dyn Told, facts: &Facts, rules: &Rules<'_>, now: i64) 
             is_known: is_known || finding.is_known,
             ..finding
         });
-        explaining.push((sample, tally.clone()));
+        explaining.push((sample, since.max(posted_until), tally.clone()));
     }
 
     // A watch goes on while its mails were not read, unless enough have arrived since.

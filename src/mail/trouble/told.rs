@@ -84,7 +84,8 @@ impl Told for Posts<'_> {
     fn has_posted(&self, mail: &Latest) -> bool {
         self.findings_about(mail).any(|finding| {
             let told_at = self.facts.alarm(finding.trouble).and_then(|alarm| alarm.told_at);
-            Some(mail.at) <= told_at
+            // A post names only what most servers object to.
+            Some(mail.at) <= told_at && finding.fault.is_none_or(|named| mail.fault == Some(named))
         })
     }
 
