@@ -737,8 +737,12 @@ async fn mails_that_still_wait_after_the_end_of_a_pause_are_posted_as_late() {
     script_acceptance(&world);
     attempt(&world, report_intent("passes", Json::Null)).await;
     put_all_off();
+    // The first alarm ends only when the second begins.
+    assert_says(&posts_within(&world, 10 * MINUTE).await, &[]);
+    let causes = operator_get(&world, "/v1/causes").await.body;
+    assert_says(&causes["troubles"].to_string(), &["Emails still wait after a pause"]);
     assert_says(
-        &posts_within(&world, 15 * MINUTE).await,
+        &posts_within(&world, MINUTE).await,
         &[
             "sending_paused is over",
             "3 emails should have gone out",

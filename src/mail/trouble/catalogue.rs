@@ -173,6 +173,14 @@ troubles! {
         news: "{} should have gone out more than ten minutes ago.",
         level: Level::Symptom, page: WAITING, groups: &["failing", "late"],
     }
+    /// A pause after several refusals has ended, and the refused emails still wait. The alarm ends when they have left, or after ten minutes, when `rows_late` takes over.
+    RefusedBeforePause = "sending_paused" {
+        title: "Emails still wait after a pause",
+        health: Health::Passes, post: Post::AtOnce, unit: Unit::Pauses,
+        advice: "Open an email's page, and fix what the provider's response there objects to.",
+        news: "{} still waited when the pause for the provider's refusals ended.",
+        level: Level::Remainder, page: WAITING,
+    }
     /// A row has waited in the [letterbox](flows.md#the-letterbox) for more than ten minutes. The log line `letters_not_adopted` says why.
     LetterboxLate = "letters_late" {
         title: "Rows in the letterbox are late",

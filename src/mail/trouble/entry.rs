@@ -65,7 +65,7 @@ string_enum! {
         Sweep = "sweep",
         /// Half of the latest mails are missing. Its alarm stores it like a stop, but it stands for no other trouble.
         Result = "result",
-        /// What is left of a stall. It keeps its alarm standing, and raises none.
+        /// What is left of a stall or a partial pause. It keeps its alarm standing, and raises none.
         Remainder = "remainder",
         /// Mails are late or lost.
         Symptom = "symptom",

@@ -61,7 +61,7 @@ impl Stop {
 
     /// After its end, the mails that it has delayed get as long to leave as a new one. A refused row still waits too. A
     /// mail that is lost after its alarm has ended is news, since that post has not counted it.
-    fn covers(&self, mail: &Unsent, rules: &Rules<'_>, now: i64) -> bool {
+    pub(super) fn covers(&self, mail: &Unsent, rules: &Rules<'_>, now: i64) -> bool {
         let ended_at = mail.ended_at.filter(|_| !mail.is_a_row());
         let at = ended_at.unwrap_or(now);
         let is_uncounted = ended_at
@@ -143,6 +143,9 @@ pub fn judge(facts: &mut Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
     found.extend(admit(stall::find(facts, rules, now), &mut stops, facts, rules));
     found.extend(admit(counts::find(facts, rules, now), &mut stops, facts, rules));
     Stop::end_all_but(&mut stops, &Vec::from_iter(found.iter().filter_map(Stop::of)), now);
+    if !found.iter().any(|own| own.trouble == Trouble::SendingPaused.as_str()) {
+        found.extend(pauses::find_remainder(&stops, facts, rules, now));
+    }
 
     // What remains of a stall only keeps its alarm standing. Without that alarm, it must not cover any mail.
     found.retain(|finding| finding.level != Level::Remainder || facts.alarm(finding.trouble).is_some());

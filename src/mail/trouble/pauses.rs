@@ -1,6 +1,8 @@
 //! Decides whether a pause is trouble. One that ends by itself is not, but the mails that it holds may stall.
 
-use super::{Facts, Finding, Level, Rules, STALL_MS, StoredPause, Subject, Trouble};
+use az::SaturatingAs as _;
+
+use super::{Facts, Fate, Finding, Level, Rules, STALL_MS, Stop, StoredPause, Subject, Trouble};
 use crate::mail::codes::Cause;
 use crate::mail::codes::provider::{ProviderCode, alarms_at_once, ends_by_itself, is_outage};
 use crate::mail::providers::{PAUSE_PREFIX, pause_scope};
@@ -87,6 +89,33 @@ pub(super) fn find(facts: &Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
         }
     }
     found
+}
+
+/// What is left of a partial pause that one accepted mail has ended. Its alarm stands while it covers a refused mail that
+/// still waits, so that it ends only when that has left or is posted as late. An operator's lift ends it at once.
+pub(super) fn find_remainder(stops: &[Stop], facts: &Facts, rules: &Rules<'_>, now: i64) -> Option<Finding> {
+    let posted = &facts.alarm(Trouble::SendingPaused)?.stops;
+    let was_lifted = |stop: &Stop| {
+        let mut pauses = facts.pauses.iter();
+        pauses.any(|stored| stored.strikes == 0 && stored.pause.until >= stop.since)
+    };
+    let mut ended = stops.iter().filter(|stop| {
+        let is_its = |own: &Stop| (&own.subject, own.level, own.since) == (&stop.subject, Level::Stall, stop.since);
+        stop.until.is_some() && posted.iter().any(is_its) && !was_lifted(stop)
+    });
+    ended.find_map(|stop| {
+        let waiting = Vec::from_iter(facts.mails.iter().filter(|mail| {
+            let was_refused = mail.failing_since.is_some() && !mail.blames_address();
+            mail.fate == Fate::Waits && was_refused && stop.covers(mail, rules, now)
+        }));
+        let finding = Finding {
+            mails: waiting.len().saturating_as(),
+            is_news: false,
+            outbox_id: waiting.first()?.id.clone(),
+            ..Finding::new(Trouble::RefusedBeforePause, 1, stop.since)
+        };
+        Some(finding.about(stop.subject.clone(), "", rules))
+    })
 }
 
 /// A family whose providers are all paused, this one among them. A partial pause lets new mail pass.
