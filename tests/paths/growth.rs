@@ -75,26 +75,38 @@ async fn refused_sign_ups_do_not_hide_an_outage() {
     }
 }
 
+/// Sends a day's mails, and returns what is posted about them.
+async fn day(world: &TestWorld, delivered: usize, bounced: usize) -> String {
+    let first = message_ids(world).len();
+    let people = (first..first + delivered + bounced).map(|person| mail(person, &json!({})));
+    world.record(&Vec::from_iter(people)).await;
+    world.deliver_all_due().await;
+    for message_id in message_ids(world)[first..].iter().step_by(4).take(bounced) {
+        report(world, message_id, DEAD).await;
+    }
+    let posts = posts_within(world, 2 * MINUTE).await;
+    world.clock.advance(DAY);
+    posts
+}
+
 #[tokio::test]
 async fn a_rate_is_posted_once_while_it_hovers_and_again_when_it_has_doubled() {
     let world = world_with(|_| {}).await;
-    let day = async |delivered: usize, bounced: usize| {
-        let first = message_ids(&world).len();
-        let people = (first..first + delivered + bounced).map(|person| mail(person, &json!({})));
-        world.record(&Vec::from_iter(people)).await;
-        world.deliver_all_due().await;
-        for message_id in message_ids(&world)[first..].iter().step_by(4).take(bounced) {
-            report(&world, message_id, DEAD).await;
-        }
-        let posts = posts_within(&world, 2 * MINUTE).await;
-        world.clock.advance(DAY);
-        posts
-    };
-    assert_says(&day(97, 3).await, &["3 emails have bounced, which is 3% of"]);
+    assert_says(&day(&world, 97, 3).await, &["3 emails have bounced, which is 3% of"]);
     for bounced in [1, 5, 0, 4] {
-        assert_says(&day(100 - bounced, bounced).await, &[]);
+        assert_says(&day(&world, 100 - bounced, bounced).await, &[]);
     }
-    assert_says(&day(90, 10).await, &["14 emails have bounced, which is 7% of"]);
+    assert_says(&day(&world, 90, 10).await, &["14 emails have bounced, which is 7% of"]);
     world.clock.advance(7 * DAY);
     assert_says(&posts_within(&world, 2 * MINUTE).await, &["bounces_high is over"]);
+}
+
+#[tokio::test]
+async fn a_high_rate_of_last_week_does_not_hide_a_new_one() {
+    let world = world_with(|_| {}).await;
+    assert_says(&day(&world, 42, 8).await, &["which is 16% of"]);
+    for _ in 0..8 {
+        assert_says(&day(&world, 49, 1).await, &[]);
+    }
+    assert_says(&day(&world, 43, 7).await, &["which is 8% of"]);
 }

@@ -271,6 +271,21 @@ async fn a_fault_of_all_mail_has_one_post_and_one_end_and_a_second_domain_has_it
 }
 
 #[tokio::test]
+async fn a_subject_that_fails_again_is_posted_again_while_another_keeps_the_alarm_standing() {
+    let world = world_with(|_| {}).await;
+    send_to_people(&world, 1, Some("one.example"), "delivered").await;
+    among_deliveries(&world, "one.example", 6, "suppressed").await;
+    assert_says(&posts_within(&world, IN_TIME).await, &["to one domain"]);
+    for _ in 0..2 {
+        among_deliveries(&world, "gmail.com", 6, "suppressed").await;
+        let posts = posts_within(&world, IN_TIME).await;
+        assert_says(&posts, &["6 of the last 6 emails to Gmail"]);
+        send_to_people(&world, 12, Some("gmail.com"), "delivered").await;
+        assert_says(&posts_within(&world, 40 * MINUTE).await, &[]);
+    }
+}
+
+#[tokio::test]
 async fn an_alarm_that_cannot_grow_is_posted_again_for_six_mails_with_another_outcome() {
     let world = world_with(|_| {}).await;
     send_to_people(&world, 33, None, DEAD).await;
@@ -546,7 +561,13 @@ async fn bots_do_not_hide_the_mailbox_provider_of_all_real_people() {
 #[tokio::test]
 async fn a_post_about_one_objection_does_not_stand_for_a_mailbox_provider_with_another() {
     let world = world_with(|_| {}).await;
-    among_deliveries(&world, "icloud.com", 20, "554 5.7.1 Message rejected due to local policy").await;
+    among_deliveries(
+        &world,
+        "icloud.com",
+        20,
+        "554 5.7.1 Message rejected due to local policy",
+    )
+    .await;
     assert_says(&posts_within(&world, 20 * MINUTE).await, &["email to iCloud"]);
     among_deliveries(&world, "outlook.com", 6, DMARC).await;
     let posts = posts_within(&world, IN_TIME).await;

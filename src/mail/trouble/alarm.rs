@@ -196,9 +196,12 @@ fn note_stops(alarm: &mut Alarm, findings: &[&Finding], now: i64) -> bool {
         .iter()
         .filter_map(|finding| Some((finding, Stop::of(finding)?)))
     {
-        is_first |= !finding.is_known
-            && alarm.stops.len() < CAUSES_MAX
-            && alarm.stops.iter().all(|stop| stop.subject != new.subject);
+        // Stopped mail that returns has a rule of its own. Any other subject is news again once its trouble was over.
+        let said = || {
+            let stops = alarm.stops.iter();
+            stops.filter(|stop| stop.until.is_none() || stop.level > Level::Result)
+        };
+        is_first |= !finding.is_known && said().count() < CAUSES_MAX && said().all(|stop| stop.subject != new.subject);
         if !alarm.stops.iter().any(|stop| stop.lasts_as(&new)) {
             alarm.stops.insert(0, new);
         }
@@ -216,6 +219,8 @@ fn update(alarm: &mut Alarm, findings: &[&Finding], now: i64) -> bool {
     let (entry, told_at) = (alarm.code.entry(), alarm.told_at);
     alarm.figure = figure_of(entry.unit, findings);
     let has_first_stop = note_stops(alarm, findings, now);
+    let size = alarm_size(entry, findings);
+    alarm.told_figure = alarm.told_figure.min(size.saturating_mul(2));
     if !findings.iter().any(|finding| finding.is_news) {
         return false;
     }
@@ -241,8 +246,6 @@ fn update(alarm: &mut Alarm, findings: &[&Finding], now: i64) -> bool {
     new.retain(|cause| !alarm.causes.contains(cause));
     new.truncate(CAUSES_MAX.saturating_sub(alarm.causes.len()));
 
-    let size = alarm_size(entry, findings);
-    alarm.told_figure = alarm.told_figure.min(size.saturating_mul(2));
     let growth = if entry.unit == Unit::Rate { RATE_GROWTH } else { GROWTH };
     let has_grown = size >= alarm.told_figure.saturating_mul(growth) && told_at.is_none_or(|at| ago(at) >= LATE_MS);
     let may_report = ago(alarm.since) >= LATE_MS
