@@ -106,9 +106,15 @@ async fn a_stall_takes_more_people_where_their_addresses_may_be_to_blame() {
             usize::from(is_stall),
             "{reply:?} {people}"
         );
-        if reply == SPAM && is_stall {
+        if reply == SPAM {
             world.clock.advance(HOUR);
-            assert_eq!(judgement(&world).await, ["mails_failing"], "silence ends nothing");
+            world.tick().await;
+            // Silence ends no stall. Without one, half of the latest mails are missing by now.
+            let code = if is_stall { "mails_failing" } else { "mails_dropped" };
+            let alarms = list_items(&world, "/v1/alarms").await;
+            assert_eq!(Vec::from_iter(alarms.iter().map(|alarm| &alarm["alarm"])), [code]);
+            let status = operator_get(&world, "/health").await.status;
+            assert_eq!(status != 200, is_stall);
         }
     }
 }

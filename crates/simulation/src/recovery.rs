@@ -178,7 +178,7 @@ pub fn has_other_delays(sim: &Sim) -> bool {
     let pauses = sim.store.pauses();
     sim.plan.versions.contains(&WorkerVersion::OtherAccount)
         || pauses.values().any(|pause| pause.until + SOON_MS > sim.now())
-        || sim.late_operation_at.get() >= sim.now()
+        || sim.late_pause_at.get() >= sim.now()
         || sim.oracle.has_broken(Invariant::NothingLost)
 }
 

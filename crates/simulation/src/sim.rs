@@ -90,8 +90,8 @@ pub struct Sim {
     /// Whether an operator has asked to erase somebody's data.
     pub has_asked_to_forget: Cell<bool>,
     pub faults_are_over: Cell<bool>,
-    /// When the last transaction runs that an operator has given up on. It may be a pause.
-    pub late_operation_at: Cell<i64>,
+    /// When the last pause is written that an operator has given up on.
+    pub late_pause_at: Cell<i64>,
     /// The state of a closing scenario, which checks that mails go out promptly once a pause is lifted.
     pub recovery: Recovery,
     /// The state of the closing scenarios for urgent mails, batched calls and racing operators.
@@ -155,7 +155,7 @@ impl Sim {
             letterbox_rows: Default::default(),
             has_asked_to_forget: Cell::new(false),
             faults_are_over: Cell::new(false),
-            late_operation_at: Cell::new(0),
+            late_pause_at: Cell::new(0),
             recovery: Recovery::default(),
             scenes: Scenes::default(),
             earlier_responses: EarlierResponses::default(),

@@ -26,8 +26,14 @@ enum Place {
 pub enum Size {
     Unstated,
     Mails(usize),
-    /// So many of the latest mails have not arrived, whatever became of each.
-    Share,
+    /// So many of the latest mails have not arrived, whatever became of each, or so many in all.
+    Share(usize),
+}
+
+impl Size {
+    pub const fn is_share(self) -> bool {
+        matches!(self, Self::Share(_))
+    }
 }
 
 /// An entry of a post's `alarms`.
@@ -176,7 +182,7 @@ impl Subject {
     }
 
     fn is_share(&self) -> bool {
-        self.size == Size::Share
+        self.size.is_share()
     }
 
     fn covers(&self, mail: &Missing) -> bool {
@@ -191,11 +197,20 @@ impl Alarm {
         let text = text.to_lowercase();
         let subjects = text.split("\n\n").flat_map(|paragraph| {
             let shares = Vec::from_iter(paragraph.split(". ").map(Subject::read).filter(Subject::is_share));
-            if shares.len() > 1 {
+            let mut subjects = if shares.len() > 1 {
                 shares
             } else {
                 vec![Subject::read(paragraph)]
+            };
+            let in_all = paragraph
+                .split_once("in all,")
+                .map(|(_, rest)| size_in(&words_of(rest)));
+            for subject in &mut subjects {
+                if let (Size::Share(count), Some(Size::Mails(in_all))) = (&mut subject.size, in_all) {
+                    *count = in_all;
+                }
             }
+            subjects
         });
         let words = words_of(&text);
         Self {
@@ -243,7 +258,7 @@ fn size_in(words: &[&str]) -> Size {
     let size = (0..words.len()).find_map(|at| {
         let count = words[at].replace(',', "").parse().ok()?;
         match words[at + 1..] {
-            ["of", "the", "last", ..] => Some(Size::Share),
+            ["of", "the", "last", ..] => Some(Size::Share(count)),
             ["email" | "emails", ..] => Some(Size::Mails(count)),
             _ => None,
         }

@@ -380,13 +380,14 @@ impl Day {
     pub fn domain_of(&self, number: usize) -> String {
         let number = self.person_of(number);
         let mail = self.mails[number];
-        let domain = if matches!(mail.address, Address::NoDomain | Address::DeadDomain) {
+        let is_denied = matches!(self.mishap, Some((Mishap::Denied, _)));
+        let domain = if matches!(mail.address, Address::NoDomain | Address::DeadDomain) && !is_denied {
             SMALL_DOMAINS + 1 + number
         } else if self.team.contains(&number) {
             return OWN_DOMAIN.to_owned();
         } else if self.colleagues.contains(&number) {
             return "company.example.com".to_owned();
-        } else if mail.is_at_large_domain && self.has_events() {
+        } else if mail.is_at_large_domain && (self.has_events() || is_denied) {
             return MAILBOX_PROVIDER.to_owned();
         } else if mail.is_at_large_domain {
             SMALL_DOMAINS

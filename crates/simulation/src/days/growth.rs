@@ -50,7 +50,7 @@ fn last_post<'a>(record: &'a Record, alarm: &Alarm) -> Option<&'a Alarm> {
 /// A mail that was asked for in the minute before the last post may have been new to it.
 fn has_grown(record: &Record, last: &Alarm, alarm: &Alarm) -> bool {
     let all = Wanted::all(record);
-    let counts_late_mail = last.size == Size::Share || CODES_OF_LATE_MAIL.contains(&last.code.as_str());
+    let counts_late_mail = last.size.is_share() || CODES_OF_LATE_MAIL.contains(&last.code.as_str());
     let age_ms = if counts_late_mail { RESULT_WITHIN_MS } else { 0 };
     let before = missed(&mails_of(record, &all, last), last.at, age_ms + LATE_AFTER_MS).len();
     let now = missed(&mails_of(record, &all, alarm), alarm.at, 0).len();
@@ -71,7 +71,7 @@ fn has_new_subject(record: &Record, alarm: &Alarm) -> bool {
     let earlier =
         standing.filter(|(other, time)| other.code == alarm.code && (time.start + 1..time.end).contains(&alarm.at));
     let earlier = Vec::from_iter(earlier.map(|(other, _)| other));
-    let is_share = |post: &Alarm| post.size == Size::Share;
+    let is_share = |post: &Alarm| post.size.is_share();
     earlier.iter().all(|other| is_share(other) != is_share(alarm))
         || (alarm.listed.iter()).any(|word| earlier.iter().all(|other| !other.listed.contains(word)))
 }
@@ -88,15 +88,13 @@ pub fn needless_repetition(record: &Record) -> Option<Breach> {
 }
 
 /// Finds an alarm whose mails to good addresses have, for 15 minutes, been far more than any post about them has said.
-/// A share says that the trouble goes on, so it cannot be outgrown.
 pub fn hidden_growth(record: &Record) -> Option<Breach> {
     let reports = &record.reports;
     reports.alarms.first()?;
     let mut all = Wanted::all(record);
     all.retain(|mail| record.day.mails[mail.number].address == Address::Good);
     let said = |post: &Alarm, size: Size| match size {
-        Size::Mails(count) => count,
-        Size::Share => COUNTED_MAILS_MAX,
+        Size::Mails(count) | Size::Share(count) => count,
         Size::Unstated => missed(&mails_of(record, &all, post), post.at, 0).len(),
     };
     reports.standing().find_map(|(alarm, time)| {

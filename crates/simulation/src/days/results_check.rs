@@ -222,7 +222,8 @@ pub fn check_hidden_growth() {
         "R28",
         ["at least 32 emails", "4 emails"].map(|text| posted(40, &[(5, "3 emails"), (30, text)])),
     );
-    tells_apart("R28", [SHARE, "6 emails"].map(|text| posted(40, &[(6, text)])));
+    let shares = [" In all, this affects 18 emails.", ""].map(|in_all| format!("{SHARE}{in_all}"));
+    tells_apart("R28", shares.map(|text| posted(40, &[(6, &text)])));
     // Each paragraph has its own size, which holds for its own subject.
     let (codes, receipts) = ("This concerns: sign_in_code.", "This concerns: receipt.");
     let second = [codes, receipts].map(|subject| format!("3 emails. {codes}\n\n32 emails. {subject}"));

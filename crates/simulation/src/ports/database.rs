@@ -165,6 +165,11 @@ fn marks_as_published(transaction: &Transaction) -> bool {
     statements.any(|statement| statement.sql.contains("cause = 'published'"))
 }
 
+fn sets_a_pause(transaction: &Transaction) -> bool {
+    let mut statements = transaction.statements.iter();
+    statements.any(|statement| statement.sql.contains("INTO pauses"))
+}
+
 /// Whether a transaction releases mails that waited because their app had used up its daily quota.
 fn releases_held_mails(transaction: &Transaction) -> bool {
     let mut statements = transaction.statements.iter();
@@ -253,9 +258,8 @@ impl SimDatabase {
                     i64::from(sim.choices.below(self.stream(), longest))
                 };
                 let wait = self.timeout + scripted.late_by().unwrap_or_else(drawn);
-                if who.role == Role::OperatorOrRecipient {
-                    sim.late_operation_at
-                        .set(sim.late_operation_at.get().max(sim.now() + wait));
+                if who.role == Role::OperatorOrRecipient && sets_a_pause(&transaction) {
+                    sim.late_pause_at.set(sim.late_pause_at.get().max(sim.now() + wait));
                 }
                 sim.kernel.spawn(async move {
                     late.kernel.sleep(wait).await;
