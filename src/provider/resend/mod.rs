@@ -157,7 +157,7 @@ impl Provider for Resend {
                 "Resend's testing sender reaches only the account's own address. Verify a domain at Resend and use it in MAIL_FROM. Then lift the pause, or try the emails now."
             }
             "no_events" => {
-                "Open the webhook in Resend's dashboard. It must be enabled, and have the signing secret that is in WEBHOOK_SECRETS. If so, look up one of the emails there."
+                "Open the webhook in Resend's dashboard. It must be enabled, and have the signing secret that is in WEBHOOK_SECRETS. If so, follow Accepted email without a result in docs/runbook.md."
             }
             "forbidden" | "endpoint_wrong" => "Check your account at Resend and PROVIDER_URL, and then lift the pause.",
             _ => return None,
