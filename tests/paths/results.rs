@@ -276,12 +276,12 @@ async fn a_subject_that_fails_again_is_posted_again_while_another_keeps_the_alar
     send_to_people(&world, 1, Some("one.example"), "delivered").await;
     among_deliveries(&world, "one.example", 6, "suppressed").await;
     assert_says(&posts_within(&world, IN_TIME).await, &["to one domain"]);
-    for _ in 0..2 {
+    let posted = &["6 of the last 6 emails to Gmail"][..];
+    for (parts, good_minutes) in [(posted, 30), (&[], 75), (posted, 0)] {
         among_deliveries(&world, "gmail.com", 6, "suppressed").await;
-        let posts = posts_within(&world, IN_TIME).await;
-        assert_says(&posts, &["6 of the last 6 emails to Gmail"]);
+        assert_says(&posts_within(&world, IN_TIME).await, parts);
         send_to_people(&world, 12, Some("gmail.com"), "delivered").await;
-        assert_says(&posts_within(&world, 40 * MINUTE).await, &[]);
+        assert_says(&posts_within(&world, good_minutes * MINUTE).await, &[]);
     }
 }
 

@@ -722,13 +722,13 @@ async fn what_a_later_release_has_stored_under_a_new_code_is_skipped_and_kept() 
     );
 }
 
-#[tokio::test]
-async fn mails_that_still_wait_after_the_end_of_a_pause_are_posted_as_late() {
+/// Three such notices are put off, which begins a pause. Another mail ends it, and all later ones are put off again.
+async fn world_after_a_pause(changes: &Json) -> TestWorld {
     let world = TestWorld::with(config_with(&[SETTINGS, &[ALARM_URL]].concat())).await;
-    let put_all_off = || (0..30).for_each(|_| script(&world, ("End", 451, "4.3.0 Temporary local problem")));
+    let put_all_off = || (0..90).for_each(|_| script(&world, ("End", 451, "4.3.0 Temporary local problem")));
     put_all_off();
     for person in 0..3 {
-        attempt(&world, mail(person, &json!({}))).await;
+        attempt(&world, mail(person, changes)).await;
     }
     // Long enough for a stall, which the pause keeps from being posted.
     assert_says(&posts_within(&world, 3 * MINUTE).await, &["Alarm sending_paused"]);
@@ -737,6 +737,48 @@ async fn mails_that_still_wait_after_the_end_of_a_pause_are_posted_as_late() {
     script_acceptance(&world);
     attempt(&world, report_intent("passes", Json::Null)).await;
     put_all_off();
+    world
+}
+
+#[tokio::test]
+async fn a_pause_that_returns_does_not_hide_that_nothing_is_accepted() {
+    let world = world_after_a_pause(&json!({})).await;
+    assert_says(&posts_within(&world, 2 * MINUTE).await, &[]);
+    for person in 3..6 {
+        attempt(&world, mail(person, &json!({}))).await;
+    }
+    assert_says(&posts_within(&world, 3 * MINUTE).await, &["cannot go out"]);
+}
+
+#[tokio::test]
+async fn the_end_of_an_alarm_counts_a_mail_as_expired_before_that_is_stored() {
+    let world = world_after_a_pause(&json!({ "notAfter": "2026-01-01T00:10:30Z" })).await;
+    assert_says(
+        &posts_within(&world, 8 * MINUTE).await,
+        &["sending_paused is over", "0 still on their way, 3 expired"],
+    );
+}
+
+#[tokio::test]
+async fn the_alarm_about_an_expired_code_goes_on_when_its_expiry_is_stored() {
+    let mut config = config_with(&[SETTINGS, &[ALARM_URL]].concat());
+    config.policy = policy_with(like_a_code);
+    let world = TestWorld::with(config).await;
+    (0..30).for_each(|_| script(&world, ("End", 451, "4.7.1 Please try again later")));
+    attempt(&world, mail(0, &json!({}))).await;
+    assert_says(&posts_within(&world, 9 * MINUTE).await, &[]);
+    world.clock.advance(3 * MINUTE);
+    for stored in [0, 1] {
+        world.tick().await;
+        assert_eq!(world.count_in_state("expired").await, stored);
+        assert_eq!(list_items(&world, "/v1/alarms").await[0]["alarm"], "mails_expired");
+        world.deliver_all_due().await;
+    }
+}
+
+#[tokio::test]
+async fn mails_that_still_wait_after_the_end_of_a_pause_are_posted_as_late() {
+    let world = world_after_a_pause(&json!({})).await;
     // The first alarm ends only when the second begins.
     assert_says(&posts_within(&world, 10 * MINUTE).await, &[]);
     let causes = operator_get(&world, "/v1/causes").await.body;

@@ -61,6 +61,12 @@ impl Alarm {
     pub fn is_to_be_posted(&self) -> bool {
         self.post_state != PostState::Done
     }
+
+    /// Whether this stop is the return of one of its own, and waits for its post.
+    pub(super) fn holds_back(&self, stop: &Stop) -> bool {
+        let has_ended = |own: &Stop| own.until.is_some() && own.subject == stop.subject && own.level == stop.level;
+        Some(stop.since) > self.told_at && self.stops.iter().any(has_ended)
+    }
 }
 
 /// What a tick makes of the alarms.
@@ -196,10 +202,13 @@ fn note_stops(alarm: &mut Alarm, findings: &[&Finding], now: i64) -> bool {
         .iter()
         .filter_map(|finding| Some((finding, Stop::of(finding)?)))
     {
-        // Stopped mail that returns has a rule of its own. Any other subject is news again once its trouble was over.
+        // Stopped mail that returns has a rule of its own. Any other subject is news again after an hour; sooner,
+        // a share that wavers by chance would be posted all day.
         let said = || {
             let stops = alarm.stops.iter();
-            stops.filter(|stop| stop.until.is_none() || stop.level > Level::Result)
+            stops.filter(|stop| {
+                stop.level > Level::Result || stop.until.is_none_or(|at| now.saturating_sub(at) < RETURN_MS)
+            })
         };
         is_first |= !finding.is_known && said().count() < CAUSES_MAX && said().all(|stop| stop.subject != new.subject);
         if !alarm.stops.iter().any(|stop| stop.lasts_as(&new)) {

@@ -173,7 +173,7 @@ troubles! {
         news: "{} should have gone out more than ten minutes ago.",
         level: Level::Symptom, page: WAITING, groups: &["failing", "late"],
     }
-    /// A pause after several refusals has ended, and the refused emails still wait. The alarm ends when they have left, or after ten minutes, when `rows_late` takes over.
+    /// A pause after several refusals has ended, and the refused emails still wait. The alarm ends when they have left or expired, or after ten minutes, when they are late.
     RefusedBeforePause = "sending_paused" {
         title: "Emails still wait after a pause",
         health: Health::Passes, post: Post::AtOnce, unit: Unit::Pauses,

@@ -221,7 +221,10 @@ fn admit(mut found: Vec<Finding>, stops: &mut Vec<Stop>, facts: &Facts, rules: &
         let Some(own) = Stop::of(finding) else { continue };
         let mut posted = facts.alarm(finding.trouble).into_iter().flat_map(|alarm| &alarm.stops);
         if !posted.any(|stop| stop.until.is_none() && stop.subject == own.subject) {
-            finding.is_news = !stops.iter().any(|stop| stop.stands_for(finding, rules));
+            let is_told = |stop: &Stop| !facts.alarms.iter().any(|alarm| alarm.holds_back(stop));
+            finding.is_news = !stops
+                .iter()
+                .any(|stop| stop.stands_for(finding, rules) && is_told(stop));
             stops.extend(finding.is_news.then_some(own));
         }
     }

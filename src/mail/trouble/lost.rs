@@ -68,8 +68,14 @@ impl<'a> Loss<'a> {
 
     /// Whether a stall would have been found by now, whose post would stand for it.
     fn has_waited(&self, now: i64) -> bool {
-        let refused_since = self.mail.failing_since.filter(|_| !self.mail.is_recorded());
-        now.saturating_sub(refused_since.unwrap_or(self.at)) >= STALL_MS
+        let mail = self.mail;
+        let since = if mail.is_recorded() {
+            // An expiry may be stored minutes after its deadline, and must not begin to wait anew.
+            mail.not_after.map(|end| end.max(mail.owed_since).min(self.at))
+        } else {
+            mail.failing_since
+        };
+        now.saturating_sub(since.unwrap_or(self.at)) >= STALL_MS
     }
 
     fn finding(&self, rules: &Rules<'_>) -> Finding {

@@ -92,16 +92,12 @@ pub(super) fn find(facts: &Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
 }
 
 /// What is left of a partial pause that one accepted mail has ended. Its alarm stands while it covers a refused mail that
-/// still waits, so that it ends only when that has left or is posted as late. An operator's lift ends it at once.
+/// still waits, so that it ends only when that has left or is posted as late.
 pub(super) fn find_remainder(stops: &[Stop], facts: &Facts, rules: &Rules<'_>, now: i64) -> Option<Finding> {
     let posted = &facts.alarm(Trouble::SendingPaused)?.stops;
-    let was_lifted = |stop: &Stop| {
-        let mut pauses = facts.pauses.iter();
-        pauses.any(|stored| stored.strikes == 0 && stored.pause.until >= stop.since)
-    };
     let mut ended = stops.iter().filter(|stop| {
         let is_its = |own: &Stop| (&own.subject, own.level, own.since) == (&stop.subject, Level::Stall, stop.since);
-        stop.until.is_some() && posted.iter().any(is_its) && !was_lifted(stop)
+        stop.until.is_some() && posted.iter().any(is_its)
     });
     ended.find_map(|stop| {
         let waiting = Vec::from_iter(facts.mails.iter().filter(|mail| {

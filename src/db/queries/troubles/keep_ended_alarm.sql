@@ -13,10 +13,18 @@ SELECT
 FROM alarms
 CROSS JOIN (
   SELECT
-    count(*) FILTER (WHERE status = 'sent') AS late, count(relay_at) AS waiting,
-    count(*) FILTER (WHERE status = 'expired') AS expired, count(*) FILTER (WHERE status = 'failed') AS failed,
-    count(*) FILTER (WHERE status = 'unknown') AS unknown
-  FROM outbox o
+    count(*) FILTER (WHERE fate = 'sent') AS late, count(*) FILTER (WHERE fate = 'waits') AS waiting,
+    count(*) FILTER (WHERE fate = 'expired') AS expired, count(*) FILTER (WHERE fate = 'failed') AS failed,
+    count(*) FILTER (WHERE fate = 'unknown') AS unknown
+  FROM (
+    -- A mail whose deadline has passed has ended, whether or not a consumer has stored that yet.
+    SELECT *, CASE
+      WHEN relay_at IS NULL THEN status
+      WHEN not_after <= :now AND status <> 'processing' THEN iif(doubts > 0, 'unknown', 'expired')
+      ELSE 'waits'
+    END AS fate
+    FROM outbox
+  ) o
   WHERE :counts
     AND seq IN (
       SELECT * FROM (
