@@ -5,14 +5,7 @@
 //! Troubles that share a code share an alarm. A `///` comment is that trouble's row in `docs/monitoring.md`.
 
 use super::entry::{Entry, Health, Level, Post, Unit, troubles};
-
-const WAITING: &str = "mails?which=waiting";
-const UNREACHED: &str = "mails?which=unreached";
-const SET_UP_FAULTS: &str = "mails?which=unreached&fault=set_up";
-const WITHOUT_RESULT: &str = "mails?which=sent";
-const RUN_RELAY: Option<(&str, &str)> = Some(("tick", "Run the relay once"));
-const SEE_TOKENS: Option<(&str, &str)> = Some(("tokens", "See the tokens"));
-const SEE_REFUSED: Option<(&str, &str)> = Some(("refused", "See the refused emails"));
+use super::pages::{RUN_RELAY, SEE_REFUSED, SEE_TOKENS, SET_UP_FAULTS, UNREACHED, WAITING, WITHOUT_RESULT};
 
 troubles! {
     /// Correct the setting that `detail` names, and deploy.

@@ -69,6 +69,7 @@ mod finding;
 mod incident;
 mod late;
 mod lost;
+mod pages;
 mod pauses;
 pub mod results;
 pub mod stall;
