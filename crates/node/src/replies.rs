@@ -1,5 +1,5 @@
 //! Lets `sealpost suppress --file` judge the replies in a list of bounces with the Worker's own reader. It runs on the
-//! user's machine, so the replies are sent nowhere, and the Worker's release does not matter.
+//! user's machine, so the replies are sent nowhere.
 
 use wasm_bindgen::JsError;
 use wasm_bindgen::prelude::wasm_bindgen;

@@ -1,8 +1,8 @@
 //! Lets the Node.js tools parse and validate settings with the Worker's own code, so that both apply the same rules.
 //! Objects and lists are passed as JSON strings.
 
+use wasm_bindgen::JsError;
 use wasm_bindgen::prelude::wasm_bindgen;
-use wasm_bindgen::{JsError, JsValue};
 
 use sealpost::config::inspect;
 use sealpost::db::guard::{SCHEMA_VERSION, SchemaFit};
@@ -17,7 +17,7 @@ pub fn check_settings(given: &str, families: &str) -> Result<String, JsError> {
     Ok(inspect::check(&serde_json::from_str(given)?).to_string())
 }
 
-/// Whether a deployed schema has dropped support for this release.
+/// Whether a deployed schema is too new for the Worker of this package.
 #[wasm_bindgen(js_name = isSchemaTooNew)]
 pub fn is_schema_too_new(version: u32, serves_from: u32) -> bool {
     SchemaFit::of(version.into(), serves_from.into(), SCHEMA_VERSION) == SchemaFit::TooNew
@@ -52,14 +52,4 @@ pub fn nearest_name(name: &str, names: &str) -> Result<Option<String>, JsError> 
 #[wasm_bindgen(js_name = testAlarmBody)]
 pub fn test_alarm_body(url: &str, environment: &str) -> String {
     sealpost::pipeline::alarms::test_body(url, environment).to_string()
-}
-
-/// Converts TOML to JSON. Wrangler could do this too, but loading it would cost each test file a second.
-///
-/// # Errors
-/// If the text is not valid TOML.
-#[wasm_bindgen(js_name = tomlToJson)]
-pub fn toml_to_json(text: &str) -> Result<String, JsValue> {
-    let value: serde_json::Value = toml::from_str(text).map_err(|error| error.to_string())?;
-    Ok(value.to_string())
 }
