@@ -1,7 +1,7 @@
 // Messages that `backup`, `restore` and `check` share. Most are about a closed database, which accepts no mail during a
 // restore or a move to another database. The advice depends on the phase, because the wrong step loses or repeats
 // mails.
-import { type Phase, phaseOf, type State } from './state.ts';
+import type { Phase, State } from './state.ts';
 
 export interface Commands {
   command(words: string): string;
@@ -16,7 +16,7 @@ export function commandsFor({ env, url }: Record<string, string>): Commands {
   };
 }
 
-/** Returns the next step for a user whose database was reported as closed. `state` is the Worker's report on it. */
+/** Returns the next step for a user whose database is closed. `state` is the Worker's report, if it gave one. */
 export function closedAdvice(state: Partial<State>, { command, deploy }: Commands): string {
   const restore = command('restore --file FILE');
   const reopened = 'The database was closed a moment ago, and is open again.';
@@ -33,15 +33,11 @@ export function closedAdvice(state: Partial<State>, { command, deploy }: Command
 If they are this deployment's latest, ${deploy('--leave-mails')} goes on with them, and gives up the backup's. Otherwise see "A lost database" in docs/backups.md.`,
     moved: `The emails have moved to ${state.move?.to}, and the version of the Worker from before that has responded. If a deployment is under way, wait for it.
 After a rollback or a failed upload, run ${deploy()} again, with that database in wrangler.toml and an admin's token.`,
-    // The Worker did not report its state, or is too old to include the phase.
-    unknown: `The database is closed, and only a Worker of this release tells an admin why. See "A closed database" in docs/backups.md.`,
   };
-  return advice[phaseOf(state)];
+  return state.phase
+    ? advice[state.phase]
+    : 'The database is closed, and the Worker tells only an admin why. See "A closed database" in docs/backups.md.';
 }
-
-/** A Worker of 0.4.0 does not record whether its mails have moved elsewhere, so it must be upgraded first. */
-export const upgradeFirst = ({ deploy }: Commands): string =>
-  `Nothing was changed: the Worker is of an earlier release. Run ${deploy()} first, with the database in wrangler.toml that had the emails last.`;
 
 export const paidPlanAdvice = (deployCommand: string): string =>
   `Workers Paid has no daily limit and costs $5 a month: after changing to it, run ${deployCommand}.`;

@@ -9,15 +9,14 @@
 // `worker.step(NAME)` posts to `/v1/backup/NAME`, with retries.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Failure, Refusal, say, sayPart, WrongArguments } from '../lib/say.mjs';
-import { closedAdvice, counted, upgradeFirst } from './advice.ts';
+import { closedAdvice, counted } from './advice.ts';
 import { nextPageRows, ROWS_MAX } from './batch-size.ts';
 import { noteRestoreCost } from './budget.ts';
 import type { BackupFile } from './file.ts';
 import { ignore } from './git.ts';
-import { beginWithSchema, requireCopyable } from './newer-schema.ts';
 import { newId, requireNoFile, Scratch } from './scratch.ts';
 import { reportSecrets } from './secrets.ts';
-import { isIncomplete, needsRestore, reportsMoves, type State, schemaVersionOf } from './state.ts';
+import { isClosed, isIncomplete, needsRestore, type State, schemaVersionOf } from './state.ts';
 import { type Cell, type Rows, Worker } from './worker.ts';
 
 /** Time between two polls of a closed database whose last mails are still being sent. */
@@ -27,8 +26,7 @@ const STALLED_READS_MAX = 200;
 
 /** One page of the rows that have changed since the backup began. */
 interface Changes {
-  /** A Worker up to 0.5.0 omits it. */
-  schemaVersion?: number;
+  schemaVersion: number;
   /** The cursor for the next page. */
   next: number;
   /** How many changes follow this page. */
@@ -67,14 +65,12 @@ export async function backup(options: Record<string, string>): Promise<void> {
   const worker = new Worker(options);
   if (!/[^/\\]$/.test(path)) throw new WrongArguments('--file needs the name of a file, such as mail.db.');
   requireNoFile(path);
+  await worker.requireOwnRelease("To take a backup before you upgrade, use the package of the Worker's release.");
   const state = await worker.step<State>('state');
-  // A Worker before 0.5.0 cannot say whether its database is a former one.
-  if (shouldClose && !reportsMoves(state)) throw new Refusal(upgradeFirst(worker.commands));
-  const adviceIfClosed = state.isClosed ? closedAdvice(state, worker.commands) : undefined;
+  const adviceIfClosed = isClosed(state) ? closedAdvice(state, worker.commands) : undefined;
   const isFormerDatabase = Boolean(state.move);
   if (isIncomplete(state) || (shouldClose && isFormerDatabase))
     throw new Refusal(`No backup was taken. ${adviceIfClosed}`);
-  requireCopyable(state, 'No backup was taken');
 
   const file = await saveBackup(worker, state, path, shouldClose);
 
@@ -83,11 +79,6 @@ export async function backup(options: Record<string, string>): Promise<void> {
   sayPart('backup', `${path} has ${summary}. It holds personal data: keep it safe.`);
   noteRestoreCost(state, file);
   if (missingFiles > 0) sayPart('warning', `${counted(missingFiles, 'file')} of its emails could not be found in R2`);
-  if (state.newerSchema)
-    sayPart(
-      'warning',
-      `the file is whole, but has schema ${state.newerSchema.version} of a newer release. Deploy that release before you restore it into another database.`,
-    );
   // `secrets` has hashes of this machine's secrets. Report whether they include those that a restore will need.
   if (secrets) reportSecrets(state, secrets);
   if (isFormerDatabase) throw new Refusal(`${path} is of a former database. ${adviceIfClosed}`);
@@ -142,8 +133,8 @@ async function copyDatabase(copy: Copy, close?: () => Promise<void>): Promise<vo
   const { worker, state, file } = copy;
   // The two secrets are only hashes, by which a restore checks that its Worker has the same ones.
   const { keySecrets, recipientSecret } = state;
-  beginWithSchema(file, state);
-  const { rowsToRead } = await worker.step<{ rowsToRead?: number | null }>('begin');
+  file.begin(state.migrations);
+  const { rowsToRead } = await worker.step<{ rowsToRead: number | null }>('begin');
   if (rowsToRead)
     sayPart('rows', `the backup reads about ${counted(rowsToRead, 'row')}, which the free plan can spare today`);
   sayPart('backup', `reading ${worker.url}`);
@@ -197,8 +188,8 @@ async function copyChanges(
   let smallestBacklog = Infinity;
   let stalledReads = 0;
   while (stalledReads < STALLED_READS_MAX) {
-    const changes = await worker.step<Changes>('changes', { after, checkedSchema: state.newerSchema?.version });
-    if (changes.schemaVersion && changes.schemaVersion !== schemaVersionOf(state))
+    const changes = await worker.step<Changes>('changes', { after });
+    if (changes.schemaVersion !== schemaVersionOf(state))
       throw new Failure('The database was migrated during the backup. Run the command again.');
     // Delete every changed row from the file, and write back those that still exist.
     for (const [table, key] of state.tables) {

@@ -6,7 +6,7 @@ import { Refusal, sayPart } from '../lib/say.mjs';
 import { type Commands, counted, paidPlanAdvice } from './advice.ts';
 import type { BackupFile } from './file.ts';
 import { lacksNothing } from './losses.ts';
-import { type DayRows, type Phase, phaseOf, type RowCount, type State } from './state.ts';
+import type { DayRows, Phase, RowCount, State } from './state.ts';
 import type { Worker } from './worker.ts';
 
 /** The Worker checks the day's rows between requests, so one request must not write many. */
@@ -90,7 +90,7 @@ export async function checkBudget(worker: Worker, state: State, file: BackupFile
   const loaded = rowsToLoad(file, state, rowsDone);
   const deleted =
     rowsDone > 0 ? 0 : await rowsToDelete(worker, state, file, dayRows.restoreCeiling.written + 1 - loaded);
-  sayPart('rows', judgeRestore(loaded + deleted, dayRows, phaseOf(state), worker.commands));
+  sayPart('rows', judgeRestore(loaded + deleted, dayRows, state.phase, worker.commands));
 }
 
 /** Tells whoever takes a backup that restoring it will need the paid plan, long before that is urgent. */

@@ -37,13 +37,9 @@ export async function losses(worker: Worker, state: State, file: BackupFile): Pr
 
 /** Lists what the restore would undo: cancellations, erasures of a person's data, and purges (bulk cancellations). */
 export async function undoneOperations(worker: Worker, state: State, file: BackupFile): Promise<string[]> {
-  // An empty or half-restored (`isLoading`) database has nothing to compare with.
-  if (state.isLoading || !state.holdsData || lacksNothing(state, file)) return [];
-  const { command, deploy } = worker.commands;
-  if (!state.keepsSuppressions)
-    return [
-      `The Worker is of an earlier release, whose restore undoes all later suppressions, erasures and cancellations. After ${deploy()}, it keeps the suppressions.`,
-    ];
+  // An empty or half-restored database has nothing to compare with.
+  if (state.phase === 'restoring' || !state.holdsData || lacksNothing(state, file)) return [];
+  const { command } = worker.commands;
   /** Tells the operator how to repeat an undone operation on its `targets`, which are mail ids or address hashes. */
   const redoAdvice = (operation: string, targets: Cell[], redoCommand: string): string[] =>
     targets.length > 0
@@ -104,14 +100,8 @@ async function findErasedPeople(worker: Worker, file: BackupFile): Promise<Cell[
 /**
  * Counts the mails that the backup lacks, newest first. It stops at a known mail, since the backup has all older ones.
  */
-async function describeDroppedMails(
-  worker: Worker,
-  { mayReopen, isLoading, holdsData }: State,
-  file: BackupFile,
-): Promise<string> {
-  // A Worker of an earlier release cannot list its mails. It is recognised by the lack of `mayReopen` in its state.
-  const isTooOldToList = mayReopen === undefined;
-  if (isTooOldToList || isLoading || !holdsData)
+async function describeDroppedMails(worker: Worker, { phase, holdsData }: State, file: BackupFile): Promise<string> {
+  if (phase === 'restoring' || !holdsData)
     return 'Emails that were accepted after the backup would be missing; this Worker cannot count them.';
   let mails = 0;
   let waiting = 0;

@@ -9,13 +9,13 @@
 //
 // `worker.step(NAME)` posts to `/v1/backup/NAME`, with retries. `State` is the Worker's report on its database.
 import { Failure, Refusal, say, sayPart } from '../lib/say.mjs';
-import { type Commands, closedAdvice, counted, upgradeFirst } from './advice.ts';
+import { type Commands, closedAdvice, counted } from './advice.ts';
 import { checkBudget } from './budget.ts';
 import type { BackupFile } from './file.ts';
 import { load } from './load.ts';
 import { losses, undoneOperations } from './losses.ts';
 import { findPosition, type Position } from './position.ts';
-import { losslessBackupId, needsRestore, phaseOf, reportsMoves, type State } from './state.ts';
+import { isClosed, losslessBackupId, needsRestore, type State } from './state.ts';
 import { checkFits, openBackup } from './validate.ts';
 import { Worker } from './worker.ts';
 
@@ -23,8 +23,9 @@ import { Worker } from './worker.ts';
 export async function restore(options: Record<string, string>): Promise<void> {
   const { file: path = '' } = options;
   const worker = new Worker(options);
+  await worker.requireOwnRelease();
   const state = await worker.step<State>('state');
-  if (state.isClosed) refuseIfUnsafeToOpen(worker, state);
+  refuseIfUnsafeToOpen(worker, state);
   if (options.reopen === 'true') return reopen(worker, state);
 
   let file: BackupFile;
@@ -39,7 +40,7 @@ export async function restore(options: Record<string, string>): Promise<void> {
   }
   const isDryRun = options['dry-run'] === 'true';
   // Closing stops all mail, so the user is asked to do it only after the file has passed every check.
-  const mustClose = phaseOf(state) === 'in_use';
+  const mustClose = state.phase === 'in_use';
   if (!isDryRun && !mustClose) return replaceDatabase(worker, state, file, start);
 
   await printLosses(worker, state, file, path);
@@ -51,24 +52,18 @@ export async function restore(options: Record<string, string>): Promise<void> {
 }
 
 /**
- * Both a restore and `--reopen` end by opening the database. For a Worker that reports `isClosed`, this is refused in
- * three cases:
+ * Both a restore and `--reopen` end by opening the database. This is refused in two phases:
  *
  * - The mails have moved to another database (see src/api/backup/phase.rs), so both databases would send them.
- * - The mails may have moved, and the Worker's release is too old to say whether they have.
  * - The Worker refuses mail only because it was deployed to await a backup. The database itself was never closed, and
  *   has live data that a restore would overwrite.
  */
 function refuseIfUnsafeToOpen(worker: Worker, state: State): void {
-  const { holdsData, awaits: awaitedBackup, move: movedAway, isInUse: hasLiveData } = state;
-  // A database that awaits a backup is the destination of a move, not its source.
-  const mayBeSourceOfMove = holdsData && !awaitedBackup;
-  if (mayBeSourceOfMove && !reportsMoves(state)) throw new Refusal(upgradeFirst(worker.commands));
-  if (movedAway || hasLiveData) throw new Refusal(unchangedNotice(worker, state));
+  if (state.phase === 'moved' || state.phase === 'conflict') throw new Refusal(unchangedNotice(worker, state));
 }
 
 async function reopen(worker: Worker, state: State): Promise<void> {
-  if (state.isClosed && needsRestore(state)) throw new Refusal(unchangedNotice(worker, state));
+  if (needsRestore(state)) throw new Refusal(unchangedNotice(worker, state));
   await worker.step('reopen');
   sayPart('database', `of ${worker.url} is open again`);
 }
@@ -76,11 +71,10 @@ async function reopen(worker: Worker, state: State): Promise<void> {
 async function printLosses(worker: Worker, state: State, file: BackupFile, path: string): Promise<void> {
   sayPart('restore', `${path} has ${summaryOf(file)}, and fits ${worker.url}`);
   say(await losses(worker, state, file));
-  const isDatabaseIntact = state.holdsData && state.mayReopen;
+  const isDatabaseIntact = state.holdsData && state.phase === 'closed';
   const isBackupOutdated = file.info()?.id !== losslessBackupId(state);
   // Whoever replaces an intact database by an outdated backup probably only wants to undo a mistake.
-  if (phaseOf(state) === 'in_use' || (isDatabaseIntact && isBackupOutdated))
-    say(alternativesToRestore(worker.commands));
+  if (state.phase === 'in_use' || (isDatabaseIntact && isBackupOutdated)) say(alternativesToRestore(worker.commands));
 }
 
 async function replaceDatabase(worker: Worker, state: State, file: BackupFile, start: Position): Promise<void> {
@@ -90,7 +84,7 @@ async function replaceDatabase(worker: Worker, state: State, file: BackupFile, s
   // restore deletes the record of them.
   for (const line of await undoneOperations(worker, state, file)) say(line);
   worker.backup = start.backup;
-  const begin = () => worker.step('begin-restore', { checkedSchema: state.newerSchema?.version });
+  const begin = () => worker.step('begin-restore');
   if (start.rows === 0) await begin();
   else sayPart('restore', `going on after ${counted(start.rows, 'row')}`);
   sayPart('restore', `loading ${summary} into ${url}`);
@@ -107,7 +101,7 @@ async function replaceDatabase(worker: Worker, state: State, file: BackupFile, s
 
 async function adviceAfterFailedLoad(worker: Worker): Promise<string> {
   const state = await worker.step<State>('state').catch(() => undefined);
-  if (state?.isClosed === false)
+  if (state && !isClosed(state))
     return `The database is open by now. ${worker.commands.command('audit')} shows which backup it has.`;
   if (state?.move) return closedAdvice(state, worker.commands);
   return 'The database stays closed, and takes no email. Run this command again.';
@@ -121,7 +115,7 @@ function summaryOf(file: BackupFile): string {
 }
 
 const unchangedNotice = ({ commands }: Worker, state: State) =>
-  `Nothing was changed.${state.isClosed ? ` ${closedAdvice(state, commands)}` : ''}`;
+  `Nothing was changed.${isClosed(state) ? ` ${closedAdvice(state, commands)}` : ''}`;
 
 const stepsAfterDataLoss = ({
   command,

@@ -3,7 +3,6 @@
 //
 // A *closed* database accepts no mail. A *move* takes the mails to another database in a backup, whose id the new
 // version of the Worker gets in `AWAITED_BACKUP`. src/api/backup/phase.rs explains moves.
-import type { Rows } from './worker.ts';
 
 /**
  * If the old database was lost, no final backup of it exists. `AWAITED_BACKUP` then has this prefix, which means that
@@ -20,8 +19,7 @@ export type Phase =
   | 'awaits_move' // Needs the backup that closed the old database.
   | 'needs_backup' // Lost or outdated, so any backup may be restored.
   | 'conflict' // The Worker waits for a backup, but the database has mails of its own.
-  | 'moved' // A later version of the Worker uses another database.
-  | 'unknown'; // Never sent: the Worker did not respond, or is too old to report why it is closed.
+  | 'moved'; // A later version of the Worker uses another database.
 
 /** Hashes of `KEY_SECRETS` and `RECIPIENT_SECRET`, by which secrets are compared without revealing them. */
 export interface SecretHashes {
@@ -29,26 +27,15 @@ export interface SecretHashes {
   recipientSecret: string;
 }
 
-/**
- * Where the database stands in a move or restore. `phaseOf` sums these members up. Their names are those of the JSON,
- * and a Worker of an earlier release may lack the optional ones.
- */
+/** Where the database stands in a move or restore. */
 interface Progress {
-  phase?: Phase;
+  phase: Phase;
   holdsData: boolean;
-  /** Whether the Worker refuses mail, because the database is closed or a backup is awaited. */
-  isClosed: boolean;
-  /** Whether the database itself is open and holds data, even if the Worker waits for a backup. */
-  isInUse?: boolean;
-  /** Whether a restore has begun and not finished. */
-  isLoading?: boolean;
-  /** Whether a closed database lacks nothing, and so may be reopened without a restore. */
-  mayReopen?: boolean;
   /**
    * Set if the database `to` has replaced this one. `epoch` and `awaited` are the `DATABASE_EPOCH` and `AWAITED_BACKUP`
-   * of the Worker version that uses it. Null without a move, and undefined before release 0.5.0.
+   * of the Worker version that uses it.
    */
-  move?: { to: string; epoch: number; awaited: string | null } | null;
+  move: { to: string; epoch: number; awaited: string | null } | null;
   /** The id of the backup that must be restored into this database to finish a move to it. */
   awaits: string | null;
   /**
@@ -70,25 +57,23 @@ export interface DayRows {
   restoreCeiling: RowCount;
 }
 
-/** The whole report. Here too, a Worker of an earlier release may lack the optional members. */
+/** The whole report, from a Worker of this release; see version.ts. */
 export interface State extends Progress, SecretHashes {
   /** Whether mails have attachments in R2. */
   holdsFiles: boolean;
   /** The `DEPLOYMENT_ID` of the version that responded. */
-  deployment?: string | null;
+  deployment: string | null;
   /** The time of the database's first migration. It identifies the database: only a copy has the same time. */
-  createdAt?: string;
+  createdAt: string;
   /** When the last backup was saved, in Unix ms. */
-  lastBackupAt?: number | null;
+  lastBackupAt: number | null;
   /** Whether `DELETE_AFTER_DAYS` is set, for which a restore indexes the idempotency keys. */
-  deletesOldMails?: boolean;
-  dayRows?: DayRows | null;
+  deletesOldMails: boolean;
+  dayRows: DayRows | null;
   /** How far an interrupted restore has come; see position.ts. */
-  restorePosition?: string | null;
-  /** Whether a restore keeps the present suppressions, and the Worker can list what else it would undo. */
-  keepsSuppressions?: true;
+  restorePosition: string | null;
   /** The hash of the Worker's `APP_WEBHOOK_SECRETS`. */
-  appWebhookSha256?: string | null;
+  appWebhookSha256: string | null;
   /** Whether the Worker has an R2 bucket for attachments. */
   hasFileStore: boolean;
   /** Each table's name and comma-separated key columns. A table comes after the tables that it refers to. */
@@ -96,42 +81,19 @@ export interface State extends Progress, SecretHashes {
   /** The SQL script that leads to each version of the schema. */
   migrations: string[];
   /** The lowest schema version that a release needs in order to use the database. */
-  servesFrom?: number;
-  /** Set if the database has had more than `migrations`, as after a rollback. */
-  newerSchema?: NewerSchema | null;
+  servesFrom: number;
 }
 
-export interface NewerSchema {
-  version: number;
-  /** The rows of `sqlite_schema`, tables first. */
-  definitions: Rows<[type: string, name: string, sql: string]>;
-  /** The rows of `schema_migrations`. */
-  history: Rows;
-}
+export const schemaVersionOf = ({ migrations }: Pick<State, 'migrations'>): number => migrations.length - 1;
 
-export const schemaVersionOf = (state: State): number => state.newerSchema?.version ?? state.migrations.length - 1;
+/** Whether the Worker refuses mail, because the database is closed or a backup is awaited. */
+export const isClosed = ({ phase }: Pick<State, 'phase'>): boolean => phase !== 'empty' && phase !== 'in_use';
 
-/** Workers up to release 0.5.0 send no `phase`, so for them it is derived from the other members. */
-export function phaseOf(state: Partial<State> = {}): Phase {
-  if (state.phase) return state.phase;
-  if (state.move) return 'moved';
-  if (state.isClosed === false) return state.holdsData ? 'in_use' : 'empty';
-  // The Worker refuses mail. If its database is open and has data all the same, the Worker is waiting for a backup.
-  if (state.isInUse) return 'conflict';
-  if (state.isLoading) return 'restoring';
-  if (state.mayReopen) return 'closed';
-  if (state.awaits) return 'awaits_move';
-  // Release 0.5.0 sends `move: null`. If `move` is absent, the Worker is older or did not respond.
-  return state.move === null ? 'needs_backup' : 'unknown';
-}
-
-/** Whether the Worker is new enough (0.5.0) to say if its database has been replaced. */
-export const reportsMoves = (state: State) => state.move !== undefined;
-
-/** Whether a closed database is known to lack mails. A Worker of an earlier release does not say. */
-export const needsRestore = (state: State) => state.mayReopen === false;
+/** Whether the database is closed, and may not be reopened as it is. */
+export const needsRestore = (state: State): boolean => isClosed(state) && state.phase !== 'closed';
 
 export const losslessBackupId = (state: State) => state.expects;
 
 /** Whether the database awaits the backup of a move, is partly restored, or was lost. */
-export const isIncomplete = (state: State) => state.awaits || state.isLoading || state.expects?.startsWith(ANY_BACKUP);
+export const isIncomplete = (state: State) =>
+  state.awaits || state.phase === 'restoring' || state.expects?.startsWith(ANY_BACKUP);

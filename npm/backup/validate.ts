@@ -6,15 +6,13 @@ import { join } from 'node:path';
 import { Failure, sayPart } from '../lib/say.mjs';
 import type { Commands } from './advice.ts';
 import { BackupFile } from './file.ts';
-import { hasHistoryOf, NEWER_RELEASE_ADVICE, requireCopyable } from './newer-schema.ts';
 import { Scratch } from './scratch.ts';
 import { checkSecrets } from './secrets.ts';
 import type { State } from './state.ts';
 import type { Cell } from './worker.ts';
 
 /** Opens and validates the file. If its schema is older than the Worker's, returns a migrated temporary copy. */
-export function openBackup(path: string, state: State): BackupFile {
-  const { migrations, newerSchema } = state;
+export function openBackup(path: string, { migrations }: State): BackupFile {
   const refusal = (why: string): Failure => new Failure(`${path} ${why}.`);
   if (!statSync(path, { throwIfNoEntry: false })?.isFile()) throw refusal('is no file');
   let file: BackupFile;
@@ -30,13 +28,6 @@ export function openBackup(path: string, state: State): BackupFile {
       throw new Error();
   } catch {
     throw refusal('is damaged, or no database of Sealpost');
-  }
-  if (newerSchema) {
-    requireCopyable(state, 'The restore was not begun');
-    if (hasHistoryOf(file, newerSchema)) return file;
-    throw new Failure(
-      `The Worker cannot bring ${path} to the database's schema ${newerSchema.version}, which is of a newer release. ${NEWER_RELEASE_ADVICE}`,
-    );
   }
   // `migrations[N]` is the Worker's script for schema version N, and contains its checksum. Versions count from 1.
   if (!appliedMigrations.every(([version, sha256]) => migrations[Number(version)]?.includes(`'${sha256}'`)))

@@ -1,11 +1,12 @@
 // The HTTP client with which `backup`, `restore` and the import of suppressions call the Worker. Each of their steps is
 // safe to repeat, so failed requests are retried, with fewer rows if they keep failing.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { parseBody } from '../deploy/worker.ts';
+import { parseBody, requestJson } from '../deploy/worker.ts';
 import { exchange } from '../lib/http.mjs';
 import { Failure, Refusal, sayPart } from '../lib/say.mjs';
 import { type Commands, commandsFor } from './advice.ts';
 import { BatchSize } from './batch-size.ts';
+import { versionMismatch } from './version.ts';
 
 /** How long one step may take. */
 const TIMEOUT_MS = 120_000;
@@ -17,13 +18,10 @@ const PROGRESS_MS = 2_000;
 
 /** Returns the message for an error that a retry cannot fix, and otherwise undefined. */
 function permanentFailure(code: string, detail: string, { deploy }: Commands): string | undefined {
-  const deployFirst = `Run ${deploy()} first, with the present database in wrangler.toml: after a rollback, the one of the newest version.`;
-  // `no_such_door` means that the Worker has no such endpoint.
-  if (code === 'no_such_door') return `The Worker is of an earlier release, which cannot do this. ${deployFirst}`;
   if (code === 'schema_mismatch')
     return detail.includes('is closed')
       ? detail
-      : `The schema of the database does not fit the Worker. If you have returned to an earlier release, install the newer one again. ${deployFirst}`;
+      : `The schema of the database does not fit the Worker. After a rollback, install the newer release again. Run ${deploy()} first, with the database in wrangler.toml that had the emails last.`;
   return code === 'token_required' ? 'The Worker refuses the operator token.' : undefined;
 }
 
@@ -54,6 +52,13 @@ export class Worker {
     this.url = options.url ?? '';
     this.commands = commandsFor(options);
     this.#token = options.token ?? '';
+  }
+
+  /** Refuses a Worker of another release than this package's. `ifOlder` is further advice for an older one. */
+  async requireOwnRelease(ifOlder?: string): Promise<void> {
+    const { body } = await requestJson<{ version: string }>(`${this.url}/health`);
+    const mismatch = versionMismatch(body.version, this.commands.deploy(), ifOlder);
+    if (mismatch) throw new Refusal(`Nothing was changed. ${mismatch}`);
   }
 
   /** Posts to `/v1/backup/NAME`. */
