@@ -138,6 +138,21 @@ async fn the_last_backup_time_changes_only_when_a_backup_is_saved() {
     }
 }
 
+#[tokio::test]
+async fn a_schema_of_a_newer_release_is_neither_backed_up_nor_replaced() {
+    let world = TestWorld::new().await;
+    // This Worker fits the new schema, whose `serves_from` is low enough.
+    let migration = "INSERT INTO schema_migrations SELECT max(version) + 1, 'next', 'x', 7, 1 FROM schema_migrations";
+    let statement = Statement::new(migration, vec![]);
+    world.database().run(Transaction::write(vec![statement])).await.unwrap();
+    for name in ["begin", "begin-restore"] {
+        let refusal = run_step(&world, name, "bkp_nightly").await;
+        assert_eq!(refusal["code"], "operation_invalid");
+        assert!(refusal["detail"].to_string().contains("deploy that release again"));
+    }
+    assert_eq!(send_and_get_status(&world, intent_for("notice", "ada")).await, "sent");
+}
+
 fn intent_for(family: &str, name: &str) -> Value {
     let mut intent = notice_to(name, format!("{name}@example.com"));
     intent["family"] = json!(family);

@@ -34,7 +34,7 @@ fn backup_reads(size: &Size, bytes: u64) -> i64 {
         + size.suppressions * READS_PER_SUPPRESSION
 }
 
-/// Unlike a 503, this is not repeated by the command of any release.
+/// Unlike a 503, the command does not repeat this.
 fn over_budget(reason: &str) -> Failure {
     Failure::Refused(Response::problem(RefusalCode::JobOverBudget, "").with_detail(format!("{reason} {CURE}")))
 }

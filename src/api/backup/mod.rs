@@ -110,8 +110,6 @@ pub(super) async fn respond<W: World>(
 struct Arguments {
     /// The backup's id.
     backup: String,
-    /// The newer schema of which the command has checked that it can copy everything.
-    checked_schema: i64,
     /// For `insert`: how far the restore has come with these rows.
     position: Option<String>,
     /// The table to read, clear or insert into.
@@ -172,16 +170,6 @@ impl<D: Database> StepContext<'_, D> {
         })
     }
 
-    /// Refuses to copy rows from or into a newer schema that the command has not checked. The commands of earlier
-    /// releases would overlook its tables.
-    fn require_checked_schema(&self, version: i64) -> Result<(), Failure> {
-        if version <= SCHEMA_VERSION || version == self.arguments.checked_schema {
-            return Ok(());
-        }
-        let detail = "A newer release has migrated the database. Run the command again, with the Worker's release or a later one.";
-        Err(Failure::refused(RefusalCode::OperationInvalid, detail))
-    }
-
     /// Refuses a step that was meant for another version of the Worker. During a deployment, either may get the
     /// request.
     fn require_deployment(&self) -> Result<(), Failure> {
@@ -198,6 +186,17 @@ impl<D: Database> StepContext<'_, D> {
         require_unmoved(&view)?;
         Ok(view)
     }
+}
+
+/// Refuses to copy rows from or into a newer schema than this Worker's, whose tables and columns it might overlook.
+fn require_known_schema(view: &DatabaseView<'_>) -> Result<(), Failure> {
+    if view.state.version <= SCHEMA_VERSION {
+        return Ok(());
+    }
+    Err(Failure::refused(
+        RefusalCode::OperationInvalid,
+        "A newer release has migrated the database, so this Worker cannot copy it whole. Install and deploy that release again. Until then, `turso db export` can save a database at Turso, without the attachments in R2.",
+    ))
 }
 
 fn require_unmoved(view: &DatabaseView<'_>) -> Result<(), Failure> {
@@ -254,43 +253,33 @@ pub async fn authorise_file_transfer<W: World>(
 /// Idempotency keys and suppressed addresses are stored as keyed hashes, so a Worker with other secrets would find none
 /// of them in a restored database.
 pub fn secret_proof(secret: &Secret) -> String {
-    // The text is arbitrary, but must be the same in every release.
+    // The text is arbitrary, but cannot change: backup files hold these hashes.
     let fixed_text = "/v1/backup/file";
     emails_fingerprint(secret, fixed_text)
 }
 
-/// The step `state`: reports on the database. Flags such as `isClosed` overlap with `phase`, because the commands of
-/// earlier releases read only the flags.
+/// The step `state`: reports on the database.
 async fn describe(step: &StepContext<'_, impl Database>, has_file_store: bool) -> Result<Json, Failure> {
     let view = step.view().await?;
     let DatabaseView { state, config } = &view;
     let tables = Table::of_schema(state.version).map(|table| [table.name, table.key]);
     // The script at index N leads to version N.
     let migrations = (0..=state.version).zip(scripts(step.by.now)).map(|(_, script)| script);
-    let phase = view.phase();
-    let newer_schema = step.newer_schema(state.version).await?;
     Ok(json!({
-        "phase": phase,
+        "phase": view.phase(),
         "holdsData": state.holds_data,
         "holdsFiles": state.holds_files,
-        "isClosed": state.is_closed || view.awaited_backup().is_some(),
         // The id of the only backup whose restore loses nothing, or `any_…` if the database was lost.
         "expects": view.lossless_backup(),
         // The id of the backup that must be restored to finish a move.
         "awaits": view.awaited_by_move(),
-        "isInUse": state.holds_data && !state.is_closed,
-        // Whether a restore has begun and not finished.
-        "isLoading": view.is_restoring(),
         "restorePosition": state.restore_position,
         "dayRows": step.describe_budget(),
-        "mayReopen": phase == Phase::Closed,
         // Set if another database has replaced this one.
         "move": view.newer_move(),
         "deployment": config.deployment,
         "createdAt": state.created_at.to_string(),
         "lastBackupAt": backup::read::last_saved_at(step.database).await?,
-        // Unlike in some earlier releases, a restore keeps the addresses that are blocked at present.
-        "keepsSuppressions": true,
         // A hash of the secrets that sign the apps' webhooks.
         "appWebhookSha256": config.app_webhook_sha256,
         "deletesOldMails": config.timing.delete_after.is_some(),
@@ -300,7 +289,6 @@ async fn describe(step: &StepContext<'_, impl Database>, has_file_store: bool) -
         "tables": Vec::from_iter(tables),
         "migrations": Vec::from_iter(migrations),
         "servesFrom": state.serves_from,
-        "newerSchema": newer_schema,
     }))
 }
 

@@ -12,7 +12,7 @@
 
 use serde_json::{Value as Json, json};
 
-use super::{DatabaseView, Phase, StepContext, invalid};
+use super::{DatabaseView, Phase, StepContext, invalid, require_known_schema};
 use crate::db::backup::moves::CLOSED_BY_MOVE;
 use crate::db::backup::{REPLACED, load};
 use crate::mail::codes::RefusalCode;
@@ -24,9 +24,9 @@ const PAUSED: &str = "paused";
 
 impl<D: Database> StepContext<'_, D> {
     pub(super) async fn begin_restore(&self) -> Result<Json, Failure> {
-        let state = self.unmoved_view().await?.state;
-        self.require_checked_schema(state.version)?;
-        load::begin(self.database, &state, &self.arguments.backup).await?;
+        let view = self.unmoved_view().await?;
+        require_known_schema(&view)?;
+        load::begin(self.database, &view.state, &self.arguments.backup).await?;
         Ok(json!({}))
     }
 

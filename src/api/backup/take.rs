@@ -15,10 +15,9 @@
 use libsql::Value;
 use serde_json::{Map, Value as Json, json};
 
-use super::{StepContext, invalid, require_unmoved};
+use super::{StepContext, invalid, require_known_schema, require_unmoved};
 use crate::db::backup::losses;
 use crate::db::backup::read::{self, Reading};
-use crate::db::guard::SCHEMA_VERSION;
 use crate::mail::codes::RefusalCode;
 use crate::operate::handler::Failure;
 use crate::ports::database::{Database, Rows};
@@ -38,6 +37,7 @@ impl<D: Database> StepContext<'_, D> {
             let detail = "The database waits for a backup to be restored. Run sealpost restore first.";
             return Err(Failure::refused(RefusalCode::RestoreIncomplete, detail));
         }
+        require_known_schema(&view)?;
         let rows_to_read = self.admit_backup().await?;
         // Storing this id lets the Worker reopen the database if this backup closes it; see `src/api/backup/phase.rs`.
         let leave_mails_id = view.unrecorded_leave_mails_id();
@@ -86,7 +86,6 @@ impl<D: Database> StepContext<'_, D> {
     pub(super) async fn changes(&self) -> Result<Json, Failure> {
         let after = self.arguments.after.as_i64().unwrap_or_default();
         let changes = read::changes(self.database, self.read_options(), after, self.config.timing.skew).await?;
-        self.require_checked_schema(changes.version)?;
         let progress = changes.progress;
         let mut tables = Map::new();
         for (name, rows) in changes.rows.into_iter().filter(|(_, rows)| !rows.rows.is_empty()) {
@@ -147,15 +146,6 @@ impl<D: Database> StepContext<'_, D> {
         Ok(rows_to_json(
             losses::erasures(self.database, after, self.read_options().rows_max).await?,
         ))
-    }
-
-    /// Describes a schema whose last migrations this Worker lacks, as after a rollback. Returns null for any other.
-    pub(super) async fn newer_schema(&self, version: i64) -> Result<Json, Failure> {
-        if version <= SCHEMA_VERSION {
-            return Ok(Json::Null);
-        }
-        let (definitions, history) = read::stored_schema(self.database).await?;
-        Ok(json!({ "version": version, "definitions": rows_to_json(definitions), "history": rows_to_json(history) }))
     }
 
     fn read_options(&self) -> Reading<'_> {

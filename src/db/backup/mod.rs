@@ -23,9 +23,9 @@ use crate::db::row::{FromRow, derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_first};
 use crate::ports::database::{Database, DatabaseError, Guard, Mode, Repeat, Statement, TransactionKind};
 
-/// A closed database has this `serves_from`, the lowest schema version that may write to it. No release is that high.
+/// A closed database has this `serves_from`, the lowest schema version that may write to it. No schema is that high.
 pub const CLOSED: i64 = 1_000_000;
-/// The oldest schema from which a backup can be taken without migrating it: that of 0.5.0.
+/// The oldest schema from which a backup can be taken without migrating it.
 pub const BACKUP_SCHEMA_MIN: i64 = 21;
 /// Refuses a step of a backup or restore that another one has superseded.
 pub const REPLACED: Guard = Guard("backup_replaced");

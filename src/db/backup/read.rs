@@ -149,18 +149,6 @@ fn select_page(table: &Table, columns: &str, after: &[Value], count: usize) -> S
     format!("SELECT {columns} FROM {name} t WHERE {condition} ORDER BY {key} LIMIT {count}")
 }
 
-/// Reads the schema's definitions and the rows of `schema_migrations`, in that order.
-pub async fn stored_schema(database: &impl Database) -> Result<(Rows, Rows), DatabaseError> {
-    let mut transaction = TransactionBuilder::read();
-    let definitions = transaction.fetch(query!("backup/definitions"));
-    let history = transaction.fetch(Statement::new(
-        "SELECT * FROM schema_migrations ORDER BY version",
-        Vec::new(),
-    ));
-    let mut results = transaction.run(database).await?;
-    Ok((results.take(&definitions)?, results.take(&history)?))
-}
-
 /// When the last backup was written to its file (Unix ms).
 pub async fn last_saved_at(database: &impl Database) -> Result<Option<i64>, DatabaseError> {
     read_as_stored(database, query!("backup/last_saved")).await
