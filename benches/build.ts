@@ -1,11 +1,11 @@
 // Loads the build of Sealpost that the benchmarks measure. It comes from a whole checkout, which may be of another
 // version, because the schema, settings and SQL statements must match the Worker.
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { experimental_readRawConfig as readRawConfig } from 'wrangler';
 import type { wranglerToml } from '../npm/init/template.ts';
-import { Failure, sayPart } from '../npm/lib/say.mjs';
+import { Failure } from '../npm/lib/say.mjs';
 import type { Consumer } from './queue.ts';
 
 const WORKER_FILES = ['index.js', 'worker.js', 'index_bg.wasm'];
@@ -20,10 +20,6 @@ export interface Build {
   config: string;
   /** The queue consumer's settings from that file. */
   consumer: Consumer;
-  /** Whether this version supports the Durable Object as its database. */
-  hasObject: boolean;
-  /** Whether this version supports `max_per_recipient`. */
-  hasLimits: boolean;
   /** Builds the Worker for the project in a folder, and returns its entry module. */
   forProject(folder: string): string;
   migrate(databaseUrl: string): Promise<unknown>;
@@ -52,26 +48,8 @@ export async function loadBuild(checkout: string, home: string, isProfiled: bool
   mkdirSync(folder);
   for (const file of WORKER_FILES) cpSync(join(checkout, 'build', file), join(folder, file));
 
-  const compile = (families: string): unknown => {
-    writeFileSync(join(folder, 'families.toml'), families);
-    return compileProject(folder);
-  };
-  const lines = readFileSync(join(import.meta.dirname, 'families.toml'), 'utf8').split('\n');
-  // An older version may refuse the settings that are marked as optional. It is then measured without them.
-  const isOptional = (line: string): boolean => line.endsWith('# optional');
-  const isSupported = (line: string): boolean => {
-    try {
-      compile(lines.filter((other) => other === line || !isOptional(other)).join('\n'));
-      return true;
-    } catch (error) {
-      const setting = line.replace(/ *#.*/, '');
-      const reason = (error as Error).message.split('\n')[0]?.slice(0, 100);
-      sayPart('bench', `measured without \`${setting}\`: ${reason}`);
-      return false;
-    }
-  };
-  const supportedLines = lines.filter((line) => !isOptional(line) || isSupported(line));
-  writeProject(compile(supportedLines.join('\n')), folder);
+  cpSync(join(import.meta.dirname, 'families.toml'), join(folder, 'families.toml'));
+  writeProject(compileProject(folder), folder);
 
   const config = join(checkout, 'wrangler.toml');
   const names = statementNames(join(checkout, 'src', 'db'));
@@ -81,8 +59,6 @@ export async function loadBuild(checkout: string, home: string, isProfiled: bool
     main: join(folder, 'index.js'),
     config,
     consumer: readRawConfig({ config }).rawConfig.queues?.consumers?.[0] as Consumer,
-    hasObject: readFileSync(join(folder, 'index.js'), 'utf8').includes('SealpostDatabase'),
-    hasLimits: [...names.values()].includes('intake/limit_recipients'),
     forProject: (project) => {
       for (const file of WORKER_FILES) cpSync(join(folder, file), join(project, 'build', file));
       writeProject(compileProject(project), join(project, 'build'));

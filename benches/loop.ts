@@ -18,8 +18,6 @@ const OTHERS_INTERVAL_MS = 500;
 const TICK_INTERVAL_MS = 5_000;
 
 export async function loop(stack: Stack): Promise<Result[]> {
-  // Skip a version of Sealpost that lacks `max_per_recipient`.
-  if (!stack.run.build.hasLimits) return [];
   const project = mkdtempSync(join(stack.run.home, 'loop-'));
   const families = readFileSync(join(import.meta.dirname, 'families.toml'), 'utf8');
   writeFileSync(

@@ -96,12 +96,9 @@ export class Stack {
     );
   }
 
-  /** Starts one Sealpost on Turso's protocol and, if the build supports it, a second one on the Durable Object. */
+  /** Starts one Sealpost on Turso's protocol and a second one on the Durable Object. */
   async sealpostOnEachDatabase(provider: Provider, overrides: Overrides = {}): Promise<Outbox[]> {
-    const turso = await this.sealpost(provider, overrides);
-    return this.run.build.hasObject
-      ? [turso, await this.sealpost(provider, { ...overrides, isObject: true })]
-      : [turso];
+    return [await this.sealpost(provider, overrides), await this.sealpost(provider, { ...overrides, isObject: true })];
   }
 
   /** Starts the minimal outbox in peer/, with which Sealpost is compared. It gets the same queue settings. */

@@ -143,7 +143,7 @@ export async function codeBesideWork(stack: Stack): Promise<Result[]> {
 export async function backlog(stack: Stack, family: Family, what: string): Promise<Result[]> {
   const sealpost = await codeBehindBacklog(stack, family, { isObject: false });
   await stack.stop();
-  const object = stack.run.build.hasObject ? await codeBehindBacklog(stack, family, { isObject: true }) : undefined;
+  const object = await codeBehindBacklog(stack, family, { isObject: true });
   return [
     {
       what: `A sign-in code behind ${rounded(BACKLOG_MAILS)} mails ${what}, 99th percentile`,

@@ -1,3 +1,3 @@
 #!/usr/bin/env node
-// Runs the `sealpost` command in a clone of the repository. Earlier releases had the command at this path.
+// Runs the `sealpost` command in a clone of the repository.
 import '../npm/sealpost.mjs';

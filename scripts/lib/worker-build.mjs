@@ -124,8 +124,6 @@ function replaceOutputs(worker, node, stamp) {
   writeFileSync(join(programDir, 'package.json'), '{ "type": "commonjs" }\n');
   for (const name of ['worker.js', 'index_bg.wasm']) cpSync(join(worker, name), join(buildDir, name));
   writeFileSync(join(buildDir, 'index.js'), ENTRY);
-  // An interrupted build of 0.5.0 leaves this file, with which a bundler drops the project.
-  rmSync(join(buildDir, 'package.json'), { force: true });
   writeFileSync(STAMP, stamp);
 }
 
