@@ -5,7 +5,7 @@
 // Start at `wranglerToml` and `withEnvironment`. Both use `environmentToml`, which joins the tables that follow it.
 import { crc32 } from 'node:zlib';
 import { Failure } from '../lib/say.mjs';
-import { LOCAL_DATABASE_URL } from '../lib/settings.mjs';
+import { DATABASE_PORT_DEFAULT } from '../lib/settings.mjs';
 import type { WorkerApp } from './app.ts';
 import { bindingIn, parseConfig, type RawConfig, workerOf } from './config.ts';
 import { mayHavePreviews, PREVIEW_ENV } from './previews.ts';
@@ -199,7 +199,7 @@ function varsTable(
     `[vars]\nENVIRONMENT = "${environmentLabel}"`,
     !usesDurableObject &&
       `# Sealpost's own database at Turso, which needs Workers Paid. An app's outbox is in the app's database.
-# \`sealpost dev\` runs one at ${LOCAL_DATABASE_URL} instead. Without this line it takes the port of \`turso dev\`.
+# \`sealpost dev\` runs one at http://127.0.0.1:${DATABASE_PORT_DEFAULT} instead.
 DATABASE_URL = ${placeholder}`,
     usesDurableObject &&
       jurisdiction &&

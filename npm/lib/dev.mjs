@@ -15,8 +15,8 @@ import { projectFamilies, projectModule, projectStamp, QUIET_MS, watchProject } 
 import { clearStaleRecord, forgetStack, recordStack } from './record.mjs';
 import { Failure, say, sayPart, seconds } from './say.mjs';
 import { loadSecrets, loadTokens, tokensFolder } from './secrets.mjs';
-import { FORMER_DATABASE_PORT, holdersOf, localRules, projectVariables, readSettings, usesSmtp } from './settings.mjs';
-import { connectWebhook, listens, migrate, startDatabase, startProvider, startWorker, writeWorkerFiles } from './stack.mjs';
+import { holdersOf, localRules, projectVariables, readSettings, usesSmtp } from './settings.mjs';
+import { connectWebhook, migrate, startDatabase, startProvider, startWorker, writeWorkerFiles } from './stack.mjs';
 import { untilAskedToStop } from './stop.mjs';
 import { startTicker } from './ticker.mjs';
 import { unreadFiles, unreadSettings } from './unread.mjs';
@@ -92,12 +92,8 @@ export async function runStack({ build, example }) {
     };
     const home = stackHome;
     if (settings.databaseUrl) {
-      // Asked by connecting, because macOS would let the stack listen in front of a `turso dev` on 0.0.0.0.
-      const givesWay = !process.env.SEALPOST_DB_PORT && settings.databasePort === FORMER_DATABASE_PORT && (await listens(FORMER_DATABASE_PORT));
-      if (!givesWay) await ensureFreePort(settings.databasePort, 'database', 'SEALPOST_DB_PORT');
-      const database = await up(() => startDatabase({ home, port: givesWay ? 0 : settings.databasePort, latencyMs: settings.databaseLatencyMs }));
-      settings.databaseUrl = database.url;
-      if (givesWay) sayPart('warning', `port ${FORMER_DATABASE_PORT} is taken, perhaps by \`turso dev\`, so Sealpost's database is at ${database.url}. If your app writes to its letterbox, choose a lasting port with SEALPOST_DB_PORT=PORT`);
+      await ensureFreePort(settings.databasePort, 'database', 'SEALPOST_DB_PORT');
+      await up(() => startDatabase({ home, port: settings.databasePort, latencyMs: settings.databaseLatencyMs }));
       sayStep('database', `${settings.databaseUrl} (${home}/outbox.db)`);
       sayStep('database', await migrate(settings.databaseUrl));
     } else sayStep('database', `a Durable Object (${home}/wrangler-state)`);

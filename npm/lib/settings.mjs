@@ -1,9 +1,7 @@
 // The settings of the local stack: environment variables with defaults, checked before anything starts.
-import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { hasOuterHome } from './home.mjs';
 import { parseSettings } from './parser.mjs';
-import { installed, project } from './paths.mjs';
+import { project } from './paths.mjs';
 import { Failure } from './say.mjs';
 import { secretBindings } from './secrets.mjs';
 import { isOnThisMachine } from './webhook.mjs';
@@ -14,14 +12,8 @@ const TICK_MS_DEFAULT = 5_000;
 /** A project with its home outside the app may run beside the app's `wrangler dev`, which takes 8787. */
 const WORKER_PORT_DEFAULT = hasOuterHome(project) ? 8024 : 8787;
 
-/** The local database leaves 8080 to `turso dev`. `init` names this address in a comment of wrangler.toml. */
-export const LOCAL_DATABASE_URL = 'http://127.0.0.1:8023';
-
-/** A project without that comment, as up to release 0.10.0, keeps 8080: its app may write to the letterbox there. */
-const configPath = join(project, 'wrangler.toml');
-const keepsFormerPort = installed && existsSync(configPath) && !readFileSync(configPath, 'utf8').includes(LOCAL_DATABASE_URL);
-export const FORMER_DATABASE_PORT = 8080;
-const DATABASE_PORT_DEFAULT = keepsFormerPort ? FORMER_DATABASE_PORT : Number(new URL(LOCAL_DATABASE_URL).port);
+/** The local database leaves 8080 to `turso dev`. */
+export const DATABASE_PORT_DEFAULT = 8023;
 
 /** What stands in wrangler.toml until somebody has decided. */
 export const PLACEHOLDER = 'change-me';
@@ -39,9 +31,7 @@ export const SES_EVENTS = { SES_CONFIGURATION_SET: 'sealpost-local', SES_TOPIC_A
 export function readSettings(env = process.env) {
   const workerPort = number(env, 'SEALPOST_PORT', WORKER_PORT_DEFAULT, 1, 65_535);
   const providerPort = number(env, 'SEALPOST_PROVIDER_PORT', 8025, 1, 65_535);
-  // Somebody may have given the default to another server while it was 8080.
-  const isDefaultGiven = [workerPort, providerPort].includes(DATABASE_PORT_DEFAULT);
-  const databasePort = number(env, 'SEALPOST_DB_PORT', isDefaultGiven ? FORMER_DATABASE_PORT : DATABASE_PORT_DEFAULT, 1, 65_535);
+  const databasePort = number(env, 'SEALPOST_DB_PORT', DATABASE_PORT_DEFAULT, 1, 65_535);
   if (new Set([workerPort, databasePort, providerPort]).size < 3) {
     throw new Failure('SEALPOST_PORT, SEALPOST_DB_PORT and SEALPOST_PROVIDER_PORT must be three different ports.');
   }

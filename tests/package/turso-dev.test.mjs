@@ -35,28 +35,8 @@ async function takeTursoPort(context) {
   await once(server, 'listening');
 }
 
-test("a new project's stack leaves port 8080 free", { skip }, async (context) => {
+test("a project's stack leaves port 8080 free", { skip }, async (context) => {
   const { databaseUrl } = await startDev(await newProject(context, { init: '--database turso' }));
   await takeTursoPort(context);
   assert.equal(databaseUrl, 'http://127.0.0.1:8023');
-});
-
-test('an earlier project keeps port 8080 for its letterbox, unless that is taken', { skip }, async (context) => {
-  const project = await newProject(context, {});
-  const alone = await startDev(project);
-  assert.equal(alone.databaseUrl, 'http://127.0.0.1:8080');
-  await alone.stop();
-
-  await takeTursoPort(context);
-  await project.assertCommand(
-    `SEALPOST_PORT=${await freePort()} SEALPOST_PROVIDER_PORT=${await freePort()} SEALPOST_DB_PORT=8080 npx sealpost dev`,
-    1,
-    /Port 8080 for the database is taken/,
-  );
-  const beside = await startDev(project);
-  assert.ok(beside.tail.includes(`so Sealpost's database is at ${beside.databaseUrl}.`), beside.tail);
-  const health = await fetch(`${beside.workerUrl}/health`, {
-    headers: { authorization: `Bearer ${beside.operatorToken}` },
-  });
-  assert.ok((await health.json()).schemaVersion);
 });

@@ -78,7 +78,7 @@ test('a local Worker has no service binding for events', () => {
 test('settings: defaults, and a sentence for each that cannot be', () => {
   const settings = readSettings({});
   assert.deepEqual([settings.workerPort, settings.databasePort, settings.providerPort, settings.appPort], [8787, 8023, 8025, 5173]);
-  assert.equal(readSettings({ SEALPOST_PORT: '8023' }).databasePort, 8080);
+  assert.throws(() => readSettings({ SEALPOST_PORT: '8023' }), /three different ports/);
   assert.throws(() => readSettings({ SEALPOST_PORT: 'http' }), /SEALPOST_PORT must be a whole number/);
   assert.throws(() => readSettings({ SEALPOST_PORT: '70000' }), /SEALPOST_PORT/);
   assert.throws(() => readSettings({ SEALPOST_PORT: '8080', SEALPOST_DB_PORT: '8080' }), /three different ports/);
