@@ -24,7 +24,7 @@ import { bindingIn, environmentsOf, parseConfig, type RawConfig, workerOf } from
 import { connect } from './connect.ts';
 import { whyNoHandler } from './handler.ts';
 import { writeAndFormat } from './linters.ts';
-import { addSetupSteps, devEnvironment, firstMailInstructions } from './next-steps.ts';
+import { addSetupSteps, firstMailInstructions } from './next-steps.ts';
 import { workspaceAround } from './packages.ts';
 import { isProductionName } from './production.ts';
 import { promptForChoices } from './questions.ts';
@@ -66,11 +66,11 @@ export async function createInApp(env: string | undefined, flagChoices: Choices,
   checkApp(app, folder, worker);
   const choices = { database: 'cloudflare', ...(await promptForChoices(flagChoices)) };
 
-  // Mirror the app's production and the environment of its dev script.
+  // Mirror the app's production.
   const live = Object.keys(app.config.env ?? {}).filter(
     (each) => isProductionName(each) && isValidEnvironment(each, worker),
   );
-  const environments = [...live, devEnvironment(app), env];
+  const environments = [...live, env];
   // The handler is the app's entrypoint for mail events. If none can be added, Sealpost gets no binding to the app.
   const appWorker = whyNoHandler(app) ? undefined : app.config.name;
   const text = wranglerToml(choices, environments, { worker, apps: name, appWorker }, app);

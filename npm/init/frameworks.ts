@@ -5,13 +5,15 @@ import { dependenciesIn, installedFor, manifestIn, scriptsIn } from './packages.
 import { textOf } from './text.ts';
 
 interface Framework {
-  /** Its own dev server, if it has one. */
-  dev?: string;
+  /** Its own dev server, if it has one, with that server's usual port. */
+  dev?: [command: string, port: number];
   /** The expression for the Worker's `env` in a request handler. */
   env: string;
   /** The import that this expression needs. */
   importLine?: string;
 }
+
+export const VITE_PORT = 5173;
 
 const IMPORTED_ENV = { env: 'env', importLine: "import { env } from 'cloudflare:workers';" };
 
@@ -24,7 +26,7 @@ function majorOf(folder: string, name: string): number {
 }
 
 const next = (getContext: string, library: string): Framework => ({
-  dev: 'next dev',
+  dev: ['next dev', 3000],
   env: `${getContext}().env`,
   importLine: `import { ${getContext} } from '${library}';`,
 });
@@ -35,16 +37,16 @@ export function frameworkOf({ folder, hasCloudflarePlugin }: WorkerApp): Framewo
   const inRouter = hasCloudflarePlugin ? IMPORTED_ENV : { env: 'context.cloudflare.env' };
   // Each framework is under the package that shows it. The first that the app depends on counts.
   const frameworks: Record<string, Framework> = {
-    nuxt: { dev: 'nuxt dev', env: 'event.context.cloudflare?.env' },
-    '@sveltejs/kit': { dev: 'vite dev', ...inSvelteKit },
-    '@astrojs/cloudflare': { dev: 'astro dev', ...inAstro },
-    vinext: { dev: 'vinext dev', ...IMPORTED_ENV },
+    nuxt: { dev: ['nuxt dev', 3000], env: 'event.context.cloudflare?.env' },
+    '@sveltejs/kit': { dev: ['vite dev', VITE_PORT], ...inSvelteKit },
+    '@astrojs/cloudflare': { dev: ['astro dev', 4321], ...inAstro },
+    vinext: { dev: ['vinext dev', 3000], ...IMPORTED_ENV },
     '@opennextjs/cloudflare': next('getCloudflareContext', '@opennextjs/cloudflare'),
     '@cloudflare/next-on-pages': next('getRequestContext', '@cloudflare/next-on-pages'),
-    '@tanstack/react-start': { dev: 'vite dev', ...IMPORTED_ENV },
-    '@tanstack/solid-start': { dev: 'vite dev', ...IMPORTED_ENV },
-    '@react-router/dev': { dev: 'react-router dev', ...inRouter },
-    '@remix-run/cloudflare': { dev: 'remix vite:dev', ...inRouter },
+    '@tanstack/react-start': { dev: ['vite dev', VITE_PORT], ...IMPORTED_ENV },
+    '@tanstack/solid-start': { dev: ['vite dev', VITE_PORT], ...IMPORTED_ENV },
+    '@react-router/dev': { dev: ['react-router dev', VITE_PORT], ...inRouter },
+    '@remix-run/cloudflare': { dev: ['remix vite:dev', VITE_PORT], ...inRouter },
     hono: { env: 'c.env' },
   };
   const dependencies = dependenciesIn(folder);

@@ -10,8 +10,8 @@ import type { Changes } from './changes.ts';
 import { addCloneSteps } from './clone.ts';
 import { environmentsOf, type RawConfig, readLeniently } from './config.ts';
 import { databasesOf } from './databases.ts';
-import { devPortOf, devScriptOf } from './dev-script.ts';
-import { frameworkOf, isPages } from './frameworks.ts';
+import { devScriptOf } from './dev-script.ts';
+import { frameworkOf, isPages, VITE_PORT } from './frameworks.ts';
 import { whyNoHandler } from './handler.ts';
 import { formatCommands } from './linters.ts';
 import { dependsOn, foldersToRoot, globIn, installedFor, packageManager, scriptsIn } from './packages.ts';
@@ -20,6 +20,7 @@ import { upgradesFor } from './runtimes.ts';
 import { indented, textOf } from './text.ts';
 
 const WRANGLER_PORT = 8787;
+const PAGES_PORT = 8788;
 
 const DEPLOYING_TOOLS = [
   { name: 'Alchemy', dependency: 'alchemy', file: 'alchemy.run.*' },
@@ -27,15 +28,6 @@ const DEPLOYING_TOOLS = [
   { name: 'Pulumi', dependency: '@pulumi/cloudflare', file: 'Pulumi.yaml' },
   { name: 'Terraform', dependency: 'cdktf', file: '*.tf' },
 ];
-
-/**
- * The environment that the app's dev script selects, if the app's wrangler file defines it and its name has only
- * lower-case letters and digits.
- */
-export function devEnvironment({ folder, config, usesCf }: WorkerApp): string | undefined {
-  const name = devScriptOf(folder)[usesCf ? 'mode' : 'env'];
-  return name && /^[a-z0-9]+$/.test(name) && config.env?.[name] ? name : undefined;
-}
 
 /** Adds the steps that `init` cannot do itself, because they need the app's package manager or a decision. */
 export function addSetupSteps(app: WorkerApp, changes: Changes, projectFolder = project): void {
@@ -50,18 +42,8 @@ export function addSetupSteps(app: WorkerApp, changes: Changes, projectFolder = 
       'Logging in and setting secrets need wrangler:',
       `${packageManager(folder)} add -D "wrangler@^4"`,
     );
-  const dev = devScriptOf(folder);
-  if (dev.remoteWarning) changes.addManualStep(dev.remoteWarning);
-  if (
-    dev.config &&
-    dev.config !== wranglerConfig &&
-    existsSync(dev.config) &&
-    !textOf(dev.config).includes('SEALPOST')
-  ) {
-    changes.addManualStep(
-      `The script "${dev.name}" runs ${relative('', dev.config)}. Unless that is generated, copy the binding SEALPOST into its \`services\` too.`,
-    );
-  }
+  const { remoteWarning } = devScriptOf(folder);
+  if (remoteWarning) changes.addManualStep(remoteWarning);
   const tool = wranglerConfig && changes.files.has(wranglerConfig) && deployingTool(folder, wranglerConfig);
   if (tool)
     changes.addManualStep(
@@ -122,20 +104,27 @@ function addTypesStep(folder: string, changes: Changes): void {
   );
 }
 
+/** The command that usually runs such an app locally, and the port that it takes unless told otherwise. */
+function usualServer(app: WorkerApp): [command: string, port: number] {
+  const { dev } = frameworkOf(app);
+  if (dev) return dev;
+  if (app.usesCf) return ['cf dev', app.viteConfig ? VITE_PORT : WRANGLER_PORT];
+  if (isPages(app)) return ['wrangler pages dev', PAGES_PORT];
+  return app.hasCloudflarePlugin ? ['vite', VITE_PORT] : ['wrangler dev', WRANGLER_PORT];
+}
+
 /** The commands that start Sealpost and the app. For a webhook, Sealpost has to know the app's port. */
 function startCommands(app: WorkerApp, needsPort: boolean): string {
   const script = devScriptOf(app.folder).name;
-  const hasPlugin = readApp(app.folder)?.hasSealpostPlugin;
-  const wrangler = isPages(app) ? 'wrangler pages dev' : 'wrangler dev';
-  const server = frameworkOf(app).dev ?? (app.usesCf ? 'cf dev' : hasPlugin ? 'vite' : wrangler);
+  const [server, port] = usualServer(app);
   const dev = script ? `${packageManager(app.folder)} run ${script}` : `npx ${server}`;
-  if (hasPlugin) return `${dev}, which starts Sealpost too`;
-  const port = needsPort && devPortOf(app, server);
+  if (readApp(app.folder)?.hasSealpostPlugin) return `${dev}, which starts Sealpost too`;
+  if (!needsPort) return `npx sealpost dev, and in a second terminal ${dev}`;
   const ports: Record<string, string> = {};
-  if (port && port !== readSettings({}).appPort) ports.SEALPOST_APP_PORT = String(port);
+  if (port !== readSettings({}).appPort) ports.SEALPOST_APP_PORT = String(port);
   // Sealpost's own default port is wrangler's.
-  if (port && [WRANGLER_PORT, readSettings({}).workerPort].includes(port)) ports.SEALPOST_PORT = String(port + 1);
-  return `${withVariables(ports, 'npx sealpost dev')}, and in a second terminal ${dev}`;
+  if (port === WRANGLER_PORT) ports.SEALPOST_PORT = String(port + 1);
+  return `${withVariables(ports, 'npx sealpost dev')}, and in a second terminal ${dev}. If the app's port is not ${port}, set SEALPOST_APP_PORT to its own`;
 }
 
 /** The app's environment for real users, or '' if that seems to be its top level. */

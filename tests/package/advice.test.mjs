@@ -88,7 +88,7 @@ test("the example and the port follow the app's framework and its version", asyn
   for (const [dependencies, dev, pattern] of [
     [{ nuxt: '4' }, 'nuxt dev', /PORT=3000 .*event\.context\.cloudflare/s],
     [{ '@sveltejs/kit': '^2.1' }, 'vite dev', /Next: npx.*platform\?\.env\.SEALPOST/s],
-    [{ '@sveltejs/kit': '^3.1' }, 'vite dev --port 4000', /PORT=4000 .*cloudflare:workers/s],
+    [{ '@sveltejs/kit': '^3.1' }, 'vite dev', /port is not 5173, set SEALPOST_APP_PORT.*cloudflare:workers/s],
     [{ astro: '5', '@astrojs/cloudflare': '12' }, undefined, /PORT=4321 .*npx astro dev.*locals\.runtime/s],
   ]) {
     const { assertCommand } = await withFiles(context, {

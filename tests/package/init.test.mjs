@@ -3,7 +3,6 @@
 // bounces. `assertCommand(line, code, ...patterns)` runs a shell command, and asserts its exit code and output.
 import assert from 'node:assert/strict';
 import {
-  cpSync,
   existsSync,
   mkdirSync,
   readdirSync,
@@ -166,18 +165,14 @@ test("the app's Biome still passes, and its tests in workerd get the binding", a
   assert.match(read('vitest.config.js'), /SEALPOST: testBinding\(\)/);
 });
 
-test("init warns of problems in the app's start script, and suggests formatting the generated types", async (context) => {
+test("init warns of --remote in the app's start script, and suggests formatting the generated types", async (context) => {
   const { write, assertCommand } = await newApp(context);
-  write(
-    'package.json',
-    JSON.stringify({ scripts: { start: 'wrangler dev -r -c dev.json' }, devDependencies: { prettier: '3' } }),
-  );
-  for (const name of ['dev.json', 'tsconfig.json']) write(name, '{}');
+  write('package.json', JSON.stringify({ scripts: { start: 'wrangler dev -r' }, devDependencies: { prettier: '3' } }));
+  write('tsconfig.json', '{}');
   await assertCommand(
     INIT,
     0,
     /Remove --remote from the script "start"/,
-    /runs dev\.json/,
     /npx prettier --write worker-configuration\.d\.ts/,
   );
 });
@@ -208,10 +203,10 @@ test('a main module that tests may load in Node.js gets no handler', async (cont
 });
 
 test('init keeps the configuration of an app that already uses Sealpost with a token', async (context) => {
-  const { pathOf, read, assertCommand, assertChangesNothing } = await newApp(context, WITH_TOKEN);
+  const { read, assertCommand, assertChangesNothing } = await newApp(context, WITH_TOKEN);
   await assertChangesNothing(INIT, 1, /SEALPOST leads to sealpost/);
-  // Add the project that release 0.4.0 generated.
-  cpSync(join(import.meta.dirname, 'released-12fdd94'), pathOf('mail'), { recursive: true });
+  // Add a project that was made on its own, and so knows no app.
+  await assertCommand('mkdir mail && cd mail && npx sealpost init --database cloudflare', 0);
   const readUserFiles = () => ['wrangler.json', 'mail/wrangler.toml', 'src/index.js'].map(read);
   const before = readUserFiles();
   await assertCommand(
