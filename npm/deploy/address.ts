@@ -6,8 +6,8 @@ import { Failure } from '../lib/say.mjs';
 import { PLACEHOLDER } from '../lib/settings.mjs';
 import { type Reply, throwUnreadable } from './api.ts';
 import { readDeployedFile } from './deployed-file.ts';
-import { Environment } from './environment.ts';
-import { replaceIn } from './toml.ts';
+import type { Environment } from './environment.ts';
+import { setValue } from './toml.ts';
 import { hostOf } from './url.ts';
 
 export function lacksAddress(environment: Environment): boolean {
@@ -75,16 +75,7 @@ Nothing was uploaded. Then ${environment.deployAgain}.`);
 
 /** Saves PUBLIC_URL in wrangler.toml. `environment` already has the real address, but so far only in memory. */
 export function writeAddress(environment: Environment): void {
-  const url = environment.variable('PUBLIC_URL');
-  replaceIn(
-    environment.varsTable,
-    /^(\s*["']?PUBLIC_URL["']?\s*=\s*)["'][^"']+["']/,
-    (_, before) => `${before}"${url}"`,
-  );
-  // Read the file again, to see whether the pattern matched.
-  if (lacksAddress(new Environment(environment.name)))
-    throw new Failure(`The Worker's address could not be written into wrangler.toml. Put this into its ${environment.varsTable}:\n  PUBLIC_URL = "${url}"
-Nothing was uploaded. Then ${environment.deployAgain}.`);
+  setValue(environment.pathTo('vars', 'PUBLIC_URL'), environment.variable('PUBLIC_URL') ?? '');
 }
 
 /**

@@ -136,9 +136,14 @@ export class Environment {
     return this.trimmedVariable('EVENTS_QUEUE_NAME');
   }
 
+  /** The keys that lead to one of its tables or values in wrangler.toml. */
+  pathTo(...keys: string[]): string[] {
+    return this.name ? ['env', this.name, ...keys] : keys;
+  }
+
   /** The name of one of its tables in wrangler.toml, such as `env.staging.vars`. */
   table(name: string): string {
-    return this.name ? `env.${this.name}.${name}` : name;
+    return this.pathTo(name).join('.');
   }
 
   get varsTable(): string {

@@ -4,7 +4,7 @@ import { sayPart } from '../lib/say.mjs';
 import { Environment } from './environment.ts';
 import type { Facts } from './facts.ts';
 import type { Deploying } from './steps.ts';
-import { addTo, hasLine, replaceIn } from './toml.ts';
+import { commentAt, setValue, type TomlPath } from './toml.ts';
 
 /**
  * The values for the free plan: mails in a queue batch, requests in an invocation, and a Durable Object's size. That
@@ -12,32 +12,67 @@ import { addTo, hasLine, replaceIn } from './toml.ts';
  */
 const FREE_MAX = { max_batch_size: 5, SUBREQUEST_BUDGET: 50, DATABASE_LIMIT_MB: 1_000 };
 type Limit = keyof typeof FREE_MAX;
-const LIMITS = Object.keys(FREE_MAX) as Limit[];
 
 /** The default of `DATABASE_LIMIT_MB`. */
 const PAID_DATABASE_MB = 10_000;
 
-/** Projects of earlier releases have this comment too, so it must not change. */
+/** Deployed projects have this comment in their wrangler.toml, followed by the former value, so it must not change. */
 const COMMENT = '# for the free plan; a paid one allows';
 
-const tableOf = (environment: Environment, limit: Limit): string =>
-  limit === 'max_batch_size' ? environment.table('queues.consumers') : environment.varsTable;
-
-/** Matches a line that `deploy` has lowered, unless somebody has changed its value since. */
-const loweredLine = (limit: Limit): RegExp =>
-  new RegExp(`^(\\s*${limit}\\s*=\\s*["']?)${FREE_MAX[limit]}(["']?)\\s*${COMMENT} ([\\d_]+)\\s*$`);
-
-export const findLoweredLimits = (environment: Environment): string[] =>
-  LIMITS.filter((limit) => hasLine(tableOf(environment, limit), loweredLine(limit)));
-
-function valuesOf(environment: Environment, limit: Limit): number[] {
-  if (limit === 'max_batch_size') return environment.config.queues.consumers.flatMap((each) => each[limit] ?? []);
-  if (limit === 'SUBREQUEST_BUDGET') return [Number(environment.variable(limit) ?? 0)];
-  return environment.durableObjectBinding ? [Number(environment.trimmedVariable(limit) || PAID_DATABASE_MB)] : [];
+/** A place in wrangler.toml that sets a limit. */
+interface Setting {
+  limit: Limit;
+  path: TomlPath;
+  value: number;
+  /** A variable may be a string or a number, and stays so. */
+  isString: boolean;
 }
 
-const aboveFreePlan = (environment: Environment): Limit[] =>
-  LIMITS.filter((limit) => valuesOf(environment, limit).some((value) => value > FREE_MAX[limit]));
+/** An unset `DATABASE_LIMIT_MB` is listed with its default, which is too high for the free plan. */
+function settingsOf(environment: Environment): Setting[] {
+  const { queues, vars } = environment.config;
+  const variable = (limit: Limit, unset: number): Setting => ({
+    limit,
+    path: environment.pathTo('vars', limit),
+    value: Number(environment.trimmedVariable(limit) || unset),
+    isString: typeof vars[limit] !== 'number',
+  });
+  return [
+    ...queues.consumers.map(
+      ({ max_batch_size: value = 0 }, at): Setting => ({
+        limit: 'max_batch_size',
+        path: environment.pathTo('queues', 'consumers', String(at), 'max_batch_size'),
+        value,
+        isString: false,
+      }),
+    ),
+    variable('SUBREQUEST_BUDGET', 0),
+    ...(environment.durableObjectBinding ? [variable('DATABASE_LIMIT_MB', PAID_DATABASE_MB)] : []),
+  ];
+}
+
+const limitsOf = (settings: Setting[]): Limit[] => [...new Set(settings.map(({ limit }) => limit))];
+
+const isTooHigh = ({ limit, value }: Setting): boolean => value > FREE_MAX[limit];
+
+const hasFreeValue = ({ limit, value }: Setting): boolean => value === FREE_MAX[limit];
+
+/** The value from before the free plan, if the setting's comment has one. */
+function paidValueOf({ path }: Setting): number | undefined {
+  const digits = new RegExp(`^${COMMENT} ([\\d_]+)$`).exec(commentAt(path))?.[1];
+  return digits ? Number(digits.replaceAll('_', '')) : undefined;
+}
+
+/** Whether `deploy` has lowered the setting, and nobody has changed its value since. */
+const isLowered = (setting: Setting): boolean => hasFreeValue(setting) && paidValueOf(setting) !== undefined;
+
+const write = ({ path, isString }: Setting, value: number, comment: string): boolean =>
+  setValue(path, isString ? String(value) : value, comment);
+
+export const findLoweredLimits = (environment: Environment): string[] =>
+  limitsOf(settingsOf(environment).filter(isLowered));
+
+const aboveFreePlan = (environment: Environment): Limit[] => limitsOf(settingsOf(environment).filter(isTooHigh));
 
 const withFreeValues = (limits: Limit[]): string => limits.map((limit) => `${limit} to ${FREE_MAX[limit]}`).join(', ');
 
@@ -55,8 +90,8 @@ export function describeFitting({ environment, cloudflarePlan, loweredLimits }: 
 export function ownLimitWarnings({ environment, cloudflarePlan, loweredLimits }: LimitFacts): string[] {
   if (cloudflarePlan !== 'paid') return [];
   // The free plan's `SUBREQUEST_BUDGET` is also the default.
-  return (['max_batch_size', 'DATABASE_LIMIT_MB'] as const)
-    .filter((limit) => !loweredLimits.includes(limit) && valuesOf(environment, limit).includes(FREE_MAX[limit]))
+  return limitsOf(settingsOf(environment).filter(hasFreeValue))
+    .filter((limit) => limit !== 'SUBREQUEST_BUDGET' && !loweredLimits.includes(limit))
     .map(
       (limit) =>
         `${limit} in wrangler.toml is ${FREE_MAX[limit]}, as for the free plan. The account is paid, so you can raise it ("Limits of the free plan" in docs/free-plan.md)`,
@@ -73,20 +108,14 @@ export function fitLimits(deploying: Deploying): string | undefined {
 }
 
 function lowerLimits(environment: Environment): string | undefined {
-  const tooHigh = aboveFreePlan(environment);
-  for (const limit of tooHigh) {
-    const pattern = new RegExp(`^(\\s*${limit}\\s*=\\s*["']?)([\\d_]+)(["']?)(?:\\s*${COMMENT} ([\\d_]+))?.*`);
-    replaceIn(tableOf(environment, limit), pattern, (line, before, value, quote, paidValue = value) =>
-      Number(value.replaceAll('_', '')) > FREE_MAX[limit]
-        ? `${before}${FREE_MAX[limit]}${quote} ${COMMENT} ${paidValue}`
-        : line,
-    );
-    if (limit === 'DATABASE_LIMIT_MB' && !(limit in environment.config.vars))
-      addTo(environment.varsTable, `${limit} = "${FREE_MAX[limit]}" ${COMMENT} ${PAID_DATABASE_MB}`);
-  }
-  // Some forms of TOML, such as inline tables, cannot be edited by line.
-  const left = aboveFreePlan(new Environment(environment.name));
-  const lowered = tooHigh.filter((limit) => !left.includes(limit));
+  const tooHigh = settingsOf(environment).filter(isTooHigh);
+  // A setting in an inline table has no room for the comment, without which its value would be lost.
+  const unwritten: Setting[] = [];
+  for (const setting of tooHigh)
+    if (!write(setting, FREE_MAX[setting.limit], `${COMMENT} ${paidValueOf(setting) ?? setting.value}`))
+      unwritten.push(setting);
+  const left = limitsOf(unwritten);
+  const lowered = limitsOf(tooHigh).filter((limit) => !left.includes(limit));
   if (left.length > 0)
     sayPart(
       'warning',
@@ -96,9 +125,8 @@ function lowerLimits(environment: Environment): string | undefined {
 }
 
 function restoreLimits(environment: Environment): string | undefined {
-  const lowered = findLoweredLimits(environment);
+  const lowered = settingsOf(environment).filter(isLowered);
   if (lowered.length === 0) return undefined;
-  for (const limit of LIMITS)
-    replaceIn(tableOf(environment, limit), loweredLine(limit), (_line, before, quote, value) => before + value + quote);
-  return `raised ${lowered.join(', ')} in wrangler.toml again, for the paid plan`;
+  for (const setting of lowered) write(setting, paidValueOf(setting) ?? setting.value, '');
+  return `raised ${limitsOf(lowered).join(', ')} in wrangler.toml again, for the paid plan`;
 }

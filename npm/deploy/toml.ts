@@ -1,36 +1,20 @@
-// Changes one line of wrangler.toml. wrangler's own editor would drop the file's comments.
+// Edits one value of the project's wrangler.toml, and keeps the file's comments and layout.
 import { readFileSync, writeFileSync } from 'node:fs';
+import { program } from '../lib/parser.mjs';
 import { projectConfig } from '../lib/wrangler.mjs';
 
-/** Replaces what `pattern` finds in each line of the tables with this name. */
-export function replaceIn(
-  table: string,
-  pattern: RegExp,
-  replacement: (found: string, ...groups: string[]) => string,
-): void {
-  writeFileSync(
-    projectConfig,
-    withLines(table, (line) => line.replace(pattern, replacement)),
-  );
-}
+/** The keys that lead to a value, with a position for a member of an array: `['queues', 'consumers', '0', 'queue']`. */
+export type TomlPath = string[];
 
-/** Whether `pattern` finds a line in the tables with this name. */
-export function hasLine(table: string, pattern: RegExp): boolean {
-  return withLines(table, (line) => line.replace(pattern, '')) !== readFileSync(projectConfig, 'utf8');
-}
+/** The comment that follows the value on its line, with its `#`. It is empty if there is none. */
+export const commentAt = (path: TomlPath): string => program().tomlComment(readFileSync(projectConfig, 'utf8'), path);
 
-/** Returns the file's text, with each line of those tables changed. */
-function withLines(table: string, change: (line: string) => string): string {
-  let currentTable = '';
-  return readFileSync(projectConfig, 'utf8').replace(/[^\r\n]+/g, (line) => {
-    // A heading such as `[vars]` or `[[queues.consumers]]` starts another table.
-    currentTable = /^\s*\[+([^\]]+)\]/.exec(line)?.[1]?.replace(/[\s"']/g, '') ?? currentTable;
-    return currentTable === table ? change(line) : line;
-  });
-}
-
-/** Adds a line at the top of a table, if that has a heading. */
-export function addTo(table: string, line: string): void {
-  const lineEnd = readFileSync(projectConfig, 'utf8').includes('\r\n') ? '\r\n' : '\n';
-  replaceIn(table, /^\s*\[.*/, (heading) => heading + lineEnd + line);
+/**
+ * Sets a value. A `comment` replaces the one on its line, and an empty one removes it. Returns false, and changes
+ * nothing, if there is no such table, or if it is an inline table and so has no room for the comment.
+ */
+export function setValue(path: TomlPath, value: string | number, comment?: string): boolean {
+  const text = program().tomlSet(readFileSync(projectConfig, 'utf8'), path, JSON.stringify(value), comment);
+  if (text !== undefined) writeFileSync(projectConfig, text);
+  return text !== undefined;
 }

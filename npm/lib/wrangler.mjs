@@ -3,6 +3,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { generatedScript } from './generated.mjs';
+import { program } from './parser.mjs';
 import { writeChanged } from './project.mjs';
 import { Failure } from './say.mjs';
 import { buildDir, nodeModule, project } from './paths.mjs';
@@ -141,11 +142,10 @@ export const SealpostDatabase = withoutWebhookBindings(onThisMachine(Database));
 
 /** The text of such a configuration, from one that any editor may have saved. */
 export function localConfig(text, main) {
-  const plain = text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n');
-  const built = replaceOnce(plain, /^\s*main\s*=.*$/m, `main = ${JSON.stringify(main)}`, 'main');
-  const table = (name) => new RegExp(`^\\s*\\[${name}\\].*\\n(?:(?!\\s*\\[).*(?:\\n|$))*`, 'm');
+  const { tomlSet, tomlRemove } = program();
+  const unbuilt = tomlRemove(tomlSet(text, ['main'], JSON.stringify(main)), ['build']);
   // With `[secrets]`, wrangler passes on only the secrets that it names, and so no token that was added.
-  return replaceOnce(built, table('build'), '', '[build]').replace(table('secrets'), '');
+  return tomlRemove(unbuilt, ['secrets']);
 }
 
 /** Writes variables and secrets as an env file that only this user may read. */
@@ -157,9 +157,4 @@ export function writeEnvFile(path, variables) {
     return `${name}='${text}'`;
   });
   writeFileSync(path, `${lines.join('\n')}\n`, { mode: 0o600 });
-}
-
-function replaceOnce(text, pattern, replacement, name) {
-  if (!pattern.test(text)) throw new Failure(`wrangler.toml has no ${name}.`);
-  return text.replace(pattern, () => replacement);
 }
