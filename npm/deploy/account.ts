@@ -274,7 +274,7 @@ export class Account {
     );
     const cause = [explained, ...extraLines].join('\nCloudflare said: ');
     throw new ErrorClass(
-      this.#isDeploying ? `${cause}\nNo harm is done: \`${this.environment.deployCommand}\` goes on from here.` : cause,
+      this.#isDeploying ? `${cause}\n\`${this.environment.deployCommand}\` goes on from here.` : cause,
     );
   }
 }

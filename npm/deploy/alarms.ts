@@ -90,7 +90,7 @@ async function postTest(environment: Environment, given: string): Promise<string
   return undefined;
 }
 
-/** Prints the line of `check`. Workers before 0.7.0 do not report `hasAlarmUrl`. */
+/** Prints the line of `check`. */
 export function sayWhoGetsAlarms(environment: Environment, { hasAlarmUrl, troubles }: Partial<Health>): void {
   if (troubles?.includes('alarms_unheard'))
     sayPart(
@@ -98,7 +98,7 @@ export function sayWhoGetsAlarms(environment: Environment, { hasAlarmUrl, troubl
       `reach nobody: ALARM_URL does not accept them. \`npx sealpost alarms --env ${environment.title}\` lists what you missed. ${howToSet(environment)}`,
     );
   else if (hasAlarmUrl) sayPart('alarms', 'ALARM_URL is set; the check posts nothing to it');
-  else if (hasAlarmUrl === false) sayPart('alarms', `reach nobody: ALARM_URL is not set. ${howToSet(environment)}`);
+  else sayPart('alarms', `reach nobody: ALARM_URL is not set. ${howToSet(environment)}`);
 }
 
 /** `show` formats the command, which by default stands within the sentence. */

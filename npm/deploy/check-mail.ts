@@ -65,7 +65,7 @@ interface Cause {
 }
 
 interface Timeline {
-  timeline: { step: string; outcome?: string; text: string }[];
+  timeline: { outcome?: string; text: string }[];
 }
 
 interface Pause {
@@ -204,11 +204,6 @@ export async function followEvents(deployment: Deployment, id: string, waitMs: n
       : '';
   for (const started = Date.now(); ; await sleep(POLL_MS)) {
     const { timeline } = await readBefore<Timeline>(deployment, `intents/${id}/timeline`, started + waitMs);
-    if (timeline.some(({ step, outcome }) => step === 'app_event' && !outcome))
-      throw new StageFailure(
-        'app',
-        `The Worker is of an earlier release, which does not tell whether the app took an event. Run \`${environment.deployCommand}\` first.`,
-      );
     const lastEventWith = (outcome: string): string | undefined =>
       timeline.findLast((step) => step.outcome === outcome)?.text;
     const refused = lastEventWith('given_up') ?? lastEventWith('refused');

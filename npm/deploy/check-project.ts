@@ -18,14 +18,9 @@ function differences(kind: keyof ProjectDigests, folder: ProjectDigests, deploye
 /** The line that `check` prints. A difference is no failure, since the folder may be on another branch. */
 export function projectLine(
   folder: ProjectDigests,
-  deployed: ProjectDigests | null | undefined,
+  deployed: ProjectDigests,
   deployCommand: string,
 ): [part: string, text: string] {
-  if (!deployed)
-    return [
-      'warning',
-      `families and templates were not compared, because a Worker before 0.8.0 does not report them. \`${deployCommand}\` updates it`,
-    ];
   const lines = [...differences('families', folder, deployed), ...differences('templates', folder, deployed)];
   if (lines.length === 0) return ['project', "the Worker has this folder's families and templates"];
   const advice = `  If this folder is up to date, run \`${deployCommand}\` in it. Deploying only the app does not change them.`;

@@ -45,6 +45,7 @@ import {
   OVER_LIMIT_ADVICE,
   obstacleOf,
   readHealth,
+  releaseMismatch,
   requestWithTokens,
 } from './worker.ts';
 
@@ -55,7 +56,7 @@ const RULES_WITHOUT_TOKEN = {
 };
 
 /**
- * Every release leaves a mail with a delay to the queue, however short that is. Without one, the request would send the
+ * A mail with a delay goes through the queue, however short that is. Without one, the request would send the
  * mail itself, and the check would pass with a queue that has no consumer.
  */
 const THROUGH_QUEUE_DELAY_MS = 1;
@@ -107,7 +108,7 @@ export async function checkStages(
   const family = chooseFamily(families, requestedFamily);
   const provider = settings.providerOf[family] ?? '';
   const { health, operatorToken } = await checkWorker(environment, url, operatorTokens);
-  sayPart(...projectLine(templates.digests, health.project, environment.deployCommand));
+  if (health.project) sayPart(...projectLine(templates.digests, health.project, environment.deployCommand));
   // This precedes the mail, because a missing record may be why that bounces and stops the check.
   for (const line of await dnsLines(environment, settings, families, dnsServer)) sayPart(...line);
   if (appTokens.length === 0) throw missingToken('producer');
@@ -180,10 +181,11 @@ function chooseFamily(families: Family[], requestedFamily: string | undefined): 
 /**
  * Asks `/health` with the first of the operator's `tokens`. The first case that applies decides:
  *
- * 1. The database is closed for a restore or a move, or its plan is used up: fails with advice on ending that.
- * 2. The Worker is unreachable or cannot accept mail (a `fault`): fails.
- * 3. The token is refused: starts over with the remaining tokens, and fails if there are none.
- * 4. Otherwise returns the token and the response, which may list lesser problems.
+ * 1. The Worker is of another release than this package: fails.
+ * 2. The database is closed for a restore or a move, or its plan is used up: fails with advice on ending that.
+ * 3. The Worker is unreachable or cannot accept mail (a `fault`): fails.
+ * 4. The token is refused: starts over with the remaining tokens, and fails if there are none.
+ * 5. Otherwise returns the token and the response, which may list lesser problems.
  */
 async function checkWorker(
   environment: Environment,
@@ -192,6 +194,8 @@ async function checkWorker(
 ): Promise<{ health: Partial<Health>; operatorToken: string }> {
   const [operatorToken = '', ...others] = tokens;
   const health = await readHealth(url, operatorToken);
+  const mismatch = releaseMismatch(environment, health);
+  if (mismatch) throw new StageFailure('worker', mismatch);
   const { troubles = [], schemaVersion, planLimit, database } = health.body;
   const fetchState = async (): Promise<Partial<State>> =>
     (await requestWithTokens<State>(`${url}/v1/backup/state`, tokens, {})).body;
@@ -222,7 +226,7 @@ async function checkWorker(
   // Only an admin gets this line.
   if (lastBackupAt !== undefined) sayPart('backup', backupAge(lastBackupAt, commands));
   sayWhoGetsAlarms(environment, health.body);
-  for (const line of sweepLines(health.body.sweeps)) sayPart(...line);
+  for (const line of sweepLines(health.body.sweeps ?? [])) sayPart(...line);
   return { health: health.body, operatorToken };
 }
 

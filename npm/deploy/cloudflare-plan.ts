@@ -34,7 +34,7 @@ export async function readCloudflarePlan(
   versions: Versions & Partial<Pick<Facts, 'loweredLimits'>>,
   isDryRun: boolean,
 ): Promise<Pick<Facts, 'cloudflarePlan' | 'planDoubt'>> {
-  // Releases up to 0.7.0 have left no other sign of the free plan than the limits that they lowered.
+  // A deployment without `CLOUDFLARE_PLAN` shows the free plan only by the limits that were lowered for it.
   const former = formerPlan(versions) ?? (queue && versions.loweredLimits?.length ? 'free' : undefined);
   if (isDryRun) {
     const assumed = former ?? planAtCreation(queue);

@@ -20,11 +20,12 @@
 // Start at `planDatabase`, which tells the cases apart. Below it, `findSignOfDeletion` detects a deleted Worker,
 // `planMove` plans a move, and `explainRefusal` words the refusal of an unsafe one.
 import { randomBytes } from 'node:crypto';
-import { ANY_BACKUP, phaseOf, schemaVersionOf } from '../backup/state.ts';
+import { ANY_BACKUP, type Phase } from '../backup/state.ts';
 import { program } from '../lib/parser.mjs';
 import { Failure } from '../lib/say.mjs';
 import { isReservation } from './api.ts';
 import type { Facts, WorkerVersion } from './facts.ts';
+import { releaseMismatch } from './worker.ts';
 
 const NO_BACKUP = 'none_';
 
@@ -33,6 +34,13 @@ export const startsEmpty = (condition = ''): boolean => condition.startsWith(NO_
 export const awaitsBackup = (condition?: string): boolean => condition !== undefined && !startsEmpty(condition);
 
 export const awaitsAnyBackup = (condition = ''): boolean => condition.startsWith(ANY_BACKUP);
+
+/** The phase of a version's database. It is unknown without a report, and if the report has none. */
+export const phaseOf = (version: WorkerVersion | undefined): Phase | 'unknown' =>
+  version?.databaseReport?.phase ?? 'unknown';
+
+/** Whether the version is known to accept mail. */
+export const isOpen = (version: WorkerVersion | undefined): boolean => ['empty', 'in_use'].includes(phaseOf(version));
 
 export interface DatabasePlan {
   /** The new version's `DATABASE_EPOCH`. It grows with each change of database, so that a rollback is recognised. */
@@ -78,9 +86,11 @@ export function planDatabase(facts: Facts): DatabasePlan {
     throw new Failure(
       '--await-backup is for a database that is destroyed, and this one may be in use. Nothing was uploaded. Run the command without it.',
     );
-  const phase = phaseOf(running?.databaseReport);
-  // A move that has begun is finished first, whatever the flags say.
-  if (running && phase === 'moved') return planMove({ ...facts, running });
+  // An earlier `deploy` has retired the old database, but its upload was interrupted or rolled back. That move is
+  // finished first, whatever the flags say and whichever release runs: the old database has recorded the upload's epoch
+  // and start condition (`awaited`), so the upload is repeated with them.
+  const recordedMove = running?.databaseReport?.move;
+  if (recordedMove) return { epoch: recordedMove.epoch, startCondition: recordedMove.awaited ?? undefined };
   if (abandonFlag) {
     const plan = freshStart(facts, abandonFlag === 'leave-mails' ? NO_BACKUP : ANY_BACKUP);
     return { ...plan, retireCondition: canRetire(facts) ? UNCONDITIONALLY : undefined };
@@ -96,8 +106,8 @@ export function planDatabase(facts: Facts): DatabasePlan {
   if (turso && !turso.createdAt) return recoverFromLoss(facts, `${environment.database} no longer has its tables`);
   // This is an ordinary update. It may come between a move and its restore, so the new version awaits the same backup
   // as the running one, unless the database is known to be open.
-  const isOpen = phase === 'empty' || phase === 'in_use';
-  return { epoch: runningEpoch(facts), startCondition: isOpen ? undefined : running.vars.AWAITED_BACKUP || undefined };
+  const startCondition = isOpen(running) ? undefined : running.vars.AWAITED_BACKUP || undefined;
+  return { epoch: runningEpoch(facts), startCondition };
 }
 
 /**
@@ -113,14 +123,13 @@ function checkFollowsMove({ environment, running }: Facts): void {
 Name ${movedTo} in wrangler.toml, and run \`${environment.deployCommand}\`. To return to the earlier one, put wrangler.toml back after that, and deploy once more.`);
 }
 
-/** Refuses a release that the schema no longer supports. A Durable Object would show that only after the upload. */
+/** Refuses a package whose Worker does not fit the schema. A Durable Object would show that only after the upload. */
 function checkSchemaFits({ environment, running }: Facts): void {
-  const report = running?.database === environment.database ? running.databaseReport : undefined;
-  if (!report?.servesFrom) return;
-  const version = schemaVersionOf(report);
-  if (program().isSchemaTooNew(version, report.servesFrom))
+  const servesFrom = running?.database === environment.database && running.databaseReport?.servesFrom;
+  // The schema's version is at least `servesFrom`.
+  if (servesFrom && program().isSchemaTooNew(servesFrom, servesFrom))
     throw new Failure(
-      `The database's schema ${version} no longer supports this release: install the newer release again. Nothing was uploaded.`,
+      `The database needs a release with schema ${servesFrom} or later: install that again, or see "Going back" in docs/upgrades.md. Nothing was uploaded.`,
     );
 }
 
@@ -128,7 +137,7 @@ function checkSchemaFits({ environment, running }: Facts): void {
 function mayBeInUse(facts: Facts): boolean {
   const { environment, running, turso } = facts;
   if (isTargetInUse(facts)) return true;
-  if (running?.databaseReport) return phaseOf(running.databaseReport) === 'in_use';
+  if (running?.databaseReport) return ['in_use', 'unknown'].includes(phaseOf(running));
   // Without a report from the Worker, a Durable Object that stays must be assumed to be in use.
   return running?.database === environment.database && !turso;
 }
@@ -137,9 +146,6 @@ function mayBeInUse(facts: Facts): boolean {
 function recoverFromLoss(facts: Facts, lossEvidence: string): DatabasePlan {
   return { ...freshStart(facts, ANY_BACKUP), lossEvidence };
 }
-
-/** Release 0.5.0 noted an unfinished first deployment as `firstBegunAt` on the machine. It counts for this long. */
-const FIRST_DEPLOYMENT_MS = 86_400_000;
 
 /**
  * When Cloudflare has no Sealpost Worker, tells a first deployment from a Worker that was deleted together with its
@@ -154,7 +160,7 @@ function findSignOfDeletion(facts: Facts): string | undefined {
   const { environment, saved, shell, queues } = facts;
   if (saved.workerUrl) return 'this machine has deployed it before';
   // An interrupted first deployment leaves queues too, but it uploads an empty Worker, the reservation, before them.
-  const isResumed = isReservation(facts.bindings) || facts.now - Number(saved.firstBegunAt) < FIRST_DEPLOYMENT_MS;
+  const isResumed = isReservation(facts.bindings);
   // Queues that the user has created look the same as a deleted Worker's, so `deploy` should create them.
   if (!isResumed && queues.length > 0) return 'its queues are there';
   // A new user may create the bucket by hand. So it suggests a deletion only if the user also has KEY_SECRETS, which an
@@ -185,7 +191,8 @@ export function addressStatus({ status, body, error }: Facts['health']): 'taken'
  */
 function planMove(change: DatabaseChange): DatabasePlan {
   const { environment, running } = change;
-  switch (phaseOf(running.databaseReport)) {
+  if (running.databaseReport && running.name === environment.workerName) checkRelease(change);
+  switch (phaseOf(running)) {
     case 'empty':
       // There is nothing to move, so the new version accepts mail at once.
       return { ...freshStart(change, NO_BACKUP), retireCondition: canRetire(change) ? IF_STILL_EMPTY : undefined };
@@ -202,15 +209,22 @@ function planMove(change: DatabaseChange): DatabasePlan {
     case 'needs_backup':
     case 'conflict':
       return handOver(change);
-    case 'moved': {
-      // An earlier `deploy` has retired the old database, but its upload was interrupted or rolled back. The old
-      // database has recorded that upload's epoch and start condition (`awaited`), so the upload is repeated with them.
-      const recordedMove = running.databaseReport?.move ?? refuse(change);
-      return { epoch: recordedMove.epoch, startCondition: recordedMove.awaited ?? undefined };
-    }
+    // `planDatabase` has dealt with a move that the old database has recorded.
+    case 'moved':
     case 'unknown':
       return refuse(change);
   }
+}
+
+/** A move uses the deployed Worker's internal routes, so that must be of this package's release. */
+function checkRelease({ environment, running, health }: DatabaseChange): void {
+  const obstacle = health.body.version
+    ? releaseMismatch(environment, health)
+    : 'The Worker did not say which release it runs, so run the command again.';
+  if (obstacle)
+    throw new Failure(
+      `wrangler.toml changes the database from ${running.database} to ${environment.database}. Nothing was uploaded.\n${obstacle}`,
+    );
 }
 
 /**
@@ -262,8 +276,7 @@ function isSameOrCopy({ running, saved, turso }: Facts): boolean {
 function canRetire(facts: Facts): boolean {
   const { environment, running } = facts;
   if (running?.database === environment.database || isSameOrCopy(facts)) return false;
-  // `move` is an object once the database is retired, and null until then. It is undefined if the Worker did not
-  // respond, or is too old to retire a database.
+  // `move` is an object once the database is retired, and null until then. Only a Worker that reports it can retire one.
   const confirmsNotRetired = running?.databaseReport?.move === null;
   return confirmsNotRetired && running.name === environment.workerName;
 }
@@ -309,7 +322,6 @@ function explainRefusal(change: DatabaseChange): string {
   const deploy = environment.deployCommand;
   const envFlag = `--env ${environment.title}`;
   const leaveAdvice = `To go on without them, run \`${deploy} --leave-mails\`: waiting emails are then never sent, suppressions are forgotten, and repeated requests are second emails.`;
-  const upgradeAdvice = `A Worker of a release before 0.5.0 must be upgraded before a move: put the present database back, and run \`${deploy}\` first.`;
   if (name !== environment.workerName)
     return `wrangler.toml gives the Worker another name, and its emails are in ${oldDatabase}. Nothing was uploaded.
 Put the name back: the provider's events and the links in sent emails lead to it, too.
@@ -323,14 +335,12 @@ ${copyAdvice(deploy)}`;
   const hasOrMayHaveMails = databaseReport ? 'has emails' : 'may have emails';
   const summary = `wrangler.toml changes the database from ${oldDatabase} to ${newDatabase}, and the first ${hasOrMayHaveMails}. Nothing was uploaded.
 If you did not mean to move, your wrangler.toml may be older than the deployment.`;
+  const mismatch = releaseMismatch(environment, change.health);
   if (!databaseReport)
     return `${summary}
-The deployed version did not respond to an admin: set SEALPOST_OPERATOR_TOKEN, or wait a minute if it is new. ${upgradeAdvice}
+The deployed version did not respond to an admin: set SEALPOST_OPERATOR_TOKEN, or wait a minute if it is new.${mismatch ? `\n${mismatch}` : ''}
 If its database is lost, run \`${deploy} --await-backup\`, and restore your newest backup.
 ${leaveAdvice}`;
-  // Releases that support moves always report `move`, if only as null.
-  const supportsMoves = databaseReport.move !== undefined;
-  if (!supportsMoves) return `${summary}\n${upgradeAdvice}`;
   // `expects` names the backup to restore, as it does after `backup --close`. The old database is then ready, so only
   // the new one can be the obstacle.
   const isReadyToMove = Boolean(databaseReport.expects);
@@ -338,7 +348,7 @@ ${leaveAdvice}`;
     return `${newDatabase} has emails of its own, so no backup can be restored into it. Take a new database. Nothing was uploaded.`;
   // The old database is closed, but no backup is known to have all the mails. For example, another database may have
   // been in use since it was closed.
-  if (databaseReport.isClosed)
+  if (!isOpen(change.running))
     return `${oldDatabase} is closed, and may lack emails. Restore the newest backup into it before you move. Nothing was uploaded.\n${leaveAdvice}`;
   // The usual case: the old database is still in use, and the move has not begun.
   return `${summary} To move them, run:

@@ -10,7 +10,7 @@ import { readSettings, sharedDatabase } from './settings.ts';
 import type { Deploying } from './steps.ts';
 import { requestJson } from './worker.ts';
 
-/** These are separate queries, because an empty database or an earlier schema lacks some tables and columns. */
+/** These are separate queries, because a database lacks some tables and columns until it is migrated. */
 const STATE_QUERIES = {
   // This table holds the mails' idempotency keys.
   hasMails: 'SELECT 1 FROM intent_keys LIMIT 1',
@@ -126,10 +126,7 @@ async function findTakenNames(environment: Environment, token: string): Promise<
   return said.includes('Sealpost needs those names') ? said : undefined;
 }
 
-/**
- * Migrates the database, and notes its `createdAt` for this machine's file. If the running version cannot use the new
- * schema, it responds with 503 until the new version is uploaded.
- */
+/** Migrates the database, and notes its `createdAt` for this machine's file. */
 export async function migrateDatabase(deploying: Deploying): Promise<void> {
   const { environment, settings } = deploying;
   const { nextFile } = deploying.secrets;

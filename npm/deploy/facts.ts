@@ -79,6 +79,12 @@ export interface Facts {
   tursoFault?: string;
 }
 
+/**
+ * What the deployed Worker says about its database. `deploy` upgrades a Worker of any release, so it counts on few
+ * members. One that is missing is not known.
+ */
+export type DatabaseReport = Pick<State, 'holdsData' | 'migrations'> & Partial<State>;
+
 /** A version of Sealpost's Worker at Cloudflare, usually the deployed one. */
 export interface WorkerVersion {
   name: string;
@@ -97,7 +103,7 @@ export interface WorkerVersion {
   /** Where this exact version has responded to an admin's token. If it has not, this and all below are unset. */
   url?: string;
   /** What the Worker says about its database, such as whether it has mails or waits for a restore. */
-  databaseReport?: State;
+  databaseReport?: DatabaseReport;
   /** The Worker's list of its tokens. */
   listing?: Listing;
   /** Whether no version has been uploaded after this one. */
@@ -128,7 +134,7 @@ export async function readFacts(
   // The main queue holds only ids, so its retention concerns no personal data.
   const loweredLimits = findLoweredLimits(environment);
   const probedQueue = queues.find((queue) => queue.queue_name === environment.trimmedVariable('QUEUE_NAME'));
-  const runningUrl = running && (running.vars.PUBLIC_URL ?? saved.workerUrl);
+  const runningUrl = running && (running.url ?? running.vars.PUBLIC_URL ?? saved.workerUrl);
   const url = trimUrl(runningUrl ?? environment.variable('PUBLIC_URL') ?? '');
   const mayNotExist = hostOf(url) === newDomain || (owner.fault && !running);
   return {
@@ -175,7 +181,7 @@ async function findRunning(
   const consumerWorkers = queues.flatMap(({ consumers = [] }) =>
     consumers.map((consumer) => consumer.script ?? consumer.script_name),
   );
-  // An older deployed.json has the Worker's name only within its description of the database.
+  // A deployed.json without `worker` has the Worker's name only within its description of the database.
   const lastDeployedName = saved.worker ?? /^the Durable Object of (\S+)/.exec(saved.database ?? '')?.[1];
   const candidates = [...consumerWorkers, environment.workerName, lastDeployedName].flatMap((name) => name ?? []);
   let running: WorkerVersion | undefined;
@@ -225,15 +231,17 @@ async function withAdminReports(
     const { status, body } = await requestWithTokens<State>(`${url}/v1/backup/state`, tokens, {});
     // A response from the previous version, or from another Worker, could describe another database.
     const isThisVersion = (body.deployment ?? undefined) === running.vars.DEPLOYMENT_ID;
-    const hasDatabaseReport = status === 200 && body.isClosed !== undefined;
+    const hasDatabaseReport = status === 200 && body.holdsData !== undefined;
     if (!hasDatabaseReport || !isThisVersion) continue;
     const listed = (await requestWithTokens<Listing>(`${url}/v1/tokens`, tokens)).body;
+    // A list without the tokens' own rules would make them look unrestricted, so it counts as unread.
+    const hasListing = listed.items?.every(({ ownRules }) => ownRules !== undefined);
     return {
       ...running,
       isNewest: await api.runsNewest(running.name),
       url,
-      databaseReport: body as State,
-      listing: listed.items && (listed as Listing),
+      databaseReport: body as DatabaseReport,
+      listing: hasListing ? (listed as Listing) : undefined,
     };
   }
   return running;

@@ -1,26 +1,28 @@
 // Decides whether the migrations or the move that a deployment brings fit into a day of Cloudflare's free plan. A Durable
 // Object takes no mail until they are done, so they can be refused only before the upload. It does no IO.
 import { counted, paidPlanAdvice } from '../backup/advice.ts';
-import { phaseOf, type State, schemaVersionOf } from '../backup/state.ts';
+import { schemaVersionOf } from '../backup/state.ts';
 import { Failure } from '../lib/say.mjs';
-import type { Facts } from './facts.ts';
+import { phaseOf } from './database-plan.ts';
+import type { DatabaseReport, Facts } from './facts.ts';
+import { releaseMismatch } from './worker.ts';
 
-/** How often each migration since release 0.5.0 reads all mails. tests/object/migration-rows.test.mjs measures it. */
+/** How often each migration after schema 21 reads all mails. tests/object/migration-rows.test.mjs measures it. */
 export const PASSES: Record<number, number> = { 22: 2, 24: 1, 25: 1, 28: 1, 30: 4, 32: 1, 33: 2, 35: 1 };
 
 const DAY_MS = 86_400_000;
-/** Workers up to 0.7.0 do not count rows. This is the plan's limit, less a margin and a day of 1,000 mails. */
+/** For a report without `dayRows`: the plan's limit, less a margin and a day of 1,000 mails. */
 const ASSUMED_SPARE_READS = 3_450_000;
-/** What the backup of such a Worker reads. */
+/** What a backup is assumed to have read in that case. */
 const BACKUP_READS_PER_MAIL = 8;
 
 /** What a restore may write in a day, and what it writes for a pruned mail and for one with its content. */
 const RESTORE_WRITTEN_MAX = 90_000;
 const WRITTEN_PER_MAIL = { pruned: 10, whole: 32 };
 
-type JobFacts = Pick<Facts, 'environment' | 'running' | 'cloudflarePlan' | 'abandonFlag' | 'now'>;
+type JobFacts = Pick<Facts, 'environment' | 'running' | 'cloudflarePlan' | 'abandonFlag' | 'health' | 'now'>;
 
-function passesAfter(report: State): number {
+function passesAfter(report: DatabaseReport): number {
   const missing = Object.entries(PASSES).filter(([version]) => Number(version) > schemaVersionOf(report));
   return missing.reduce((sum, [, passes]) => sum + passes, 0);
 }
@@ -31,13 +33,14 @@ export function largeJobOf({
   running,
   cloudflarePlan,
   abandonFlag,
+  health,
 }: JobFacts): 'migration' | 'move' | undefined {
   if (cloudflarePlan !== 'free' || !environment.durableObjectBinding || !running) return undefined;
   const report = running.databaseReport;
   if (running.database !== environment.database)
-    return !abandonFlag && ['in_use', 'closed'].includes(phaseOf(report)) ? 'move' : undefined;
-  // Without a report, only the lack of this variable shows an earlier release.
-  const mayMigrate = report ? report.holdsData && passesAfter(report) > 0 : !running.vars.CLOUDFLARE_PLAN;
+    return !abandonFlag && ['in_use', 'closed'].includes(phaseOf(running)) ? 'move' : undefined;
+  // Without a report, any upgrade may bring a migration.
+  const mayMigrate = report ? report.holdsData && passesAfter(report) > 0 : releaseMismatch(environment, health);
   return mayMigrate ? 'migration' : undefined;
 }
 
@@ -58,7 +61,7 @@ export function judgeLargeJob(facts: JobFacts, mails: number | undefined, conten
   return job === 'move' ? judgeMove(facts, report, mails, contents) : judgeMigration(facts, report, mails);
 }
 
-function judgeMigration({ environment, now }: JobFacts, report: State, mails: number): Line {
+function judgeMigration({ environment, now }: JobFacts, report: DatabaseReport, mails: number): Line {
   // A migration may read every stored mail.
   const reads = mails * passesAfter(report);
   const wasBackedUpToday = (report.lastBackupAt ?? 0) >= now - (now % DAY_MS);
@@ -74,7 +77,12 @@ function judgeMigration({ environment, now }: JobFacts, report: State, mails: nu
 ${wayOut} ${paidPlanAdvice(`\`${environment.deployCommand}\``)}`);
 }
 
-function judgeMove({ environment }: JobFacts, report: State, mails: number, contents: number | undefined): Line {
+function judgeMove(
+  { environment }: JobFacts,
+  report: DatabaseReport,
+  mails: number,
+  contents: number | undefined,
+): Line {
   const writtenWith = (whole: number) => whole * WRITTEN_PER_MAIL.whole + (mails - whole) * WRITTEN_PER_MAIL.pruned;
   const [least, most] = [writtenWith(contents ?? 0), writtenWith(contents ?? mails)];
   // The limit is the account's, and the new object does not know what the former one has used today.
@@ -85,10 +93,11 @@ function judgeMove({ environment }: JobFacts, report: State, mails: number, cont
   if (least <= spare)
     return [
       'warning',
-      `the move ${figures}. If \`restore\` finds too many, you have to pay $5 a month or give the move up. To know that before you close the database, first deploy this release with the present one`,
+      `the move ${figures}. If \`restore\` finds too many, you have to pay $5 a month or give the move up. The Worker did not say how many emails still have their content, so run the command again before you close the database`,
     ];
   const outlook = least <= RESTORE_WRITTEN_MAX ? ' It may fit just after 00:00 UTC.' : '';
-  const reopen = report.isClosed ? `, and run \`npx sealpost restore --reopen --env ${environment.title}\`` : '';
+  const reopen =
+    report.phase === 'closed' ? `, and run \`npx sealpost restore --reopen --env ${environment.title}\`` : '';
   throw new Failure(`The move ${figures}.${outlook} Nothing was uploaded.
 ${paidPlanAdvice(`\`${environment.deployCommand}\``)} To stay instead, put wrangler.toml back${reopen}.`);
 }

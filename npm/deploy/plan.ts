@@ -33,6 +33,7 @@ import { SecretPlan } from './secret-plan.ts';
 import type { Settings } from './settings.ts';
 import type { Step } from './steps.ts';
 import { tokenFindings } from './tokens/findings.ts';
+import { releaseMismatch } from './worker.ts';
 
 const APPS_DATABASE =
   "DATABASE_URL names your app's database, to which this adds about 50 tables. The outbox does not need that: give Sealpost a database of its own, unless you mean to share one (docs/deployment.md)";
@@ -188,9 +189,13 @@ function chooseSteps(
   const deferredBindings = bindingsOf(deferred);
   const usesTurso = !environment.durableObjectBinding;
   const migration = `bring the schema of ${database} up to date`;
+  const keepsDatabase = running?.database === database;
   // A wiped database must refuse mail until its backup is restored, and only the new version knows that. Creating the
   // tables before the upload would let the running version accept mail.
-  const migratesLast = running?.database === database && awaitsBackup(databasePlan.startCondition);
+  const { startCondition } = databasePlan;
+  const migratesLast = keepsDatabase && awaitsBackup(startCondition) && startCondition !== running.vars.AWAITED_BACKUP;
+  // The running version may refuse the new schema, so nothing comes between its migration and the upload.
+  const migratesInUse = keepsDatabase && !migratesLast;
   // A deferred binding is uploaded as a plain variable of the same name. If the running version has such a variable for
   // one of the app's event `handlers`, the events for that handler have piled up.
   const haveEventsWaited = environment.handlers.some(({ binding }) => running?.vars[binding]);
@@ -203,7 +208,7 @@ function chooseSteps(
   if (isAddressNew) add('address', `write ${environment.variable('PUBLIC_URL')} into wrangler.toml as PUBLIC_URL`);
   const fitting = describeFitting(facts);
   if (fitting) add('limits', fitting);
-  if (usesTurso && !migratesLast) add('migrate', migration);
+  if (usesTurso && !keepsDatabase) add('migrate', migration);
   add('secrets', describeSecrets(facts, secrets));
   // Queues without a Worker look as if it had been deleted with its mails. So a first deployment, which may be
   // interrupted, uploads an empty Worker (the reservation) before it creates them.
@@ -212,6 +217,8 @@ function chooseSteps(
   if (missingQueues) add('queues', `create the queues ${missingQueues}`);
   // If the old database stayed open beside the new one, both could send the waiting mails.
   if (databasePlan.retireCondition) add('retire', `close ${running?.database} to this and all earlier versions`);
+  const gap = releaseMismatch(environment, facts.health) && 'from then until the upload, apps may get 503';
+  if (usesTurso && migratesInUse) add('migrateInUse', joinClauses([migration, gap]));
   add('upload', describeUpload(facts, databasePlan, deferred));
   if (providersInUse(settings).some(({ afterUpload }) => afterUpload))
     add('events', "connect the providers' events, unless they are connected");
@@ -290,7 +297,7 @@ export function versionWithMails({ environment, running, newest, health }: Facts
   const status = databaseStatus(running, health);
   if (status === 'has_the_mails') return running;
   // Only `deploy` changes these variables, so a new value proves that the newest version was once deployed. Their
-  // absence proves nothing: most versions of release 0.4.0 lack them too.
+  // absence proves nothing, because a deployed version may lack both.
   const wasOnceDeployed = ['DEPLOYMENT_ID', 'AWAITED_BACKUP'].some(
     (name) => newest.vars[name] && newest.vars[name] !== running.vars[name],
   );
@@ -312,12 +319,9 @@ function databaseStatus(
   { databaseReport, vars }: WorkerVersion,
   { body }: Facts['health'],
 ): 'has_the_mails' | 'moved' | 'closed' | 'unknown' {
-  if (databaseReport) {
-    // `move` names the replacement, or is null if there is none. Workers before 0.5.0 omit it, which proves nothing.
-    if (!databaseReport.isClosed || databaseReport.move === null) return 'has_the_mails';
-    return databaseReport.move ? 'moved' : 'closed';
-  }
-  // The report needs an admin's token. Without it, only the problems in the public `/health` are known.
+  // `move` names the replacement, or is null if there is none.
+  if (databaseReport?.move !== undefined) return databaseReport.move ? 'moved' : 'has_the_mails';
+  // The report needs an admin's token. Without its `move`, only the problems in the public `/health` are known.
   const isThisVersion = (body.deployment ?? undefined) === vars.DEPLOYMENT_ID;
   if (!isThisVersion || !body.troubles) return 'unknown';
   if (body.troubles.includes('database_closed')) return 'closed';

@@ -17,7 +17,7 @@ import { type Api, deploymentIdOf, isReservation, RESERVATION } from './api.ts';
 import { bindApp } from './app/bind.ts';
 import { deployPendingApp, retryEvents } from './app/steps.ts';
 import { execute, migrateDatabase } from './database.ts';
-import { copyAdvice, startsEmpty, variablesOf } from './database-plan.ts';
+import { copyAdvice, isOpen, startsEmpty, variablesOf } from './database-plan.ts';
 import { writeDeployedFile } from './deployed-file.ts';
 import type { Sender } from './dns/senders.ts';
 import type { Facts } from './facts.ts';
@@ -28,8 +28,8 @@ import { createQueues } from './queues.ts';
 import { rereadWhile } from './reread.ts';
 import type { Settings } from './settings.ts';
 import { sha256 } from './tokens/token.ts';
-import { pollHealth, uploadWithBucket } from './upload.ts';
-import { adminTokens, reasonOf, requestWithTokens } from './worker.ts';
+import { type BucketOutcome, pollHealth, prepareBucket, uploadWithBucket } from './upload.ts';
+import { adminTokens, readHealth, reasonOf, requestWithTokens } from './worker.ts';
 
 /** A deployment that is under way. A step that changes a fact, such as `bindings`, updates it for the next steps. */
 export interface Deploying extends Facts, Plan {
@@ -46,6 +46,10 @@ export interface Deploying extends Facts, Plan {
   manualSteps: string[];
   /** Whether a step has changed wrangler.toml, which the user then has to commit. */
   hasEditedConfig?: true;
+  /** Set once the bucket has been asked for. */
+  bucketOutcome?: BucketOutcome;
+  /** Set once the migration of the running version's database has begun. */
+  hasMigratedInUse?: true;
 }
 
 export type Step = keyof typeof STEPS;
@@ -66,6 +70,7 @@ export const STEPS = {
   queues: createQueues,
   // Before a move to another database, closes the old one so that no earlier version can send its mails again.
   retire: retireDatabase,
+  migrateInUse,
   upload: uploadWorker,
   events: connectEvents,
   wait: awaitNewVersion,
@@ -94,6 +99,27 @@ async function reserveName(deploying: Deploying): Promise<void> {
   deploying.bindings = [...(deploying.bindings ?? []), RESERVATION];
 }
 
+/**
+ * Migrates the running version's database at Turso. That version may refuse the new schema until the upload replaces
+ * it, so whatever could delay or stop the upload comes first.
+ */
+async function migrateInUse(deploying: Deploying): Promise<void> {
+  await prepareBucket(deploying);
+  await requireUnchanged(deploying);
+  deploying.hasMigratedInUse = true;
+  await migrateDatabase(deploying).catch((error) => failInGap(deploying, error));
+}
+
+/** Throws the error, with the way out if the running version has been left with a schema that it refuses. */
+async function failInGap({ environment, url, hasMigratedInUse }: Deploying, error: unknown): Promise<never> {
+  const troubles = hasMigratedInUse && (await readHealth(url)).body.troubles;
+  if (error instanceof Failure && troubles?.includes('schema_mismatch'))
+    error.message += `
+The deployed Worker refuses the database's new schema. Until an upload succeeds, apps get 503 and stored emails wait, so ${environment.deployAgain} soon.
+A rollback does not undo the schema. If you must give the upgrade up, see "Going back" in docs/upgrades.md.`;
+  throw error;
+}
+
 /** Uploads the new version. From here on, its variables at Cloudflare hold all that the next run needs. */
 async function uploadWorker(deploying: Deploying): Promise<void> {
   const { secrets, databasePlan, deferred, id } = deploying;
@@ -104,7 +130,7 @@ async function uploadWorker(deploying: Deploying): Promise<void> {
     hosts = await uploadWithBucket(deploying, upload);
   } catch (error) {
     if (databasePlan.retireCondition) await undoRetirement(deploying);
-    throw error;
+    return failInGap(deploying, error);
   }
   deploying.url ||= `https://${hosts[0]}`;
   saveUpload(deploying);
@@ -157,7 +183,7 @@ async function undoRetirement(deploying: Deploying): Promise<void> {
     return warn('Cloudflare did not confirm that the Worker is unchanged');
   const runStep = (step: string) =>
     requestWithTokens(`${running?.url}/v1/backup/${step}`, adminTokens(secrets.nextFile), { epoch });
-  const wasOpenBeforeDeploy = !running?.databaseReport?.isClosed;
+  const wasOpenBeforeDeploy = isOpen(running);
   let response = await runStep('unretire');
   // This is tried even after an error, because only the response to `unretire` may have been lost.
   if (wasOpenBeforeDeploy) response = await runStep('reopen');

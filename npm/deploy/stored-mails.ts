@@ -8,7 +8,7 @@ const SAMPLE_MAILS = 200;
 /** More mails with content than a day of the free plan can restore. */
 const COUNTED_MAILS_MAX = 10_000;
 
-/** Counts the mails that still have their content. Returns undefined for a Worker before 0.8.0. */
+/** Counts the mails that still have their content. Returns undefined if the Worker does not say. */
 export async function countContents({ running, saved }: Pick<Facts, 'running' | 'saved'>): Promise<number | undefined> {
   if (!running?.url) return undefined;
   const request = { table: 'letters', limit: COUNTED_MAILS_MAX };
@@ -19,7 +19,7 @@ export async function countContents({ running, saved }: Pick<Facts, 'running' | 
 
 /**
  * Counting would read every mail. So this reads samples at even distances, and assumes that the sequence numbers below
- * each are as dense as its own. Returns undefined if the Worker does not list its mails, as before 0.5.0.
+ * each are as dense as its own. Returns undefined if the Worker does not list its mails.
  */
 export async function estimateStoredMails({
   running,

@@ -10,6 +10,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { BOT_CHALLENGE } from '../lib/network.mjs';
 import { Failure, sayPart } from '../lib/say.mjs';
 import { readRawConfig } from '../lib/wrangler.mjs';
+import type { Account } from './account.ts';
 import { addedFlags, isOwnAddress } from './address.ts';
 import { isWorkersBuilds } from './ci.ts';
 import { awaitsBackup } from './database-plan.ts';
@@ -46,16 +47,31 @@ const NO_BUCKET_REASONS = {
   },
 };
 
-/** Returns the Worker's host names. `hasFiles` means that stored mails need the bucket, which makes it mandatory. */
-export async function uploadWithBucket(
-  { account, environment, hasFiles }: Deploying,
-  upload: Upload,
-): Promise<string[]> {
-  const { bucket } = environment;
-  if (!bucket?.bucket_name) return account.upload(upload);
-  const name = bucket.bucket_name;
-  const outcome = await account.createBucket(name, bucket.jurisdiction);
-  if (outcome === 'created' || outcome === 'exists') return account.upload(upload);
+export type BucketOutcome = Awaited<ReturnType<Account['createBucket']>>;
+
+/** Creates the project's bucket, if it has one, once in a deployment. Fails if stored mails need it and R2 is off. */
+export async function prepareBucket(deploying: Deploying): Promise<BucketOutcome | undefined> {
+  const { bucket_name: name, jurisdiction } = deploying.environment.bucket ?? {};
+  if (!name) return undefined;
+  deploying.bucketOutcome ??= await deploying.account.createBucket(name, jurisdiction);
+  if (deploying.bucketOutcome === 'noR2') checkBucketIsOptional(deploying, 'noR2');
+  return deploying.bucketOutcome;
+}
+
+/** `hasFiles` means that stored mails need the bucket. */
+function checkBucketIsOptional({ environment, hasFiles }: Deploying, reason: keyof typeof NO_BUCKET_REASONS): void {
+  const { why, remedy } = NO_BUCKET_REASONS[reason];
+  if (hasFiles)
+    throw new Failure(
+      `Emails in the database have files in the bucket ${environment.bucket?.bucket_name}, but ${why}. Nothing was uploaded: ${remedy}, and ${environment.deployAgain}.`,
+    );
+}
+
+/** Returns the Worker's host names. */
+export async function uploadWithBucket(deploying: Deploying, upload: Upload): Promise<string[]> {
+  const { account, environment } = deploying;
+  const outcome = await prepareBucket(deploying);
+  if (outcome !== 'noR2' && outcome !== 'noPermission') return account.upload(upload);
   if (outcome === 'noPermission') {
     // Somebody else may have made it, and a token that cannot make a bucket may still bind one.
     try {
@@ -64,16 +80,12 @@ export async function uploadWithBucket(
       if (!(error instanceof BucketNotBound)) throw error;
     }
   }
+  checkBucketIsOptional(deploying, outcome);
   const { why, remedy } = NO_BUCKET_REASONS[outcome];
-  const nextStep = `${remedy}, and ${environment.deployAgain}`;
-  if (hasFiles)
-    throw new Failure(
-      `Emails in the database have files in the bucket ${name}, but ${why}. Nothing was uploaded: ${nextStep}.`,
-    );
-  const hosts = await account.upload({ ...upload, omittedBucket: bucket });
+  const hosts = await account.upload({ ...upload, omittedBucket: environment.bucket });
   sayPart(
     'bucket',
-    `none, since ${why}. The files of an email may have 2 MiB instead of 20. For larger ones, ${nextStep}.`,
+    `none, since ${why}. The files of an email may have 2 MiB instead of 20. For larger ones, ${remedy}, and ${environment.deployAgain}.`,
   );
   return hosts;
 }

@@ -1,5 +1,6 @@
 // JSON requests for `deploy`, `check` and `token`, and the interpretation of the deployed Worker's `/health`.
 
+import { versionMismatch } from '../backup/version.ts';
 import { exchange } from '../lib/http.mjs';
 import { networkAdvice } from '../lib/network.mjs';
 import type { ProjectDigests } from './check-project.ts';
@@ -34,6 +35,8 @@ export interface Health {
   status: string;
   /** The codes of the current problems. */
   troubles: string[];
+  /** The release of Sealpost that the Worker runs. */
+  version: string;
   /** The `DEPLOYMENT_ID` of the version that responds. */
   deployment?: string | null;
   /** Only for operators. */
@@ -42,13 +45,13 @@ export interface Health {
   hasAlarmUrl: boolean;
   /** Only for operators. When the relay last ran. */
   lastTickAt: string | null;
-  /** Only for operators, since 0.9.0. */
+  /** Only for operators. */
   isFirstTickOverdue: boolean;
-  /** Only for operators, since 0.8.0. */
-  project: ProjectDigests | null;
+  /** Only for operators. */
+  project: ProjectDigests;
   /** Only for operators. Rows are counted only in a Durable Object on the free plan. */
   database: { dayRows?: DayRows | null } | null;
-  /** Only for operators, since 0.11.0. */
+  /** Only for operators. */
   sweeps: AppSweep[];
   /** Set while the database's plan is used up. */
   planLimit?: { detail: string };
@@ -105,6 +108,10 @@ export async function requestJson<Body>(
 
 /** Asks the Worker at `url` for its `/health`. */
 export const readHealth = (url: string | undefined, token?: string) => requestJson<Health>(`${url}/health`, token);
+
+/** Says what to do if `/health` shows a Worker of another release than this package's. */
+export const releaseMismatch = ({ deployCommand }: Environment, { body }: JsonResponse<Health>): string | undefined =>
+  versionMismatch(body.version, `\`${deployCommand}\``);
 
 /** Sends a request with each token in turn, until one is not refused. */
 export async function requestWithTokens<Body>(

@@ -34,6 +34,4 @@ test('check names the families and templates that differ from the deployed ones'
     'templates that differ: unsubscribe.toml, welcome',
   ]);
   assert.match(text, /`npx sealpost deploy staging`/);
-
-  assert.match(projectLine(deployed, undefined, '').join(' '), /^warning .*not compared/);
 });

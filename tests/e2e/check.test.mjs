@@ -90,6 +90,8 @@ const LOW_ROWS = { written: 9, read: 0, writtenLimit: 10, readLimit: 10, isLow: 
 /** What differs from `WORKING`, and what the check must then print. */
 const BROKEN = [
   [{ health: { http: 503, code: 'setting_invalid' } }, /^The check stopped at "worker".*503 to everything/],
+  [{ health: { version: '0.0.1' } }, /^The check stopped at "worker".*0\.0\.1.*`npx sealpost deploy staging` first/],
+  [{ health: { version: '999.0.0' } }, /^The check stopped at "worker".*Install sealpost 999\.0\.0/],
   [{ health: { schemaVersion: undefined } }, /^The check stopped at "worker".*refuses the operator token/],
   [troubled('producer_door_closed'), /^The check stopped.*token add NAME --app --env staging`/],
   [unread('database_refused'), /^The check stopped.*database_refused/],

@@ -55,15 +55,15 @@ test('after a failed upload, deploy warns unless the database is known to be as 
   );
   context.after(close);
   // The statuses are those of `unretire` and, if the database was open, of `reopen`.
-  for (const [isClosed, responses, expected] of [
-    [false, [200, 200], /^$/],
-    [false, [502, 200], /^$/],
-    [false, [200, 503], /closed \(503\).*`npx sealpost check staging`/],
-    [true, [200], /^$/],
-    [true, [502], /closed \(502\)/],
+  for (const [phase, responses, expected] of [
+    ['in_use', [200, 200], /^$/],
+    ['empty', [502, 200], /^$/],
+    ['in_use', [200, 503], /closed \(503\).*`npx sealpost check staging`/],
+    ['closed', [200], /^$/],
+    ['closed', [502], /closed \(502\)/],
   ]) {
     statuses.push(...responses);
-    assert.match(await warningsOfFailedUpload(context, { running: { url, databaseReport: { isClosed } } }), expected);
+    assert.match(await warningsOfFailedUpload(context, { running: { url, databaseReport: { phase } } }), expected);
     assert.deepEqual(statuses, []);
   }
 });

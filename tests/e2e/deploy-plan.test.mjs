@@ -41,7 +41,7 @@ test('a database that may be a copy is verified first, refused if that is imposs
   // creation time comes from this machine's notes.
   const saved = { ...facts.saved, database: facts.running.database, databaseCreatedAt: facts.turso.createdAt };
   const silentWorker = withReport(facts, undefined);
-  const closedByBackup = withReport(facts, { ...facts.running.databaseReport, isClosed: true, expects: 'bkp_1' });
+  const closedByBackup = withReport(facts, { ...facts.running.databaseReport, phase: 'closed', expects: 'bkp_1' });
   for (const unverifiable of [silentWorker, closedByBackup])
     assert.throws(
       () => planOf({ ...unverifiable, saved }),
@@ -77,22 +77,44 @@ test('a rollback to the empty Worker of a first deployment does not hide the lat
   assert.deepEqual(await new Api({ token: API_TOKEN }, 'id').bindings('sealpost'), bindings);
 });
 
-test('an earlier release is deployed only if the newer schema still supports it', () => {
+test('a package is deployed only if its Worker fits the schema', () => {
   const facts = deployedWith({});
-  const planWith = (servesFrom) =>
-    planOf(withReport(facts, { ...facts.running.databaseReport, migrations: Array(901), servesFrom }));
+  const planWith = (servesFrom) => planOf(withReport(facts, { ...facts.running.databaseReport, servesFrom }));
   assert.ok(namesOf(planWith(7).steps).includes('upload'));
-  assert.throws(() => planWith(900), /schema 900 no longer supports this release/);
+  assert.throws(() => planWith(900), /needs a release with schema 900/);
 });
 
-test('a Worker of an earlier release is upgraded before it moves', () => {
+const withRelease = (facts, version) => ({ ...facts, health: { body: { ...facts.health.body, version } } });
+
+test('a move needs a Worker of the same release, unless it has begun or gives the mails up', () => {
   const facts = deployedWith({}, TURSO_ONE);
-  // A report without the field `move` comes from a release before 0.5.0.
-  facts.running.databaseReport = { holdsData: true, isClosed: true, expects: 'bkp_1' };
-  assert.throws(() => planOf(facts), /must be upgraded before a move/);
+  const report = facts.running.databaseReport;
+  const closed = withReport(facts, { ...report, phase: 'closed', expects: 'bkp_1' });
+  assert.equal(planOf(closed).databasePlan.startCondition, 'bkp_1');
+  for (const move of [facts, closed]) {
+    assert.throws(() => planOf(withRelease(move, '0.0.1')), /Nothing was uploaded.\n.*`npx sealpost deploy` first/);
+    assert.throws(() => planOf(withRelease(move, '999.0.0')), /Install sealpost 999/);
+    assert.throws(() => planOf(withRelease(move, undefined)), /did not say which release/);
+  }
+  const begun = withReport(facts, { holdsData: true, move: { to: 'one.turso.io', epoch: 5, awaited: 'bkp_1' } });
+  assert.deepEqual(planOf(withRelease(begun, '0.0.1')).databasePlan, { epoch: 5, startCondition: 'bkp_1' });
+  const abandoned = planOf({ ...withRelease(facts, '0.0.1'), abandonFlag: 'leave-mails' });
+  assert.deepEqual(abandoned.databasePlan.retireCondition, { force: true });
 });
 
-test('versions of 0.4.0 with two databases stop a deployment, unless the deployed one is seen to be open', () => {
+test('a Worker whose report has no phase is upgraded in place, and its database counts as neither open nor lost', () => {
+  const facts = withRelease(withReport(deployedWith(TURSO_ONE), { holdsData: true }), '0.0.1');
+  facts.running.vars = { ...facts.running.vars, AWAITED_BACKUP: 'bkp_1' };
+  const { steps, databasePlan } = planOf(facts);
+  assert.deepEqual(
+    [namesOf(steps), databasePlan],
+    [['secrets', 'migrateInUse', 'upload', 'events', 'wait'], { epoch: 0, startCondition: 'bkp_1' }],
+  );
+  const inObject = withReport(deployedWith({}), { holdsData: true });
+  assert.throws(() => planOf({ ...inObject, abandonFlag: 'await-backup' }), /may be in use/);
+});
+
+test('versions without an id and with two databases stop a deployment, unless the deployed one is seen to be open', () => {
   const facts = deployedWith({});
   const { DEPLOYMENT_ID: _, ...vars } = facts.running.vars;
   // The newest version uses Turso, and the deployed one the Durable Object. With no `DEPLOYMENT_ID` or report, the

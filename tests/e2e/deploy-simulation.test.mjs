@@ -10,6 +10,7 @@
 // is a newer upload that was never deployed. A version's `described` has its variables and the name of its database.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { isClosed } from '../../npm/backup/state.ts';
 import { versionWithMails } from '../../npm/deploy/plan.ts';
 import { sha256 } from '../../npm/deploy/tokens/token.ts';
 import { Failure } from '../../npm/lib/say.mjs';
@@ -79,8 +80,8 @@ class Simulation {
   /** A deleted Worker can leave an open database at Turso, which nothing can close. The manual says to destroy it. */
   destroyOrphanedDatabases() {
     const { databases, versions } = this.world;
-    for (const [name, { isClosed }] of Object.entries(databases))
-      if (!isClosed && versions.every(({ described }) => described.database !== name)) delete databases[name];
+    for (const [name, database] of Object.entries(databases))
+      if (!database.isClosed && versions.every(({ described }) => described.database !== name)) delete databases[name];
   }
 
   /**
@@ -244,7 +245,7 @@ class Simulation {
   }
 
   openDatabases() {
-    const openVersions = this.world.versions.filter((version) => !this.world.state(version).isClosed);
+    const openVersions = this.world.versions.filter((version) => !isClosed(this.world.state(version)));
     return [...new Set(openVersions.map((version) => this.world.databaseOf(version)))];
   }
 

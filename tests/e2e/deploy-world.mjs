@@ -12,6 +12,8 @@
 // - `none_…` awaits nothing, because the earlier database was empty, or the user has given up its mails.
 //
 // These rules imitate src/api/backup/; tests/package/team.test.mjs runs the real ones.
+import { isClosed } from '../../npm/backup/state.ts';
+import { PACKAGE_VERSION } from '../../npm/backup/version.ts';
 import { RESERVATION } from '../../npm/deploy/api.ts';
 import { awaitsBackup, variablesOf } from '../../npm/deploy/database-plan.ts';
 import { Environment } from '../../npm/deploy/environment.ts';
@@ -79,30 +81,29 @@ export class World {
   }
 
   /**
-   * A version's report on its database (`/v1/backup/state`), in the format of release 0.5.0. `awaits` is the backup
-   * that it must get before it accepts mail, and `expects` the one whose restore would lose nothing. In the move
-   * from A to B:
+   * A version's report on its database (`/v1/backup/state`). `awaits` is the backup that it must get before it accepts
+   * mail, and `expects` the one whose restore would lose nothing. In the move from A to B:
    *
-   *   Database                 awaits   expects   isClosed
-   *   A, after the backup      -        bkp_1     true
-   *   B, before the restore    bkp_1    bkp_1     true
-   *   B, after the restore     -        -         false
+   *   Database                 awaits   expects   phase
+   *   A, after the backup      -        bkp_1     closed
+   *   B, before the restore    bkp_1    bkp_1     awaits_move
+   *   B, after the restore     -        -         in_use
    */
   state(version) {
     const database = this.databaseOf(version);
     const { AWAITED_BACKUP: condition, DATABASE_EPOCH: epoch } = version.described.vars;
     const isUnmet = condition && !database.metConditions.includes(condition);
     const awaits = isUnmet && awaitsBackup(condition) ? condition : undefined;
-    return {
+    const report = {
       awaits,
       holdsData: database.mails.length > 0,
-      isClosed: Boolean(database.isClosed || awaits),
       expects: (isUnmet ? awaits : database.closingBackupId) ?? null,
       // A version from before the move, as after a rollback, must not use this database. A later one may move back.
       move: database.move?.epoch > Number(epoch) ? database.move : null,
       createdAt: database.createdAt,
       appWebhookSha256: sha256(version.secrets.APP_WEBHOOK_SECRETS ?? ''),
     };
+    return { ...report, phase: phaseOf(database, report) };
   }
 
   wasMovedAway(version) {
@@ -116,7 +117,7 @@ export class World {
     if (state.awaits || state.move) return undefined;
     // A `none_…` has no restore that would mark it as met, so that is done here. While it is unmet, `state` would not
     // report the new backup in `expects`.
-    if (!state.isClosed) database.metConditions.push(version.described.vars.AWAITED_BACKUP);
+    if (!isClosed(state)) database.metConditions.push(version.described.vars.AWAITED_BACKUP);
     Object.assign(database, { isClosed: true, closingBackupId: `bkp_${this.now++}` });
     return { id: database.closingBackupId, mails: [...database.mails] };
   }
@@ -175,10 +176,10 @@ export class World {
 
   health(version) {
     if (!version) return { status: 404, body: {} };
-    const { isClosed } = this.state(version);
+    const troubles = isClosed(this.state(version)) ? ['database_closed'] : [];
     return {
-      status: isClosed ? 503 : 200,
-      body: { troubles: isClosed ? ['database_closed'] : [], deployment: version.described.vars.DEPLOYMENT_ID },
+      status: troubles.length > 0 ? 503 : 200,
+      body: { troubles, version: PACKAGE_VERSION, deployment: version.described.vars.DEPLOYMENT_ID },
     };
   }
 
@@ -258,6 +259,14 @@ export class World {
     saved.workerUrl = VARS.PUBLIC_URL;
     if (secrets.hasSigningSecrets) saved.appWebhookSha256 = sha256(secrets.nextFile.APP_WEBHOOK_SECRETS ?? '');
   }
+}
+
+function phaseOf(database, { move, awaits, expects, holdsData }) {
+  if (move) return 'moved';
+  const beforeRestore = awaits?.startsWith('bkp_') ? 'awaits_move' : 'needs_backup';
+  if (database.isClosed) return expects === database.closingBackupId ? 'closed' : beforeRestore;
+  if (awaits) return holdsData ? 'conflict' : beforeRestore;
+  return holdsData ? 'in_use' : 'empty';
 }
 
 function environmentOf({ vars, config }) {

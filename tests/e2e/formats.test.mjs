@@ -188,6 +188,5 @@ test('the build warns of missing formats and plural forms, and our own projects 
     build({ 'body.txt': '{{ count|number }}' }, 'locale = "nn"').warnings[0],
     /^families\.toml: family "tea": .* for nn, .* in Bokmål/,
   );
-  for (const project of ['npm/starter', 'tests/package/released', '.'])
-    assert.deepEqual(compileProject(join(root, project)).warnings, []);
+  for (const project of ['npm/starter', '.']) assert.deepEqual(compileProject(join(root, project)).warnings, []);
 });

@@ -129,9 +129,6 @@ export class SealpostDatabase extends onThisMachine(Database) {
   }
 }
 
-// An object of an earlier release lacks this method.
-if (!Database.prototype.perform) delete SealpostDatabase.prototype.perform;
-
 /**
  * The next calls of the object fail with the properties `error`, `count` times. `calls` are the times of all such calls.
  * - With `text`, they are the transactions that contain it, and all forwarded work is declined.

@@ -31,13 +31,11 @@ const DEPLOYED_SECRETS = {
  *
  * - `admin`: `deploy` can list the running Worker's tokens.
  * - `ci`: it cannot, and sees only the names of the secrets.
- * - `0.4.0`: it gets the less detailed list of that release.
  * - `first`: no Worker is deployed yet.
  */
 function findings({ situation, setting, before, after }) {
   const runningVars = situation === 'first' ? undefined : { [setting]: before };
-  const listing = ['admin', '0.4.0'].includes(situation) ? listingFrom(runningVars, DEPLOYED_SECRETS) : undefined;
-  if (situation === '0.4.0') listing.items = listing.items.map(({ ownRules, dropped, ...item }) => item);
+  const listing = situation === 'admin' ? listingFrom(runningVars, DEPLOYED_SECRETS) : undefined;
   const secretNames = Object.keys(situation === 'first' ? TOKEN_LISTS : DEPLOYED_SECRETS);
   const { refusals, warnings } = tokenFindings(
     { title: 'production', config: { vars: { [setting]: after } } },
@@ -179,7 +177,7 @@ test('deploy reports each restriction that the new settings would remove', () =>
     },
     {
       title: 'an entry drops one rule of a token',
-      situation: '0.4.0',
+      situation: 'admin',
       setting: 'PRODUCER_RULES',
       before: '',
       after: 'shop: mails=own',
@@ -234,16 +232,8 @@ test('deploy reports each restriction that the new settings would remove', () =>
       expected: /^refused: .*would become admin.*token remove help-desk/,
     },
     {
-      title: 'a role is removed, and the list omits that of the token',
-      situation: '0.4.0',
-      setting: 'OPERATOR_RULES',
-      before: 'help-desk: role=viewer',
-      after: '',
-      expected: /^the operator help-desk loses role=viewer/,
-    },
-    {
       title: 'the unnamed operator loses its role',
-      situation: '0.4.0',
+      situation: 'admin',
       setting: 'OPERATOR_RULES',
       before: `${sha256('first').slice(0, 8)}: role=support`,
       after: '',

@@ -103,7 +103,7 @@ async function rulesForAppToken(
 
 /** Rules from PRODUCER_RULES are not copied into the token, where they would outlive that entry. */
 const inheritedRules = ({ namedIn, ownRules, rules }: Token): string =>
-  normalizeRules(namedIn.includes('PRODUCER_RULES') ? (ownRules ?? '') : rules);
+  normalizeRules(namedIn.includes('PRODUCER_RULES') ? ownRules : rules);
 
 /**
  * Returns a token that the app has already. Listing the tokens can fail, as when this machine has no admin's token.

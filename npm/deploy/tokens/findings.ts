@@ -21,7 +21,6 @@ import {
   isPlaceholder,
   type Kind,
   type Listing,
-  ownRulesOf,
   PREFIX,
   type Token,
   toSecretName,
@@ -107,16 +106,9 @@ function checkRoleWithoutEntry(
   { name, role, rank }: Entry,
   tokens: Token[],
 ): void {
-  // Without an admin's token, the roles are unknown, so the deletion of the rule only warns.
-  let isAnyRoleUnknown = !listing;
-  const ownRoles = [];
-  for (const token of tokens) {
-    if (isPlaceholder(token)) continue;
-    // This is '' if the secret has no role, and undefined if the Worker is too old (0.4.0) to report it.
-    const rules = ownRulesOf(token);
-    if (rules === undefined) isAnyRoleUnknown = true;
-    else ownRoles.push(...parseSettings({ OPERATOR_RULES: `${name}: ${rules || 'role=admin'}` }).operators);
-  }
+  const ownRoles = tokens
+    .filter((token) => !isPlaceholder(token))
+    .flatMap(({ ownRules }) => parseSettings({ OPERATOR_RULES: `${name}: ${ownRules || 'role=admin'}` }).operators);
   const higherRole = ownRoles.find((each) => each.rank > rank);
   const loses = `the operator ${name} loses role=${role} of the deployed OPERATOR_RULES`;
   const remove = `To shut it out, run \`npx sealpost token remove ${name} --env ${title}\``;
@@ -124,7 +116,8 @@ function checkRoleWithoutEntry(
     refusals.push(
       `${loses}, and its token would become ${higherRole.role}. ${remove} first. To raise it, write "${name}: role=${higherRole.role}"`,
     );
-  else if (isAnyRoleUnknown)
+  // Without a listing, the roles are unknown, so the deletion of the rule only warns.
+  else if (!listing)
     warnings.push(
       `${loses}, and is an admin unless its token has a role or is removed. ${remove}. If the name was misspelt, correct it instead`,
     );
@@ -144,7 +137,7 @@ function checkMistypedEntry({ after, refusals }: Review, { name, role }: Entry, 
     const isInitialToken = token === firstInList && token.name === idOf(token.hash);
     if (isInitialToken || isPlaceholder(token)) continue;
     // A role comes from the token's secret, or from a deployed setting that names it.
-    const hasNoRoleYet = ownRulesOf(token) === '' && token.namedIn.length === 0;
+    const hasNoRoleYet = token.ownRules === '' && token.namedIn.length === 0;
     if (hasNoRoleYet && !operatorEntry(after, token.name))
       refusals.push(
         `the deployed OPERATOR_RULES names ${name}, which has no token. Without that rule, the token ${token.name} would be let in as admin. Write "${token.name}: role=${role}", or the role that it should have`,
@@ -188,18 +181,13 @@ function checkAppRules(review: Review): void {
   }
 }
 
-/** Returns the own rules of each of the app's tokens, leaving out tokens for which the listing does not show them. */
+/** Returns the own rules of each of the app's tokens in the listing. */
 function readableTokenRules({ listing, after }: Review, name: string): string[] {
   const tokens = listing?.items.filter((token) => token.kind === 'app' && token.name === name) ?? [];
   // A removed token can leave a placeholder, which keeps its rules but lets nobody in. Those rules matter only to a
   // bound app: another Worker that sends over a service binding, and so needs no token.
   const applicable = tokens.filter((token) => !isPlaceholder(token) || after.boundApps.includes(name));
-  return applicable.flatMap(({ ownRules, namedIn, rules: rulesInForce }) => {
-    // A Worker of release 0.4.0 lists no `ownRules`. The rules in force are the token's own only if no entry has
-    // replaced them.
-    const hasEntry = namedIn.includes('PRODUCER_RULES');
-    return ownRules ?? (hasEntry ? [] : rulesInForce);
-  });
+  return applicable.map(({ ownRules }) => ownRules);
 }
 
 /**

@@ -22,7 +22,7 @@ export async function listTokens({ env }: Options): Promise<void> {
     ),
   );
   // An app's rules in wrangler.toml replace all those stored with its token. `dropped` lists the restrictions so lost.
-  for (const { name, hash, dropped = [] } of tokens)
+  for (const { name, hash, dropped } of tokens)
     if (dropped.length > 0) report(`${idOf(hash)}: ${droppedRulesWarning(name, dropped)}.`);
   for (const { name, rules } of tokens.filter(isPlaceholder))
     report(`${name}${REMOVED} admits nobody, and keeps the name of a removed token${rules && ` with ${rules}`}.`);

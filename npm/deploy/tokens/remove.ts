@@ -4,7 +4,7 @@
 // mails from other apps. So `token remove shop` leaves a placeholder: the same name and rules, with a hash that no
 // token has. `token remove shop.removed` deletes that too.
 //
-// A secret holds either one token with its own rules (`ownRulesOf`), or a list of tokens. Settings in wrangler.toml can
+// A secret holds either one token with its own rules (`ownRules`), or a list of tokens. Settings in wrangler.toml can
 // also refer to a token by name, and its `namedIn` lists those. One of them, PRODUCER_RULES, can replace an app's own
 // rules. A token's `rules` are those in force, from either source, but only its own rules are deleted with it.
 //
@@ -16,7 +16,7 @@ import { Failure } from '../../lib/say.mjs';
 import { reasonOf, requestWithTokens } from '../worker.ts';
 import { formatTable, REMOVED } from './list.ts';
 import { listingOf, type Options, report, storeOf, type TokenStore, untilApplied } from './store.ts';
-import { hasServiceBinding, idOf, isList, isPlaceholder, ownRulesOf, placeholderOf, type Token } from './token.ts';
+import { hasServiceBinding, idOf, isList, isPlaceholder, placeholderOf, type Token } from './token.ts';
 
 interface Removal {
   token: Token;
@@ -117,8 +117,8 @@ function checkRemovable(store: TokenStore, token: Token, remainingTokens: Token[
  */
 function needsPlaceholder(token: Token, remainingTokens: Token[]): boolean {
   const sameName = tokensOfSameName(token, remainingTokens);
-  const ownRules = token.kind === 'app' ? (ownRulesOf(token) ?? '') : '';
-  const remainingRules = sameName.map(ownRulesOf).find(Boolean) ?? '';
+  const ownRules = token.kind === 'app' ? token.ownRules : '';
+  const remainingRules = sameName.find((each) => each.ownRules)?.ownRules ?? '';
   const lostRules = droppedRules(ownRules, remainingRules);
   if (sameName.length > 0) return lostRules.length > 0;
 
@@ -129,8 +129,7 @@ function needsPlaceholder(token: Token, remainingTokens: Token[]): boolean {
 
 /** The warning for removing a placeholder whose rules are still in force, with the way to restore them. */
 function placeholderWarning(store: TokenStore, token: Token, remainingTokens: Token[]): string {
-  const name = token.name;
-  const rules = ownRulesOf(token);
+  const { name, ownRules: rules } = token;
   const undo =
     tokensOfSameName(token, remainingTokens).length > 0
       ? `write "${name}: ${rules}" into PRODUCER_RULES, and deploy.`
@@ -147,7 +146,7 @@ async function rewriteSecrets(store: TokenStore, { token, entries, remainingToke
     } else if (keptEntries[0]) {
       // The secret held only this token, so all that it can keep is the placeholder.
       const placeholder = keptEntries[0];
-      await store.put(secretName, `${placeholder.name}:${placeholder.hash} ${ownRulesOf(placeholder) ?? ''}`.trimEnd());
+      await store.put(secretName, `${placeholder.name}:${placeholder.hash} ${placeholder.ownRules}`.trimEnd());
     } else {
       await store.remove(secretName, []);
     }

@@ -16,7 +16,7 @@ import { Account } from '../account.ts';
 import { deployedFilePath, readDeployedFile, writeDeployedFile } from '../deployed-file.ts';
 import { Environment, findEnvironment, loadEnvFiles } from '../environment.ts';
 import { trimUrl } from '../url.ts';
-import { adminTokens, type JsonResponse, readHealth, reasonOf, requestJson, requestWithTokens } from '../worker.ts';
+import { adminTokens, type JsonResponse, readHealth, reasonOf, releaseMismatch, requestWithTokens } from '../worker.ts';
 import { type ErrorMessage, idOf, isList, type Listing, listingFrom, sha256, type Token } from './token.ts';
 
 /** The place where tokens are stored: a deployment, or the local stack's folder. */
@@ -126,7 +126,11 @@ async function deployedStore(environment: Environment): Promise<TokenStore> {
   const url = await chooseUrl(environment, deployedFile.workerUrl);
   const possibleAdminTokens = adminTokens(deployedFile);
   const command = (words: string): string => `npx sealpost ${words} --env ${environment.title}`;
-  const tooOld = `The Worker at ${url} is of an earlier release, which knows only lists of tokens. Run \`${environment.deployCommand}\` first.`;
+  // A Worker that does not respond stops nothing, since a new token may be what it needs.
+  const checkRelease = async (): Promise<void> => {
+    const mismatch = url && releaseMismatch(environment, await readHealth(url));
+    if (mismatch) throw new Failure(mismatch);
+  };
   return {
     title: environment.title,
     url,
@@ -138,19 +142,17 @@ async function deployedStore(environment: Environment): Promise<TokenStore> {
       // No secrets means no deployment. Stop here, because storing a token would make wrangler create an empty Worker.
       if (names.length === 0)
         throw new Failure(`${environment.title} is not deployed yet: run \`${environment.deployCommand}\` first.`);
-      const response = url ? await requestJson(`${url}/v1/tokens`) : undefined;
-      // A 404 with an error code comes from a Sealpost that lacks this endpoint.
-      if (response?.status === 404 && response.body.code) throw new Failure(tooOld);
+      await checkRelease();
       return names;
     },
     // Returns the tokens (`items`), the apps that use a service binding (`bound`) and the unreadable secrets
     // (`broken`). On failure it returns a message.
     async list() {
       if (!url) return `The Worker's address is not known: set PUBLIC_URL ${environment.underVars}.`;
+      await checkRelease();
       const response = await requestWithTokens<Listing>(`${url}/v1/tokens`, possibleAdminTokens);
       const { status, body } = response;
-      if (body.items) return { items: body.items, bound: body.bound ?? [], broken: body.broken ?? [] };
-      if (status === 404 && body.code) return tooOld;
+      if (body.items) return body as Listing;
       if (status !== 401 && status !== 403)
         return `The Worker does not list its tokens (${reasonOf(response)}): see ${url}/health.`;
       return `The Worker at ${url} lists its tokens only to an admin, and neither ${deployedFilePath(environment)} nor SEALPOST_OPERATOR_TOKEN has an admin's token.

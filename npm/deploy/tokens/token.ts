@@ -21,10 +21,10 @@ export interface Token {
   hash: string;
   /** The rules in force. An entry in `PRODUCER_RULES` or `OPERATOR_RULES` replaces the token's own. */
   rules: string;
-  /** The rules in its own secret. A Worker of 0.4.0 sends neither this nor `dropped`. */
-  ownRules?: string;
+  /** The rules in its own secret. */
+  ownRules: string;
   /** The restrictions in `ownRules` that are not in force. */
-  dropped?: string[];
+  dropped: string[];
   /** The name of the secret that holds it. */
   secret: string;
   /** The settings that refer to this token by name, such as `PRODUCER_RULES`. */
@@ -33,8 +33,8 @@ export interface Token {
 
 export interface Listing {
   items: Token[];
-  /** The apps that send over a service binding (`BINDING_APPS`). A Worker of 0.4.0 has none. */
-  bound?: { name: string; rules: string }[];
+  /** The apps that send over a service binding (`BINDING_APPS`). */
+  bound: { name: string; rules: string }[];
   /** The secrets that the Worker cannot read. */
   broken: string[];
 }
@@ -67,15 +67,6 @@ export const placeholderOf = (token: Token): Token => ({
   ...token,
   hash: (idOf(token.hash) + PLACEHOLDER_MARK + randomBytes(32).toString('hex')).slice(0, token.hash.length),
 });
-
-/** Returns the rules in a token's own secret, or undefined if they cannot be known. */
-export function ownRulesOf({ kind, ownRules, secret: secretName, namedIn, rules }: Token): string | undefined {
-  if (typeof ownRules === 'string') return ownRules;
-  // A Worker of 0.4.0 omits `ownRules`, so they are inferred. A list has no room for rules.
-  if (isList(secretName)) return '';
-  const areReplaced = namedIn.includes(`${PREFIX[kind]}_RULES`);
-  return areReplaced ? undefined : rules;
-}
 
 /** Spells a token's name as it appears within its secret's name: `my-shop` becomes `MY_SHOP`. */
 export const toSecretName = (name: string): string => name.toUpperCase().replaceAll('-', '_');
