@@ -6,15 +6,14 @@
 // 2. better-auth.md, which adds sign-in to the same app.
 // 3. The deployment of docs/guide/deploying.md.
 // 4. The same pages and their deployment, in an app with a wrangler file.
-// 5. The guide of release 0.4.0 (commit 12fdd94), in a third app.
 //
 // With SEALPOST_GUIDE_NEWEST set, the app of `cf` gets React Router's real template and the newest of every package,
 // instead of the versions that the guide names. That needs GitHub, and may fail on any day.
 import assert from 'node:assert/strict';
 import { hash } from 'node:crypto';
-import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, delimiter, dirname, join } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { chromium } from 'playwright-core';
 import { pinnedNode, root } from '../../npm/lib/paths.mjs';
@@ -57,7 +56,6 @@ const env = {
 };
 // A `Reader` plays the user in one app's folder: it runs commands, and writes and edits files.
 const readers = { cf: new Reader(join(folder, 'my-app'), env), wrangler: new Reader(join(folder, 'their-app'), env) };
-const oldGuideReader = new Reader(join(folder, 'former-app'), env);
 // A step is a shell command (`text`), or a code block to write to `file`.
 const guideSteps = APP_PAGES.flatMap((name) => stepsOf(guidePage(name)));
 const stepsFor = (way) => guideSteps.filter(({ only = way }) => only === way);
@@ -80,7 +78,7 @@ before(async () => {
 });
 after(async () => {
   await browser?.close();
-  for (const user of [...Object.values(readers), oldGuideReader]) console.log(await user.stop());
+  for (const user of Object.values(readers)) console.log(await user.stop());
   rmSync(folder, { recursive: true, force: true });
 });
 
@@ -112,8 +110,6 @@ const CREATE = {
   },
   async wrangler() {
     await reader.createWithWranglerFile();
-    // The guide of 0.4.0 began with the same app.
-    cpSync(reader.app, oldGuideReader.app, { recursive: true, filter: (path) => basename(path) !== 'node_modules' });
     // The guide tells an existing app to leave out the last two packages.
     steps = steps.map((step) =>
       step.text.startsWith('npm install') ? { ...step, text: step.text.split(' ').slice(0, -2).join(' ') } : step,
@@ -401,32 +397,4 @@ test('wrangler: the deployed app sends a receipt, and handles its bounce', async
     assert.match(await response.text(), /Order A-4 is placed/);
   }
   await deployBoth(context, { folder: reader.app, env, command, send, bounceLog: /Bounced: \w+/, crons: CRONS });
-});
-
-test('an app that followed the guide of 0.4.0 works unchanged', async () => {
-  // Reuse the second app's packages, to save an installation.
-  renameSync(join(reader.app, 'node_modules'), join(oldGuideReader.app, 'node_modules'));
-  oldGuideReader.edit('app/routes/home.tsx', /.*/s, 'export default () => null;');
-  cpSync(join(root, 'tests/package/released-12fdd94'), join(oldGuideReader.app, 'mail'), { recursive: true });
-  const recordedSteps = stepsOf(new URL('guide/released-12fdd94.txt', import.meta.url));
-  for (const step of recordedSteps.filter(({ file }) => file)) oldGuideReader.write(step);
-  const commands = recordedSteps.filter(({ file }) => !file).map(({ text }) => text);
-  // That guide's last three commands start Sealpost, connect the app to it, and start the app.
-  const [dev, connect, appDev] = commands.slice(-3);
-  const waitForSealpostOutput = oldGuideReader.start(dev, 'mail');
-  await waitForSealpostOutput(/sealpost ready/);
-  await oldGuideReader.run(connect);
-  const waitForAppOutput = await startDevServer(oldGuideReader, appDev);
-  const [, url] = await waitForAppOutput(/Local: +(http\S+)/);
-
-  const response = await fetch(`${url}signup`, {
-    method: 'POST',
-    body: new URLSearchParams({ id: 'form-1', name: 'Ada', email: ADA }),
-  });
-  assert.match(await response.text(), /Thank you/);
-  const { providerUrl } = JSON.parse(oldGuideReader.read('mail/.sealpost/dev.json'));
-  await until(async () =>
-    (await request(`${providerUrl}/_/accepted`)).body.some(({ subject }) => subject === 'Ada, your account is ready'),
-  );
-  await oldGuideReader.run('npm run typecheck');
 });

@@ -101,7 +101,7 @@ test('on the free plan a sixth cron trigger is explained, the Worker gets a budg
   ];
   assert.deepEqual(uploaded(), ['free', '1000', 5, 5]);
   account.workers.jobs.schedules.pop();
-  // A version of 0.7.0 does not state the plan, and an older release may have left a higher value on its line.
+  // The deployed version does not state the plan, and a line with the comment has a higher value again.
   const { metadata } = account.workers.sealpost;
   metadata.bindings = metadata.bindings.filter(({ name }) => name !== 'CLOUDFLARE_PLAN');
   project.editConfig('max_batch_size = 5 #', 'max_batch_size = 10 #');

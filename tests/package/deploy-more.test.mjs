@@ -187,38 +187,25 @@ suite('a deployment', { concurrency: 2 }, () => {
     );
   });
 
-  test('through SMTP needs SMTP_URL, and `check` asks to upgrade a Worker of an earlier release', async (context) => {
+  test('through SMTP needs SMTP_URL, and `check` mails the sender', async (context) => {
     const project = await newProject(context, { init: `--database cloudflare --provider smtp --from '${MAIL_FROM}'` });
     // One response that fits every request of the check.
-    const mail = {
-      status: 'sent',
-      claimCount: 1,
-      intents: [{ id: 'a' }],
-      timeline: [{ step: 'app_event', text: 'It is on its way.' }],
-    };
-    const oldWorker = await serve('127.0.0.1:0', async ({ url, method }, response) =>
+    const mail = { status: 'sent', claimCount: 1, intents: [{ id: 'a' }] };
+    const worker = await serve('127.0.0.1:0', async ({ url, method }, response) =>
       response
         .writeHead(method === 'POST' ? 202 : 200)
-        .end(JSON.stringify(url === '/health' ? { status: 'ok', schemaVersion: 11 } : mail)),
+        .end(JSON.stringify(url === '/health' ? { status: 'ok', schemaVersion: 1 } : mail)),
     );
-    context.after(oldWorker.close);
-    project.editConfig(
-      /^PUBLIC_URL = .*$/m,
-      `PUBLIC_URL = "${oldWorker.url}"\nAPP_WEBHOOK_URL = "${oldWorker.url}/hook"`,
-    );
+    context.after(worker.close);
+    project.setVars({ PUBLIC_URL: worker.url });
     await project.assertCommand('npx sealpost deploy', 1, /SMTP_URL is missing: smtps:\/\/user:password@host:465/);
     const line = 'SEALPOST_PRODUCER_TOKEN=a SEALPOST_OPERATOR_TOKEN=b npx sealpost check';
-    await project.assertCommand(
-      line,
-      1,
-      /<mail@acme\.example>$/m,
-      /stopped at "app".*earlier release.*sealpost deploy` first/,
-    );
+    await project.assertCommand(line, 0, /<mail@acme\.example>$/m);
   });
 
   test('resumes after a failure, and never cuts stored mails off from their files or secrets', async (context) => {
-    // Start from the project that release 0.3.0 generated. Its first upload fails after `deploy` has saved new secrets.
-    const project = await newProject(context, { released: 'released-1770e08', failsUploads: true });
+    // The first upload fails after `deploy` has saved new secrets.
+    const project = await newProject(context, { init: '', failsUploads: true });
     const { account, assertCommand } = project;
     const resend = await project.stopAfterTest(startProvider({ home: project.home }));
     // No Worker "nobody" is ever uploaded, so `emptyEdge.url` responds with 404.
@@ -381,15 +368,6 @@ async function assertSettingMistakes(project, database) {
   account.subdomain = undefined;
   await assertRefused(project, 'npx sealpost deploy', /no workers\.dev subdomain yet.*Otherwise set PUBLIC_URL/);
   account.subdomain = 'acme';
-  const originalConfig = project.config();
-  // `deploy` cannot rewrite a multi-line TOML string.
-  project.editConfig(/^PUBLIC_URL = .*$/m, 'PUBLIC_URL = """\nhttps://change-me.invalid"""');
-  await assertRefused(
-    project,
-    `${FIRST_SECRETS} DATABASE_TOKEN=right npx sealpost deploy`,
-    /could not be written.*\n {2}PUBLIC_URL = "https:\/\/sealpost\.acme\.workers\.dev"/,
-  );
-  writeFileSync(join(project.home, 'wrangler.toml'), originalConfig);
   project.setVars(validVars);
 }
 

@@ -23,8 +23,8 @@ import { newProject, suggestedCommand } from './project.mjs';
 
 const webhookSecret = () => `whsec_${randomBytes(32).toString('base64')}`;
 
-test('a deployment through Resend on the paid plan, of a project from release 0.2.0: production, then staging', async (context) => {
-  const project = await newProject(context, {});
+test('a deployment through Resend on the paid plan: production, then staging', async (context) => {
+  const project = await newProject(context, { init: '--env staging' });
   const { account, assertCommand } = project;
   const resend = await project.stopAfterTest(startProvider({ home: project.home, ratePerSecond: 0 }));
   const production = await project.startEdge('sealpost', resend.url);
@@ -48,7 +48,7 @@ test('a deployment through Resend on the paid plan, of a project from release 0.
     [[1_209_600, 1_209_600], [100, 100], config],
   );
   assert.deepEqual(account.workers.sealpost.schedules, [{ cron: '* * * * *' }]);
-  assert.deepEqual([account.buckets, account.workers.sealpost.hasPreviews], [[], false]);
+  assert.deepEqual([account.buckets, account.workers.sealpost.hasPreviews], [['sealpost-files'], false]);
   assert.ok(
     productionOutput.includes(
       `${production.url} and producerToken from .sealpost/deployed.json. With Resend's SDK, these are RESEND_BASE_URL and RESEND_API_KEY`,
@@ -94,7 +94,7 @@ test('a deployment through Resend on the paid plan, of a project from release 0.
     /Another Sealpost responds.*Nothing was uploaded/,
   );
 
-  project.setVars({ PUBLIC_URL: staging.url }, STAGING_VARS);
+  project.setVars({ PUBLIC_URL: staging.url, ALLOWED_RECIPIENTS: '@resend.dev' }, STAGING_VARS);
   const stagingSecret = webhookSecret();
   const stagingOutput = await assertCommand(
     `${FIRST_SECRETS} npx sealpost deploy staging`,

@@ -189,7 +189,7 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     let appStatus = 401;
     project.hosts['app.acme.workers.dev'] = await startJsonServer(context, () => [appStatus, {}]);
     addReportFamily(project);
-    // Projects of earlier releases lack the flag that lets a Worker call another in its zone, so `deploy` must add it.
+    // `deploy` must add the flag that lets a Worker call another in its zone, if wrangler.toml lacks it.
     project.editConfig(/^compatibility_flags.*$/m, '');
     project.editConfig('\n[vars]', '\n[vars]\nAPP_WEBHOOK_URL = "https://app.acme.workers.dev/hook"');
     await deployAndCreateWebhook(project, { webhooks, secret });

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { overlay } from '../../npm/lib/run.mjs';
 import { startDatabase } from '../../npm/lib/stack.mjs';
@@ -15,10 +15,9 @@ import { pooled } from './quick/pool.ts';
 
 /**
  * Creates a project, whose servers stop when the test ends. `init` holds the arguments for `sealpost init`, or is false
- * for an empty folder. Without `init`, the project is a copy of the folder named by `released`, which an earlier
- * release generated.
+ * for an empty folder.
  */
-export async function newProject(context, { init, released = 'released', ...accountOptions }) {
+export async function newProject(context, { init, ...accountOptions }) {
   const home = mkdtempSync(join(folder, 'project-'));
   /** Waits for a server to start, and stops it when the test ends. */
   const stopAfterTest = async (starting) => {
@@ -104,8 +103,7 @@ export async function newProject(context, { init, released = 'released', ...acco
       }
     },
   };
-  if (init === undefined) cpSync(join(import.meta.dirname, released), home, { recursive: true });
-  else if (init !== false) await project.assertCommand(`npx sealpost init ${init}`, 0);
+  if (init !== false) await project.assertCommand(`npx sealpost init ${init}`, 0);
   return project;
 }
 

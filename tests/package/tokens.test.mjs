@@ -1,6 +1,5 @@
 // Tests `sealpost token` on a deployment and on the local stack, and that a running stack reloads its settings. The
-// real wrangler uploads to a mock of Cloudflare (`account`), and `edge` runs the uploaded Worker. The option `released`
-// starts from a project that an earlier release generated: 12fdd94 is 0.4.0, f319be2 is 0.5.0, and 70b7779 is 0.6.0.
+// real wrangler uploads to a mock of Cloudflare (`account`), and `edge` runs the uploaded Worker.
 //
 // - `assertCommand(line, code, ...patterns)` runs a shell line, and asserts its exit code and output.
 // - `suggestedCommand(output, text)` extracts the suggested command that contains `text`.
@@ -14,6 +13,7 @@ import { once } from 'node:events';
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite, test } from 'node:test';
+import { PACKAGE_VERSION } from '../../npm/backup/version.ts';
 import { groupLives } from '../../npm/lib/part.mjs';
 import { serve } from '../../npm/local/serve.ts';
 import { request } from '../e2e/control.mjs';
@@ -24,6 +24,7 @@ import { env } from './installed.mjs';
 import { newProject, suggestedCommand } from './project.mjs';
 
 const INIT = `--database cloudflare --provider cloudflare --from '${MAIL_FROM}'`;
+const WITH_STAGING = `${INIT} --env staging`;
 
 const tokenCommand = (args) => `npx sealpost token ${args} --env staging`;
 const idOf = (token) => hash('sha256', token).slice(0, 8);
@@ -43,7 +44,7 @@ async function addToken(project, line) {
 
 suite('sealpost token', { concurrency: 2 }, () => {
   test('changes the tokens of one environment, from any machine, and never locks its admins out', async (context) => {
-    const project = await newProject(context, { released: 'released-12fdd94' });
+    const project = await newProject(context, { init: WITH_STAGING });
     const { account, assertCommand } = project;
     const { url } = await project.startEdge('sealpost-staging');
     const secrets = () => account.workers['sealpost-staging'].secrets;
@@ -132,7 +133,7 @@ suite('sealpost token', { concurrency: 2 }, () => {
   });
 
   test('removes a token at once, and changes the rights of nobody else', async (context) => {
-    const project = await newProject(context, { released: 'released-70b7779' });
+    const project = await newProject(context, { init: WITH_STAGING });
     const { account, assertCommand } = project;
     const { url } = await project.startEdge('sealpost-staging');
     project.editConfig(`\n[${STAGING_VARS}]`, `\n[${STAGING_VARS}]\nOPERATOR_RULES = "vic: role=viewer"`);
@@ -183,7 +184,7 @@ suite('sealpost token', { concurrency: 2 }, () => {
   });
 
   test('reports the waiting mails of a removed token, keeps their limit, and prints how to cancel them', async (context) => {
-    const project = await newProject(context, { released: 'released-f319be2' });
+    const project = await newProject(context, { init: WITH_STAGING });
     const { assertCommand } = project;
     const { url } = await project.startEdge('sealpost-staging');
     await assertCommand('npx sealpost deploy staging', 0);
@@ -237,24 +238,19 @@ suite('sealpost token', { concurrency: 2 }, () => {
     const itemsOf = (kind, secret) =>
       (secrets()[secret].match(/[^,]+/g) ?? []).map((entry) => {
         const name = entry.includes(':') ? entry.split(':')[0] : entry.slice(0, 8);
-        return { kind, name, hash: entry.slice(-64), rules: '', secret, namedIn: [] };
+        return { kind, name, hash: entry.slice(-64), rules: '', ownRules: '', secret, namedIn: [] };
       });
-    let isOldRelease = true;
+    let version = '0.0.1';
     // This server stands in for the Worker, which would take a second to start after each change.
     const { url, close } = await serve('127.0.0.1:0', async (_, response) => {
       const items = [...itemsOf('app', 'PRODUCER_TOKENS'), ...itemsOf('operator', 'OPERATOR_TOKENS')];
-      response
-        .writeHead(isOldRelease ? 404 : 200)
-        .end(JSON.stringify(isOldRelease ? { code: 'no_such_endpoint' } : { items, broken: ['OPERATOR_TOKEN_X'] }));
+      response.end(JSON.stringify({ version, items, broken: ['OPERATOR_TOKEN_X'] }));
     });
     context.after(close);
     project.setVars({ PUBLIC_URL: url });
-    await project.assertCommand(
-      'npx sealpost token add ada --role viewer --env production',
-      1,
-      /earlier release.*sealpost deploy` first/,
-    );
-    isOldRelease = false;
+    for (const words of ['add ada --role viewer', 'list'])
+      await project.assertCommand(`npx sealpost token ${words} --env production`, 1, /0\.0\.1.*sealpost deploy` first/);
+    version = PACKAGE_VERSION;
     for (const name of ['bob', 'app', 'OPERATOR_TOKEN_X'])
       await project.assertCommand(`npx sealpost token remove ${name} --env production`, 0);
     // A lone comma represents an empty list.

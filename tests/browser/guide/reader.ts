@@ -135,14 +135,14 @@ export class Reader {
   }
 
   /** Starts a long-running command. Returns a function that waits until the output matches a pattern. */
-  start(command: string, folder = ''): (pattern: RegExp) => Promise<string[]> {
+  start(command: string): (pattern: RegExp) => Promise<string[]> {
     const logPath = `${this.app}-${this.#running.length}.log`;
     // Remove the log of an earlier program, whose output could match too.
     rmSync(logPath, { force: true });
     const child = new Part({
       name: command,
       program: 'sh',
-      args: ['-c', `cd "$0" && exec ${command}`, join(this.app, folder)],
+      args: ['-c', `cd "$0" && exec ${command}`, this.app],
       env: this.env,
       logPath,
     });
