@@ -57,6 +57,10 @@ pub(crate) fn for_browser(request: &Request<'_>, response: Response) -> Response
             "Please pass the check again",
             "Nothing was sent, because the anti-spam check was not passed. Go back, pass it, and send the form again.",
         ),
+        Some(RefusalCode::FormExpected) => (
+            "This form cannot be sent",
+            "Nothing was sent, and this is not your fault: the form must be URL-encoded and in UTF-8. Please tell the owner of the website.",
+        ),
         _ => (
             "This form cannot be sent",
             "Nothing was sent, and this is not your fault: the form is not set up correctly. Please tell the owner of the website.",

@@ -16,7 +16,7 @@ use crate::config::Config;
 use crate::flows::form::FormControls;
 use crate::flows::{Done, FlowMail};
 use crate::http::auth;
-use crate::http::message::{Request, Response, has_media_type, is_json};
+use crate::http::message::{Request, Response, has_media_type, is_json, is_utf8_form};
 use crate::http::responses::responses;
 use crate::mail::codes::{LogCode, RefusalCode};
 use crate::mail::problem::{FieldError, Problem};
@@ -150,7 +150,10 @@ pub(super) async fn public_form<W: World>(
 }
 
 pub(super) fn json_invalid() -> Response {
-    Response::problem(RefusalCode::JsonInvalid, "Send one JSON object, each name once.")
+    Response::problem(
+        RefusalCode::JsonInvalid,
+        "Send one JSON object in UTF-8, each name once.",
+    )
 }
 
 /// Parses a URL-encoded form. If a name is repeated, its first value is used.
@@ -159,6 +162,12 @@ fn read_form(request: &Request<'_>, body: &[u8]) -> Result<Value, Response> {
         return Err(Response::problem(
             RefusalCode::FormExpected,
             "Send the form as application/json or application/x-www-form-urlencoded.",
+        ));
+    }
+    if !is_utf8_form(request.content_type, body) {
+        return Err(Response::problem(
+            RefusalCode::FormExpected,
+            "The form is not in UTF-8. Give it accept-charset=\"utf-8\", or serve its page in UTF-8.",
         ));
     }
     let mut fields = Map::new();

@@ -52,7 +52,7 @@ use maud::html;
 
 use crate::config::{Config, Role};
 use crate::db::operate::once;
-use crate::http::message::{Request, Response};
+use crate::http::message::{Request, Response, is_utf8_form};
 use crate::ports::World;
 use fields::{Fields, url};
 use frame::{CSRF_FIELD, PageContext, Visit, notice, redirect, text_response};
@@ -73,6 +73,13 @@ pub(crate) async fn respond(world: &impl World, config: &Config, request: &Reque
     if config.operators.tokens.is_closed() && config.operators.access.is_none() {
         let text = "No operator token is configured. Make one with: sealpost token add NAME --role admin";
         return notice(403, "The dashboard is closed", text);
+    }
+    if !is_utf8_form(request.content_type, request.body.unwrap_or_default()) {
+        return notice(
+            415,
+            "This form is not in UTF-8",
+            "Nothing was changed. Send the form in UTF-8.",
+        );
     }
     let (params, is_posted) = (Fields::read(request), request.method == "POST");
     // The URL to come back to, for example after signing in. A POST cannot be repeated by a link, so it gets the

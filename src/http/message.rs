@@ -116,6 +116,23 @@ pub(crate) fn is_json(content_type: Option<&str>) -> bool {
     has_media_type(content_type, "application/json")
 }
 
+/// Whether a URL-encoded form is in UTF-8. Parsing would replace any other bytes with U+FFFD.
+///
+/// A few letters of another character set can be valid UTF-8 by chance. So a form that names another one, in its header
+/// or in the field `_charset_` that a browser fills in, passes only as ASCII.
+pub(crate) fn is_utf8_form(content_type: Option<&str>, body: &[u8]) -> bool {
+    let is_other = |label: &str| !["", "utf-8", "utf8"].contains(&label.trim_matches([' ', '"']));
+    let header = content_type.unwrap_or_default().to_ascii_lowercase();
+    let names_other = header
+        .split(';')
+        .filter_map(|part| part.trim().strip_prefix("charset="))
+        .any(is_other)
+        || form_urlencoded::parse(body)
+            .any(|(name, value)| name == "_charset_" && is_other(&value.to_ascii_lowercase()));
+    let text = percent_encoding::percent_decode(body).decode_utf8();
+    text.is_ok_and(|text| text.is_ascii() || !names_other)
+}
+
 /// Whether a `Content-Type` header names this media type, whatever its parameters.
 pub(crate) fn has_media_type(content_type: Option<&str>, media_type: &str) -> bool {
     content_type

@@ -10,7 +10,6 @@ use worker::worker_sys::Context as JsContext;
 use worker::{Context, Env, Headers, Response as HttpResponse};
 
 use super::broker::QueueBroker;
-use super::charset::in_utf8;
 use super::clock::EdgeClock;
 use super::stream::{Chunks, RequestBody};
 use super::world::EdgeWorld;
@@ -76,9 +75,8 @@ pub(super) async fn handle(
     // to `respond_to_body`.
     let body_chunks = RequestBody(request.inner().body().map(|body| Chunks::new(&body)));
     let respond_to_body = async |Body { text, uploads }| {
-        let body = text.map(|body| in_utf8(core_request.content_type, body));
         let request_with_body = Request {
-            body: body.as_deref(),
+            body: text.as_deref(),
             uploads: &uploads,
             ..core_request.clone()
         };

@@ -18,7 +18,6 @@
 mod alarms;
 mod binding;
 mod broker;
-mod charset;
 mod clock;
 mod database;
 mod day_rows;

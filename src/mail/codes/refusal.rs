@@ -110,7 +110,7 @@ codes! {
         410 => CursorExpired = "cursor_expired";
         /// Send fewer or smaller emails.
         413 => BodyTooLarge = "body_too_large";
-        /// Send `content-type: application/json`, or a form as browsers do.
+        /// Send `content-type: application/json`, or a URL-encoded form in UTF-8.
         415 => JsonExpected = "json_expected", FormExpected = "form_expected";
         /// Correct the fields in `errors`.
         422 => IntentsInvalid = "intents_invalid", FormInvalid = "form_invalid";
