@@ -3,6 +3,7 @@
 
 use comfy_table::presets::NOTHING;
 use comfy_table::{ContentArrangement, Table};
+use textwrap::{Options, WordSplitter, WrapAlgorithm};
 
 use super::show::printable;
 use sealpost::operate::catalogue::{self, sort_key};
@@ -117,16 +118,13 @@ fn lines(lines: impl Iterator<Item = String>) -> String {
     trimmed.join("\n")
 }
 
-/// Wraps a sentence between its words.
+/// Wraps a sentence between its words. An id or a flag stays in one piece, even if it is too long or has a hyphen.
 pub(super) fn wrapped(sentence: &str, text_width: usize) -> String {
-    let mut lines: Vec<String> = Vec::new();
-    for word in sentence.split_whitespace() {
-        match lines.last_mut() {
-            Some(line) if line.chars().count() + 1 + word.chars().count() <= text_width => line.extend([" ", word]),
-            _ => lines.push(word.to_owned()),
-        }
-    }
-    lines.join("\n")
+    let options = Options::new(text_width)
+        .break_words(false)
+        .word_splitter(WordSplitter::NoHyphenation)
+        .wrap_algorithm(WrapAlgorithm::FirstFit);
+    textwrap::fill(&Vec::from_iter(sentence.split_whitespace()).join(" "), options)
 }
 
 #[cfg(test)]
@@ -174,6 +172,11 @@ mod tests {
         );
         assert_eq!(shown, wanted);
         assert_eq!(fields(&all, None).lines().count(), 3);
+    }
+
+    #[test]
+    fn no_word_is_broken() {
+        assert_eq!(wrapped("Add --dry-run\n to  it", 7), "Add\n--dry-run\nto it");
     }
 
     #[test]
