@@ -7,6 +7,7 @@
 //! Attempts, requests and claims have ids of their own.
 
 use az::SaturatingAs;
+use data_encoding::Encoding;
 
 use crate::mail::time::Millis;
 
@@ -21,14 +22,14 @@ pub trait Random {
 const OUTBOX_BYTES: usize = 15;
 /// Bytes of a claim token or an attempt id.
 const TOKEN_RANDOM_BYTES: usize = 16;
-/// The maximum length of an outbox id in any release. It also bounds the id in a queue message.
+/// The maximum length of a stored outbox id. It also bounds the id in a queue message.
 pub const OUTBOX_ID_BYTES_MAX: usize = 64;
 
 /// The longest provider message id that is accepted, in characters. The provider's own are UUIDs of 36.
 pub const MESSAGE_ID_CHARS_MAX: usize = 128;
 
 /// Lower-case Crockford-like digits: legal in a provider tag, in a URL and in an e-mail header, and no two look alike.
-const DIGITS: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
+const BASE32: Encoding = data_encoding_macro::new_encoding! { symbols: "0123456789abcdefghjkmnpqrstvwxyz", };
 
 /// Pass this as the prefix to get a UUID, as Resend's API returns. No real prefix is empty.
 pub const UUID: &str = "";
@@ -51,8 +52,8 @@ pub fn is_uuid(id: &str) -> bool {
 
 /// Whether [`outbox_id`] could have generated this id: a prefix with 24 base-32 digits, or a UUID of version 7.
 pub fn could_be_generated_here(id: &str) -> bool {
-    let is_ours =
-        |(_, rest): (&str, &str)| rest.len() == OUTBOX_BYTES * 8 / 5 && rest.bytes().all(|byte| DIGITS.contains(&byte));
+    let has_id_length = |bytes: Vec<u8>| bytes.len() == OUTBOX_BYTES;
+    let is_ours = |(_, digits): (&str, &str)| BASE32.decode(digits.as_bytes()).is_ok_and(has_id_length);
     let has_version = id.split('-').nth(2).is_some_and(|group| group.starts_with('7'));
     id.rsplit_once('_').is_some_and(is_ours) || (is_uuid(id) && has_version)
 }
@@ -170,24 +171,13 @@ fn time_ordered_id<const BYTES: usize>(prefix: &str, now: Millis, random: &impl 
     for (byte, time_byte) in bytes.iter_mut().zip(seconds.to_be_bytes()) {
         *byte = time_byte;
     }
-    format!("{prefix}_{}", base32(&bytes))
+    format!("{prefix}_{}", BASE32.encode(&bytes))
 }
 
 fn random_id(prefix: &str, random: &impl Random) -> String {
     let mut bytes = [0; TOKEN_RANDOM_BYTES];
     random.fill(&mut bytes);
-    format!("{prefix}_{}", base32(&bytes))
-}
-
-/// Encodes bytes in base 32, padding the last digit with zero bits.
-fn base32(bytes: &[u8]) -> String {
-    let bit = |at: usize| bytes.get(at / 8).map_or(0, |byte| (byte >> (7 - at % 8)) & 1);
-    let mut text = String::new();
-    for start in (0..bytes.len() * 8).step_by(5) {
-        let value = (start..start + 5).fold(0, |value, at| value * 2 + usize::from(bit(at)));
-        text.extend(DIGITS.get(value).copied().map(char::from));
-    }
-    text
+    format!("{prefix}_{}", BASE32.encode(&bytes))
 }
 
 #[cfg(test)]
@@ -217,6 +207,21 @@ mod tests {
         assert!(!is_outbox_id("inv"));
         assert!(!is_outbox_id("inv_012345é"));
         assert!(!is_outbox_id(&"x".repeat(65)));
+    }
+
+    #[test]
+    fn an_id_has_a_fixed_form() {
+        let id = outbox_id("inv", Millis::new(1_798_000_000_000), &Fixed(0x5a));
+        assert_eq!(id, "inv_dcnmv02tb9d5mpjtb9d5mpjt");
+        assert!(could_be_generated_here(&id));
+        for other in [
+            id.to_uppercase(),
+            id.replace('p', "u"),
+            format!("{id}00"),
+            "inv_".to_owned(),
+        ] {
+            assert!(!could_be_generated_here(&other), "{other}");
+        }
     }
 
     #[test]
