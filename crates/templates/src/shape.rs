@@ -84,16 +84,8 @@ impl Shape {
         self.members.iter().map(declare).collect()
     }
 
-    /// The type of a direct member of `data`. For compatibility with existing apps, it never includes null, and an
-    /// object may have any members.
-    pub(crate) fn top_type(&self) -> String {
-        let is_object = self.kind != Kind::Map && !self.is_list() && !self.members.is_empty();
-        let any_object = if is_object { " | Record<string, unknown>" } else { "" };
-        self.base_type() + any_object
-    }
-
-    /// The type of a nested member, which may also be null if it is optional.
-    fn member_type(&self) -> String {
+    /// The type of a member, which may also be null if it is optional.
+    pub(crate) fn member_type(&self) -> String {
         match self.base_type() {
             ts_type if self.is_required || ts_type == "unknown" => ts_type,
             ts_type => ts_type + " | null",

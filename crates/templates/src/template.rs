@@ -177,7 +177,7 @@ impl<'a> Template<'a> {
 
     /// Returns the `data` and `secret` members of the family's TypeScript type.
     pub(crate) fn types(&self, family: &FileFamily) -> Vec<String> {
-        let mut members = self.data.declarations(Shape::top_type);
+        let mut members = self.data.declarations(Shape::member_type);
         if family.unsubscribe {
             // The Worker supplies the link, so the app need not.
             members.retain(|member| !member.starts_with(&format!("{UNSUBSCRIBE_URL}:")));

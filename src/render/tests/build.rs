@@ -13,11 +13,11 @@ fn the_types_say_what_a_template_needs() {
     for (source, expected) in [
         (
             "{{ a }}{% if b %}{{ b }}{% endif %}{{ company }}",
-            "data: { a: Word; b?: Word; company?: Word }",
+            "data: { a: Word; b?: Word | null; company?: Word | null }",
         ),
         (
             "{% if a == 'de' %}{{ b }}{% else %}{{ b }}{{ c|link }}{% endif %}",
-            "data: { a?: Word; b: Word; c?: string }",
+            "data: { a?: Word | null; b: Word; c?: string | null }",
         ),
         (
             "{% if a == 'x' %}{{ b }}{% elif a in ['y'] %}{{ b }}{% else %}{{ a|refuse }}{% endif %}",
@@ -33,16 +33,13 @@ fn the_types_say_what_a_template_needs() {
         ),
         (
             "{% for a in some|default([]) %}{{ a.b }}{% endfor %}{% for a in all|selectattr('b') %}{{ a.c }}{% endfor %}",
-            "data: { all: ReadonlyArray<{ c?: Word | null, [other: string]: any }>; some?: ReadonlyArray<{ b: Word, [other: string]: any }> }",
+            "data: { all: ReadonlyArray<{ c?: Word | null, [other: string]: any }>; some?: ReadonlyArray<{ b: Word, [other: string]: any }> | null }",
         ),
         (
             "{{ items|join(', ', 'name') }}",
             "data: { items: ReadonlyArray<{ name: Word, [other: string]: any }> }",
         ),
-        (
-            "{{ pot.size }}",
-            "data: { pot: { size: Word, [other: string]: any } | Record<string, unknown> }",
-        ),
+        ("{{ pot.size }}", "data: { pot: { size: Word, [other: string]: any } }"),
         (
             "{% macro button(url) %}{{ url|link }}{% endmacro %}{{ button(secret.url) }}{{ secret.code|default('') }}{{ 'a' if secret.asked }}",
             "data: {  };\n    secret: { code?: string; url: string }",
