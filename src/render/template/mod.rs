@@ -67,13 +67,12 @@ struct Compiled {
     /// The texts of the unsubscribe page, by language.
     unsubscribe_page: BTreeMap<String, Texts>,
     /// Whether the project has its own default texts for the unsubscribe page, instead of the built-in English.
-    #[serde(default)]
     has_own_page: bool,
-    digests: Option<ProjectDigests>,
+    digests: ProjectDigests,
 }
 
 /// A hash of each deployed family and template, by its name. `sealpost check` compares them with the project's folder.
-#[derive(Deserialize, Serialize)]
+#[derive(Default, Deserialize, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 pub(crate) struct ProjectDigests {
     families: Texts,
@@ -87,7 +86,7 @@ struct Template {
     /// The files of [`PARTS`] in each language.
     languages: BTreeMap<String, [Option<String>; 3]>,
     /// The keys of `languages` that name the language in which the untranslated files are written.
-    #[serde(default, rename = "own_languages")]
+    #[serde(rename = "own_languages")]
     default_language_keys: Vec<String>,
     /// The names of the secrets (one-time codes and links) that the template prints; `None` if it may print any.
     secrets: Option<Vec<String>>,
@@ -136,9 +135,8 @@ impl Templates {
         }
     }
 
-    /// The project's hashes; `None` if a release before 0.8.0 compiled it.
-    pub(crate) const fn digests(&self) -> Option<&ProjectDigests> {
-        self.compiled.digests.as_ref()
+    pub(crate) const fn digests(&self) -> &ProjectDigests {
+        &self.compiled.digests
     }
 
     /// Whether some template has this whole word in its source.
