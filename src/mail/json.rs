@@ -56,18 +56,6 @@ pub enum ReadError {
 /// The UTF-8 byte order mark.
 const BYTE_ORDER_MARK: &[u8] = b"\xef\xbb\xbf";
 
-/// The first bytes of gzip data (RFC 1952, section 2.3.1).
-const GZIP: &[u8] = b"\x1f\x8b";
-
-/// Returns the advice for a syntax error at this position.
-pub fn advice(bytes: &[u8], line: usize, column: usize) -> String {
-    if bytes.starts_with(GZIP) {
-        "The body is compressed. Send it as plain JSON.".to_owned()
-    } else {
-        format!("Send one JSON document in UTF-8. Line {line}, column {column} is wrong.")
-    }
-}
-
 /// Parses one whole JSON document, skipping a byte order mark. An unpaired surrogate, which programs leave when they
 /// truncate a text, is read as U+FFFD, as browsers do.
 ///
@@ -293,12 +281,6 @@ mod tests {
             assert!(matches!(read(text), Err(ReadError::Syntax { .. })));
         }
         assert_eq!(read(b"{\n  \"a\": x}"), Err(ReadError::Syntax { line: 2, column: 8 }));
-    }
-
-    #[test]
-    fn the_advice_recognises_a_gzip_body() {
-        assert!(advice(b"\x1f\x8b\x08", 1, 1).contains("compressed"));
-        assert!(advice(b"{", 1, 1).ends_with("Line 1, column 1 is wrong."));
     }
 
     #[test]

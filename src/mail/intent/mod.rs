@@ -223,7 +223,7 @@ pub(crate) fn read_document(body: &[u8], bytes_max: usize) -> Result<Value, Prob
             errors: vec![FieldError {
                 path: String::new(),
                 code: FieldCode::JsonInvalid,
-                detail: json::advice(body, line, column).into(),
+                detail: format!("Send one JSON document in UTF-8. Line {line}, column {column} is wrong.").into(),
             }],
             code: RefusalCode::JsonInvalid,
         },
