@@ -8,8 +8,6 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use sha2::{Digest, Sha256};
 
-use crate::mail::id::is_ascii_word;
-
 /// The size of every piece but the last. It is a multiple of three, so that each piece can be encoded in base64
 /// separately.
 const PIECE_BYTES: usize = 3 * 64 * 1024;
@@ -125,51 +123,4 @@ pub(crate) fn from_base64(text: &str) -> Option<Bytes> {
     decoder.push(text.as_bytes(), &mut bytes)?;
     bytes.push(&decoder.last_bytes(&[])?);
     Some(bytes)
-}
-
-/// The minimum line length of wrapped base64. Encoders wrap after 60, 64 or 76 characters.
-const LINE_DIGITS_MIN: usize = 60;
-/// A single word with fewer characters, such as `Yes` or a code, is more likely text than base64.
-const WORD_BYTES_MAX: usize = 12;
-
-/// Interprets an attachment's content that an app sent as a string, but not in canonical base64. Returns `None` if its
-/// meaning is uncertain, because a wrong guess would send a corrupt file.
-///
-/// Other forms of base64 are decoded: unpadded (`aGk`), URL-safe, wrapped, or in a `data:` URL. For a text file, a
-/// string that is not such a URL may also be the literal content:
-///
-/// - `Hello, Ada` does not look like base64, so it is literal.
-/// - `aGk` decodes to UTF-8 (`hi`), so it is base64.
-/// - `Yes` looks like base64 but does not decode to UTF-8. It is short, so it is literal.
-/// - A long or padded string of that sort may be damaged base64, and is rejected.
-pub(super) fn from_text(bytes: &Bytes, is_text_file: bool) -> Option<Bytes> {
-    let text = String::from_utf8(bytes.pieces().flatten().copied().collect()).ok()?;
-    let data_url = text.strip_prefix("data:").and_then(|rest| rest.split_once(";base64,"));
-    let may_be_literal = is_text_file && data_url.is_none();
-    let text = data_url.map_or(text.as_str(), |(_, digits)| digits).trim();
-    if !looks_like_base64(text) {
-        let unwrapped = || from_base64(&text.replace(['\r', '\n'], "")).filter(|file| !file.is_empty());
-        return may_be_literal.then(|| bytes.clone()).or_else(unwrapped);
-    }
-    // Convert it to the standard alphabet, with padding.
-    let mut digits = text
-        .replace(['\r', '\n'], "")
-        .replace('-', "+")
-        .replace('_', "/")
-        .into_bytes();
-    digits.resize(digits.len().next_multiple_of(4), b'=');
-    if let Ok(decoded) = STANDARD.decode(digits)
-        && (!may_be_literal || str::from_utf8(&decoded).is_ok())
-    {
-        return Some(decoded.as_slice().into());
-    }
-    let is_short_word = text.len() < WORD_BYTES_MAX && !text.contains('=');
-    (is_text_file && is_short_word).then(|| bytes.clone())
-}
-
-/// Whether a trimmed text has only base64 characters, and all its lines but the last are long.
-fn looks_like_base64(text: &str) -> bool {
-    let is_base64 = |line| is_ascii_word(line, b"+/-_=");
-    let mut lines = text.lines();
-    lines.next_back().is_some_and(is_base64) && lines.all(|line| line.len() >= LINE_DIGITS_MIN && is_base64(line))
 }

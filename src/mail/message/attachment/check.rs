@@ -10,8 +10,9 @@ use std::borrow::Cow;
 
 use serde_json::Value;
 
-use super::bytes::{from_base64, from_text};
+use super::bytes::from_base64;
 use super::file_types::{is_refused, is_text};
+use super::text_or_base64::from_text;
 use super::{ATTACHMENT_BYTES_MAX, ATTACHMENTS_MAX, Attachment, DATABASE_BYTES_MAX, FileContent, Upload, total_bytes};
 use crate::mail::codes::FieldCode;
 use crate::mail::id::is_ascii_word;

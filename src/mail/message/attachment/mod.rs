@@ -13,6 +13,7 @@ mod bytes;
 pub(crate) mod check;
 mod extract;
 mod file_types;
+mod text_or_base64;
 
 pub(crate) use bytes::from_base64;
 pub use bytes::{Bytes, base64_len};

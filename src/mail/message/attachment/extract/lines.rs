@@ -1,9 +1,7 @@
 //! Notes where a string of base64 digits has its line breaks, in a few bytes for each line.
 
 use crate::mail::message::attachment::bytes::Bytes;
-
-/// Encoders wrap base64 at 60, 64 or 76 characters.
-const BASE64_LINE_CHARS_MIN: usize = 40;
+use crate::mail::message::attachment::text_or_base64::could_be_a_list;
 
 /// A mark above this value stands for as many digits as it is higher. Any other is a line break itself.
 const NO_DIGITS: u8 = b'\r';
@@ -58,9 +56,8 @@ impl Lines {
         places.push(line_break);
     }
 
-    /// Whether there are several lines, all shorter than an encoder makes them.
-    pub(super) fn are_a_list(&self) -> bool {
-        self.filled_lines > 1 && self.longest_line_digits < BASE64_LINE_CHARS_MIN
+    pub(super) fn could_be_a_list(&self) -> bool {
+        could_be_a_list(self.filled_lines, self.longest_line_digits)
     }
 
     /// Puts the line breaks back between the digits; `None` if their places are forgotten.

@@ -10,6 +10,7 @@ use std::sync::LazyLock;
 use super::Upload;
 use super::lines::Lines;
 use crate::mail::message::attachment::bytes::{Base64Decoder, Bytes};
+use crate::mail::message::attachment::text_or_base64::is_meant_as_base64;
 
 /// The maximum JSON size of a string that is accepted as plain text (4 MiB).
 pub(super) const TEXT_BYTES_MAX: usize = 4 * 1024 * 1024;
@@ -103,13 +104,12 @@ impl StringDecoder {
         let unwrapped = rest.bytes().filter(|byte| !b"\r\n".contains(byte));
         let padding = Vec::from_iter(unwrapped.take(PADDING_BYTES_MAX + 1));
         if let Some(last) = self.base64.last_bytes(&padding) {
-            // A list of words or numbers can be base64 by chance, but then decodes to no text.
-            let decodes_to_text = || {
-                self.json_bytes <= TEXT_BYTES_MAX
-                    && String::from_utf8(decoded.pieces().flatten().chain(&last).copied().collect()).is_ok()
-            };
-            // A list of numbers or voucher codes can be valid base64. It stays text if it would decode to binary data.
-            if !padding.is_empty() || !self.lines.are_a_list() || decodes_to_text() {
+            let could_be_literal = padding.is_empty() && self.lines.could_be_a_list();
+            // Applying the rule would hold a large file twice.
+            if could_be_literal && self.json_bytes > TEXT_BYTES_MAX {
+                return None;
+            }
+            if is_meant_as_base64(could_be_literal, decoded.pieces().chain([last.as_slice()])) {
                 decoded.push(&last);
                 return Some(Upload::Read(decoded));
             }
