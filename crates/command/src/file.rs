@@ -61,7 +61,7 @@ async fn fetch_large_file(invocation: &Invocation<'_, impl Host>, call: &Call, s
         .await?;
     anyhow::ensure!(
         reply.status == 200 && u64::try_from(reply.body.len()) == Ok(size),
-        "the Worker did not give the file ({}): R2 no longer has it or has failed, or the Worker is older than this command",
+        "the Worker did not give the file ({}): R2 no longer has it, or has failed",
         reply.status
     );
     Ok(reply.body)

@@ -63,7 +63,7 @@ pub(super) fn time(object: &Value, name: &str) -> Option<Millis> {
     Millis::parse_rfc3339(text(object, name)).ok()
 }
 
-/// Returns a member as one of the Worker's types; `None` also for a code of a newer version.
+/// Returns a member as one of the Worker's types; `None` also for an unknown code.
 pub(super) fn parsed<T: DeserializeOwned>(object: &Value, name: &str) -> Option<T> {
     T::deserialize(object.get(name)?).ok()
 }

@@ -38,7 +38,7 @@ pub(super) fn tools() -> [Command; 12] {
         Command::new("dev")
             .about("Runs Worker, queues, database, inbox and preview on this machine until Ctrl-C")
             .after_help(
-                "SEALPOST_PORT (8787), SEALPOST_PROVIDER_PORT (8025) and SEALPOST_DB_PORT (8023, in older projects 8080) set the ports.",
+                "SEALPOST_PORT (8787), SEALPOST_PROVIDER_PORT (8025) and SEALPOST_DB_PORT (8023) set the ports.",
             ),
         Command::new("build").about("Checks families, templates and samples, and writes the Worker and their types"),
         Command::new("deploy")

@@ -40,7 +40,7 @@ impl Broker for QueueBroker {
         queue.send_raw_batch(batch).await.map_err(|_| BrokerError::Refused)
     }
 
-    /// Calls the queue's `metrics()`, which the `worker` crate does not wrap and older runtimes do not have.
+    /// Calls the queue's `metrics()`, which the `worker` crate does not wrap.
     async fn backlog(&self) -> Option<Backlog> {
         let queue = self.0.as_ref()?.as_ref();
         let metrics = JsFuture::from(start_method(queue, "metrics", &[]).ok()?).await.ok()?;

@@ -29,7 +29,7 @@ use sealpost::ports::{Clock as _, Field, Level, Log as _};
 
 /// The status for a request of which nothing ran, and that may be sent again.
 const TRY_AGAIN: u16 = 429;
-/// The status for a database that this release must not use, because its recorded migrations differ from ours.
+/// The status for a database that this Worker must not use, because its recorded migrations differ from ours.
 const REFUSED: u16 = 409;
 /// The schema version to require if any schema will do.
 const ANY_VERSION: i64 = 0;
@@ -59,7 +59,7 @@ pub(super) struct Object {
 enum CallOutcome {
     /// The object ran the transaction, and this is the body of its response.
     Ran(Vec<u8>),
-    /// Nothing ran, because the object's schema is older than the required version.
+    /// Nothing ran, because the object's schema is behind the required version.
     SchemaBehind,
 }
 
@@ -124,7 +124,7 @@ async fn call_migrating(object: &Rc<Object>, body: &str, kind: TransactionKind) 
     Ok(outcome.into_reply())
 }
 
-/// Migrates the object. The Worker supplies the scripts, because the object may still run the previous release's code.
+/// Migrates the object. The Worker supplies the scripts, because the object may not run this deployment's code yet.
 async fn bring_up_to_date(object: Rc<Object>) -> Result<(), MigrateError> {
     let database = Hrana::new(DatabaseTransport::Unmigrated(object), EdgeClock);
     let migrated = migrate(&database, MIGRATIONS, EdgeClock.now()).await;

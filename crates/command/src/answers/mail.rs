@@ -13,7 +13,7 @@ use sealpost::operate::wording::Step;
 use sealpost::operate::wording::lists::{UNCLEAR, state_name};
 use sealpost::operate::wording::mail::{Standing, report_title};
 
-/// `None` if the timeline cannot be read, or a newer Worker has a state that this version does not know.
+/// `None` if the timeline cannot be read, or the mail's state is not known here.
 pub(super) async fn explain(invocation: &Invocation<'_, impl Host>, body: &Value, answer: &mut Answer) -> Option<()> {
     let id = text(body, "id");
     // `message` has the timeline too.

@@ -130,7 +130,7 @@ async fn verdict(invocation: &Invocation<'_, impl Host>, causes: &Value, entries
     }
 }
 
-/// `None` for a trouble of another version.
+/// `None` for a trouble that is not in the catalogue.
 fn kind_of(listed: &Value) -> Option<Trouble> {
     let is_listed = |kind: &Trouble| *kind == text(listed, "trouble") && kind.entry().title == text(listed, "title");
     Trouble::ALL.into_iter().find(is_listed)
