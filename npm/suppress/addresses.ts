@@ -1,7 +1,7 @@
 // Finds every address in a file, for `sealpost suppressions --file`. An address that is missed loses its block, while
 // one too many only costs a look-up. So columns, headers and quotation marks are not interpreted, and any text will do:
 // a table of users with other columns, JSON, or a database's dump.
-import { decodeFile } from './file.ts';
+import { decodeFile, GARBLED_ADDRESS, isGarbled, linesOf } from './file.ts';
 import { type LeftOut, refuseTooMany } from './rows.ts';
 
 /** What ends an address. A local part may have a `|`, but far more often that stands between cells. */
@@ -17,28 +17,31 @@ export interface Addresses {
   byLine: Map<number, string[]>;
   /** Each address once, with its ASCII letters in lower case. */
   distinct: string[];
+  /** The numbers of the lines in which an address is not UTF-8. */
+  garbled: Set<number>;
 }
 
 export function readAddresses(bytes: Buffer): Addresses {
   const byLine = new Map<number, string[]>();
   const distinct = new Set<string>();
-  for (const [index, line] of decodeFile(bytes)
-    .split(/\r{0,2}\n|\r/)
-    .entries()) {
+  const garbled = new Set<number>();
+  for (const [index, line] of linesOf(decodeFile(bytes)).entries()) {
     const text = plain(line);
     if (!text.includes('@')) continue;
-    const addresses = text.split(BOUNDARY).flatMap(addressesOf);
+    const words = text.split(BOUNDARY).filter((word) => word.includes('@'));
+    if (words.some(isGarbled)) garbled.add(index + 1);
+    const addresses = words.filter((word) => !isGarbled(word)).flatMap(addressesOf);
     byLine.set(index + 1, addresses);
     for (const address of addresses) distinct.add(address);
     refuseTooMany(distinct.size);
   }
-  return { byLine, distinct: [...distinct] };
+  return { byLine, distinct: [...distinct], garbled };
 }
 
-/** The lines that have an "@", but no address that is valid. An "@" beside a valid address may be anything. */
-export function linesWithout({ byLine }: Addresses, invalid: Set<string>): LeftOut[] {
-  const lines = [...byLine].filter(([, addresses]) => addresses.every((address) => invalid.has(address)));
-  return lines.map(([at]) => ({ at, why: 'it has no valid address' }));
+/** The lines with a garbled address, or with an "@" but no valid address. An "@" beside a valid one may be anything. */
+export function linesWithout({ byLine, garbled }: Addresses, invalid: Set<string>): LeftOut[] {
+  const lines = [...byLine].filter(([at, found]) => garbled.has(at) || found.every((address) => invalid.has(address)));
+  return lines.map(([at]) => ({ at, why: garbled.has(at) ? GARBLED_ADDRESS : 'it has no valid address' }));
 }
 
 /** Resolves escapes and full-width characters, and removes invisible ones. */
@@ -51,7 +54,7 @@ const plain = (line: string): string =>
     .normalize('NFKC');
 
 function addressesOf(word: string): string[] {
-  const [, found, after = ''] = (word.includes('@') && word.match(ADDRESS)) || [];
+  const [, found, after = ''] = word.match(ADDRESS) ?? [];
   if (!found) return [];
   // SQL doubles an apostrophe between its quotes.
   const address = found.replace(/[A-Z]+/g, (capitals) => capitals.toLowerCase()).replace(/(?<=.)''/g, "'");

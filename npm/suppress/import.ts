@@ -4,17 +4,7 @@ import { basename } from 'node:path';
 import type { Worker } from '../backup/worker.ts';
 import { shellWord } from '../lib/shell.mjs';
 import { change, importIdOf, type Outcome } from './change.ts';
-import {
-  bytesOf,
-  EXIT,
-  formatCount,
-  hasCode,
-  type Options,
-  postBatch,
-  printNotice,
-  withResumeAdvice,
-  workerFor,
-} from './job.ts';
+import { bytesOf, EXIT, formatCount, hasCode, type Options, postBatch, withResumeAdvice, workerFor } from './job.ts';
 import { ALL_FAMILIES } from './limits.ts';
 import { type Entry, type List, readList } from './list.ts';
 import type { LeftOut } from './rows.ts';
@@ -25,8 +15,8 @@ interface Job {
   options: Options;
   /** The HTTP client for Sealpost's Worker. Its `commands` formats commands to suggest to the user. */
   worker: Worker;
-  /** Stored with each suppression, so that an undo can find it. Undefined if the Worker is too old to accept it. */
-  importId: string | undefined;
+  /** Stored with each suppression, so that an undo can find it. */
+  importId: string;
   dryRun: boolean;
 }
 
@@ -92,16 +82,8 @@ function groupsOf(entries: Entry[]): Group[] {
   return groups.sort((one, other) => rank(one) - rank(other));
 }
 
-/** Whether the group needs arguments that Workers up to 0.10.0 refuse. Without them, it would stop other mail. */
-const needsLimits = ({ hasEnds, stopsRequested }: Group) => hasEnds || stopsRequested === true;
-
-/**
- * Takes a batch out of the group, and posts it.
- *
- * This command may be newer than the deployed Worker, and Workers up to 0.5.0 refuse `importId` with `order_invalid`.
- * The import then clears `job.importId` and goes on without it, so it cannot be undone later.
- */
-async function sendNextBatch(job: Job, group: Group): Promise<BatchResponse & { sent: Entry[] }> {
+/** Takes a batch out of the group, and posts it. */
+function sendNextBatch(job: Job, group: Group): Promise<BatchResponse & { sent: Entry[] }> {
   const { worker, options, importId, dryRun } = job;
   const { reason, family = options.family, stopsRequested, hasEnds, waiting } = group;
   const lists = (entries: Entry[]) => ({
@@ -109,23 +91,11 @@ async function sendNextBatch(job: Job, group: Group): Promise<BatchResponse & { 
     until: hasEnds ? entries.map(({ until }) => until) : undefined,
   });
   const rest = { reason, family, stopsRequested, note: options.note, importId, dryRun };
-  try {
-    return await postBatch<Entry, BatchResponse>(worker, 'suppressions/import', waiting, lists, rest);
-  } catch (error) {
-    const isImportIdRefused = importId && !needsLimits(group) && hasCode(error, 'order_invalid');
-    if (!isImportIdRefused) throw error;
-    printNotice(
-      `The Worker is of an earlier release. Only an import after ${worker.commands.deploy()} can be taken back.`,
-    );
-    job.importId = undefined;
-    return sendNextBatch(job, group);
-  }
+  return postBatch<Entry, BatchResponse>(worker, 'suppressions/import', waiting, lists, rest);
 }
 
 /** Why the group's entries are left out after this error. Undefined if the error ends the import. */
-function whyLeftOut(error: unknown, group: Group, { options, worker }: Job): string | undefined {
-  if (needsLimits(group) && hasCode(error, 'order_invalid'))
-    return `the Worker is of an earlier release, which cannot import it as it is: run ${worker.commands.deploy()}, and import the file again`;
+function whyLeftOut(error: unknown, group: Group, { options }: Job): string | undefined {
   if (!hasCode(error, 'family_unknown')) return undefined;
   if (group.family) return `the Worker has no family ${group.family}: deploy it, or change the line's family`;
   // Without `--family`, an unsubscription applies to the families that allow unsubscribing.
@@ -165,7 +135,7 @@ async function sendImport(job: Job): Promise<Outcome> {
   const lines = reportLines(report, results);
   if (options.family !== undefined && entries.some(({ family }) => family))
     lines.push('--family applies only to lines that have no family of their own.');
-  if (job.importId && !dryRun && done > 0) lines.push(`To take it back, keep the file and run ${undoCommand(job)}.`);
+  if (!dryRun && done > 0) lines.push(`To take it back, keep the file and run ${undoCommand(job)}.`);
   return { report, lines, code: report.leftOut.length > 0 ? EXIT.linesLeftOut : EXIT.done };
 }
 

@@ -3,11 +3,11 @@ import { WrongArguments } from '../lib/say.mjs';
 import { type LeftOut, type Row, refuseTooMany } from './rows.ts';
 import { COLUMNS, normalise } from './words.ts';
 
+/** A string, or the end of a page that another follows. Within one JSON value, a comma would stand between them. */
+const STRING_OR_END_OF_PAGE = /"[^"\\]*(?:\\.[^"\\]*)*"|([\]}])\s*(?=[[{])/g;
+
 export function* jsonRows(text: string): Iterable<Row | LeftOut> {
-  // Several pages of an API's response may follow each other in one file. If so, insert commas between them.
-  const pages = parsedJson(`[${text}]`) ?? parsedJson(`[${text.replace(/([\]}])\s*(?=[[{])/g, '$1,')}]`);
-  if (!pages)
-    throw new WrongArguments('The file begins as JSON, but is not valid JSON. It may be cut off: export it again.');
+  const pages = pagesOf(text);
   let at = 0;
   const entries = pages.flatMap(entriesOf);
   refuseTooMany(entries.length);
@@ -37,11 +37,15 @@ function membersOf(entry: object): [string, unknown][] {
   });
 }
 
-function parsedJson(text: string): unknown[] | undefined {
+/** The file holds the pages of an API's list, one after the other. It is read as an array of them. */
+function pagesOf(text: string): unknown[] {
   try {
-    return JSON.parse(text);
+    return JSON.parse(`[${text.replace(STRING_OR_END_OF_PAGE, (whole, end?: string) => (end ? `${end},` : whole))}]`);
   } catch {
-    return undefined;
+    // The parser's own message quotes the file.
+    throw new WrongArguments(
+      'The file begins as JSON, but is not valid JSON. It may be cut off, or have a comment or a stray comma: export it again.',
+    );
   }
 }
 

@@ -5,10 +5,7 @@ import type { Field } from './reason.ts';
 import { normalise, type Reason } from './words.ts';
 
 export const ALL_FAMILIES = '*';
-/**
- * The commands of releases up to 0.10.0 know no `family` and no `until`. They leave a line out if its
- * `suppression_type` is unknown to them, so that column's name keeps them from importing a wider block.
- */
+/** Saved exports have these names, and are read by them. */
 const HEADER = ['email', 'reason', 'family', 'until', 'suppression_type'];
 const NO_EXCEPTION = 'no_exception';
 const EXCEPT_REQUESTED = 'except_requested';

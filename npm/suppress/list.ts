@@ -2,7 +2,7 @@
 // be any provider's export or a hand-written list, so columns and values are recognised by the patterns in words.ts. A
 // wrong suppression loses mail, so an ambiguous row is left out and reported.
 import { WrongArguments } from '../lib/say.mjs';
-import { decodeFile, rowsOf } from './file.ts';
+import { decodeFile, GARBLED_ADDRESS, isGarbled, rowsOf } from './file.ts';
 import { isType, type Limits, limitsOf } from './limits.ts';
 import { isOwnExport, suppressedIn } from './own-export.ts';
 import { type Field, type FileHints, judgeRow, NO_REASON, REACTIVATED } from './reason.ts';
@@ -60,6 +60,7 @@ export function readList(bytes: Buffer, fileName: string, defaultReason?: Reason
       layout = layoutOf(row.names, fileName, mentionsReason, defaultReason);
     const found = isOwnExport(row) ? suppressedIn(row) : readRow(row, layout, readReply, reactivated);
     if ('why' in found) list.leftOut.push({ at: row.at, why: found.why });
+    else if (found.some(({ address }) => isGarbled(address))) list.leftOut.push({ at: row.at, why: GARBLED_ADDRESS });
     else for (const entry of found) candidateEntries.push({ at: row.at, ...entry });
     refuseTooMany(candidateEntries.length);
   }

@@ -1,7 +1,7 @@
 // Reads the dashboard's "Save as CSV" for `sealpost suppress --file`. That is a list of mails, and not of bad addresses:
 // `bounced` may be a full mailbox, or be about somebody in `cc`. So neither `--reason` nor the file's name applies.
 import type { Row } from './rows.ts';
-import { normalise, type Reason } from './words.ts';
+import type { Reason } from './words.ts';
 
 /** A line's id, time, family and state, with any delimiter and quotes. */
 export const OWN_LINE =
@@ -27,25 +27,13 @@ export function suppressedIn({ names, cells }: Row): Suppressed {
   if (names.length === 0)
     return { why: "it is from Sealpost's list of emails, whose header is missing: save it again" };
   if (cells.slice(names.length).some(Boolean)) return { why: 'it has more fields than the header' };
-  const cell = (name: string) => (names.includes(name) ? (cells[names.indexOf(name)] ?? '') : undefined);
-  const suppressions = cell('suppressions');
-  if (suppressions === undefined) return suppressedByState(cell);
+  if (!names.includes('suppressions'))
+    return {
+      why: 'it does not show whom Sealpost suppresses: save the list again with its recipients, and keep the column "suppressions"',
+    };
+  const suppressions = cells[names.indexOf('suppressions')] ?? '';
   const entries = [...suppressions.toLowerCase().matchAll(/(?:^|,\s*)(bounced|complained):\s+([^\s,]+@[^\s,]+)/gy)];
   return entries.length > 0
     ? entries.map(([, reason, address = '']) => ({ address, reason: reason as Reason }))
     : { why: 'Sealpost has suppressed none of its recipients for a bounce or a complaint' };
-}
-
-/** Release 0.7.0 wrote no column `suppressions`. Its states are proof only for a mail with one recipient. */
-function suppressedByState(cell: (name: string) => string | undefined): Suppressed {
-  const word = (name: string) => normalise(cell(name) ?? '');
-  // The export puts an apostrophe before what looks like a formula.
-  const address = (cell('to') ?? '').toLowerCase().replace(/^'(?=[=+-])/, '');
-  const isAlone = /^[^\s,@]+@[^\s,@]+$/.test(address) && ['cc', 'bcc', 'leftout'].every((name) => cell(name) === '');
-  if (isAlone && word('state') === 'complained') return [{ address, reason: 'complained' }];
-  if (isAlone && word('state') === 'failed' && word('cause') === 'recipientunknown')
-    return [{ address, reason: 'bounced' }];
-  return {
-    why: 'it does not show whom Sealpost suppresses: save the list again with its recipients, and keep the column "suppressions"',
-  };
 }

@@ -2,16 +2,13 @@
 // transaction, so after a crash the user simply runs the command again.
 import { basename } from 'node:path';
 import type { Worker } from '../backup/worker.ts';
-import { Failure } from '../lib/say.mjs';
 import { shellWord } from '../lib/shell.mjs';
 import { readAddresses } from './addresses.ts';
 import { change, importIdOf, type Outcome } from './change.ts';
-import { bytesOf, EXIT, formatCount, hasCode, type Options, postBatch, withResumeAdvice, workerFor } from './job.ts';
+import { bytesOf, EXIT, formatCount, type Options, postBatch, withResumeAdvice, workerFor } from './job.ts';
 import { readList } from './list.ts';
 import type { Reason } from './words.ts';
 
-const MANUAL_UNDO_ADVICE =
-  'For such an import, check each address with `recipient`, and lift only those that it alone has suppressed.';
 /** How many other imports are named if the file finds none. */
 const OTHER_IMPORTS_MAX = 5;
 
@@ -35,8 +32,8 @@ export function undoImport(options: Options): Promise<number> {
 }
 
 /**
- * An import's id follows from how its file was read, and an earlier release may have read it differently. So the id can
- * be given instead. The undo then covers all addresses of the file, also those that this release would leave out.
+ * A stored import's id follows from the entries that were read then, which may not be those that the file gives now. So
+ * the id can be given instead. The undo then covers all addresses of the file, also those that an import leaves out.
  */
 function undoOf(options: Options): Undo {
   const { file = '', 'import-id': givenId } = options;
@@ -77,9 +74,7 @@ async function sendUndo(
       );
     }
   } catch (error) {
-    // Workers up to 0.5.0 refuse `importId`.
-    if (!hasCode(error, 'order_invalid')) throw withResumeAdvice(error, report.undone, dryRun);
-    throw new Failure(`The Worker is of an earlier release, whose imports cannot be taken back. ${MANUAL_UNDO_ADVICE}`);
+    throw withResumeAdvice(error, report.undone, dryRun);
   }
   const largest = [...others].sort(([, one], [, other]) => other - one).slice(0, OTHER_IMPORTS_MAX);
   const otherImports = report.undone > 0 ? [] : largest.map(([importId, addresses]) => ({ importId, addresses }));
@@ -87,7 +82,7 @@ async function sendUndo(
     `${formatCount(report.addresses)} in the file: ${formatCount(report.undone)} ${dryRun ? 'would be ' : ''}taken back, ${formatCount(report.stillSuppressed)} still suppressed for another reason`,
     report.undone > 0
       ? `Emails that the import has stopped stay unsent. Find them with ${worker.commands.command('search --state suppressed')}, and use send-again.`
-      : `No such import was found. If you have not taken it back before, use the file as it was imported, with the same name, --reason and --family.\nAn earlier release may have read the file differently. With the Worker of this release, the imports of its addresses are named below.\nAn import by a release up to 0.5.0 cannot be taken back. ${MANUAL_UNDO_ADVICE}`,
+      : 'No such import was found. If you have not taken it back before, use the file as it was imported, with the same name, --reason and --family.\nAn import without an id, such as a list that was pasted into the dashboard, cannot be taken back: check each address with `recipient`, and lift only those that it alone has suppressed.',
     ...otherImports.map(({ importId, addresses }) => {
       const command = `lift-suppression --file ${shellWord(options.file ?? '')} --import-id ${importId}`;
       return `The import ${importId} has ${formatCount(addresses)} of these addresses. If it was of this file, run ${worker.commands.command(command)}.`;

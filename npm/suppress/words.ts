@@ -10,11 +10,11 @@ export const normalise = (text: string): string => text.toLowerCase().replace(/[
 /** Builds a pattern that matches any one of these space-separated patterns in full. */
 const oneOf = (words: string): RegExp => new RegExp(`^(${words.trim().split(/\s+/).join('|')})$`);
 
-/** The names of columns, by their role. */
+/** The names of columns, by their role. In a file in Windows-1252, a name has lost its letters with accents. */
 export const COLUMNS = {
   address:
     oneOf(`(to|recipient|destination|suppressed|bounced|blocked|customer|user|contact|subscriber)?(e?mails?|(e?mail)?add?ress(e[sn]?)?)
-    to rcpt recipients? destination empfänger adressee?mail courriel correo(electrónico)?`),
+    to rcpt recipients? destination empfä?nger adressee?mail courriel correo(electró?nico)?`),
   sender: oneOf('((ab)?sender|(mail)?from|replyto)(email)?(address)?'),
   /** Holds one of a fixed set of values. An unknown value may mean that the address is fine, so its row is skipped. */
   state: oneOf('.*status state (last)?event (bounce|event|record|suppression|notification)?type severity kind result'),
@@ -53,7 +53,7 @@ export const MENTIONED_REASON = /(unsub|opt(ed)?.?out|complain|spam|bounce)(?![\
 
 /** A mention of unsubscribing, unless it is denied, names the header `List-Unsubscribe`, or is within an address. */
 export const UNSUBSCRIBING =
-  /(?<!(?:^|[\W_])(?:no|not|never)[\W_]?)(?:unsub|opt(?:ed)?.?out|abgemeldet|abmeld|d[eé]sabonn|d[eé]sinscri)(?!\w*\W+header|[\w.+=-]{0,64}@)(?<!@[\w.-]{0,254})/i;
+  /(?<!(?:^|[\W_])(?:no|not|never)[\W_]?)(?:unsub|opt(?:ed)?.?out|abgemeldet|abmeld|d[eé\ufffd]sabonn|d[eé\ufffd]sinscri)(?!\w*\W+header|[\w.+=-]{0,64}@)(?<!@[\w.-]{0,254})/i;
 
 export const WORDS = {
   /** MySQL writes a missing date with zeros. */

@@ -262,12 +262,48 @@ const READABLE_FILES = [
   },
   { title: 'a title', content: `sep=;\nAccount;${D}\n\nName;E-Mail-Adresse\nL, Ada;${A}`, expected: 'a:manual 2' },
   {
-    title: 'a stray quotation mark',
-    content: `email,note\n${A},"x\n${B},y\n${C},"z"`,
-    expected: 'b:manual c:manual 2',
+    title: 'a title that looks like a header',
+    content: `Suppressed emails\nExported by ${D}\n\nEmail,Reason\n${A},bounce`,
+    expected: 'a:bounced 2',
   },
-  { title: 'two stray quotation marks', content: `email,note\n${A},"x\n${B},y\n${C},z"`, expected: 'a:manual 3 4' },
-  { title: 'Windows-1252', content: Buffer.from('a@bücher.example', 'latin1'), expected: 'a@bücher.example:manual' },
+  {
+    title: 'a title with another delimiter',
+    content: `Our list, current status\nEmail;Reason;Name\n${A};complaint;L, Ada, Dr`,
+    expected: 'a:complained',
+  },
+  {
+    title: 'pages of one column',
+    content: `Email\n${A}\nEmail\n${B}`,
+    expected: 'a:manual b:manual',
+  },
+  {
+    title: 'JSON pages, with brackets in a text and a byte order mark',
+    content: `[{"email":"${A}","family":"a\\"] [b"}]\n\ufeff[{"email":"${B}"}] {"email":"${C}"}`,
+    expected: 'b:manual c:manual 1',
+    reason: 'manual',
+  },
+  {
+    title: 'no line that a stray quotation mark joins to another',
+    content: `email,note\n${A},"x\n${B},y\n${C},"z"\n${D},`,
+    expected: 'd:manual 2 3 4',
+  },
+  // As one record, this would give A the reason of C.
+  {
+    title: 'no line between two stray quotation marks',
+    content: `email,note,type\n${A},"x,delivered\n${B},y,bounce\n${C},z",bounce\n${D},,bounce`,
+    expected: 'd:bounced 2 3 4',
+  },
+  {
+    title: 'a note that begins with a quotation and spans lines',
+    content: `email,note\n${A},"""Stop"", she said,\ntwice"`,
+    expected: 'a:manual',
+  },
+  {
+    title: "Windows-1252's accents in a header, a name and a reason",
+    content: Buffer.from(`Empfänger;Name;Grund\n${A};Jörg;Désabonné`, 'latin1'),
+    expected: 'a:unsubscribed',
+    reason: 'bounced',
+  },
 ];
 for (const { title, content, expected, fileName, reason } of READABLE_FILES)
   test(`reads ${title}`, () => assert.equal(parseSummary(content, fileName, reason), expected));
@@ -295,9 +331,21 @@ const REFUSED_FILES = [
     expectedError: /allowlist/,
   },
   { title: 'a spreadsheet', content: 'PK\x03\x04\x14\0', expectedError: /save it as CSV/ },
+  { title: 'UTF-16', content: Buffer.from(`\ufeff${A}`, 'utf16le'), expectedError: /UTF-16.*save it as CSV in UTF-8/ },
+  {
+    title: 'a quotation mark that is never closed',
+    content: `Our list\nemail,note\n${A},"two\nlines"\n\n${B},"x\n${C},y`,
+    expectedError: /quotation mark in line 6 is never closed/,
+  },
+  {
+    title: 'two tables with different delimiters',
+    content: `email,reason\n${A},bounce\nfrom;to\n${D};${B}`,
+    expectedError: /line 3 has another delimiter/,
+  },
   { title: 'an empty file', content: '\n', expectedError: /is empty/ },
   { title: 'a reason in a heading', content: `# Unsubscribed\n${A}`, expectedError: /--reason/ },
   { title: 'a reason in a note', content: `email,notes\n${A},unsubscribed by phone`, expectedError: /--reason/ },
+  { title: 'JSON below a command', content: `$ aws sesv2\n${sesPage(A, 'BOUNCE')}`, expectedError: /Line 3 is JSON/ },
   { title: 'half of a JSON file', content: `[{"email": "${A}"`, expectedError: /cut off/ },
   // These are an allowlist's columns, so parsing even one row would cause a different error.
   {
@@ -314,29 +362,64 @@ const REFUSED_FILES = [
 for (const { title, content, expectedError, fileName, reason } of REFUSED_FILES)
   test(`refuses ${title}`, () => assert.throws(() => parseSummary(content, fileName, reason), expectedError));
 
-test('with any delimiter, quoting and encoding, valid rows are read and broken ones are reported by line', () => {
+test('with any delimiter, quoting, title and pages, valid rows are read and broken ones are reported by line', () => {
   const pick = picker();
   for (let round = 0; round < 300; round += 1) {
     const delimiter = pick(',', ';', '\t');
     const quote = pick('', '"');
     const row = (...cells) => cells.map((cell) => quote + cell + quote).join(delimiter);
-    const lines = [...pick([], ['Our list', '']), row('Email', 'Id', 'Reason', 'Note')];
+    const header = row('Email', 'Id', 'Note', 'Reason');
+    const lines = [...pick([], ['Our list', ''], ['Ours; January, 2026'], [row('Emails', '', '', '')]), header];
+    const otherDelimiters = 'a, b, c; d; e | f'.replaceAll(delimiter, '');
     const good = [];
     const broken = [];
     for (let person = 0; person < 8; person += 1) {
+      lines.push(...pick([], [], [''], [row('', '', '', '')], [header]));
       const reason = pick('bounced', 'complained');
-      const start = row(`p${person}@x.example`, '', reason) + delimiter;
-      // Two rows in five are broken, by an unclosed quotation mark or an invalid address.
-      const brokenRow = pick('', '', '', `${start}"open`, row('nobody', '', reason, D));
-      if (brokenRow) broken.push(lines.length + 1);
+      const isBroken = pick(false, false, true);
+      if (isBroken) broken.push(lines.length + 1);
       else good.push(`p${person}:${reason}`);
-      lines.push(...(brokenRow || start + pick('', 'né', D, '"two\nlines"', '5" disk', 'x\n')).split('\n'));
+      const note = pick('', 'né', D, '"two\nlines"', '5" disk', otherDelimiters);
+      const cells = [row(isBroken ? 'nobody' : `p${person}@x.example`, ''), note, row(reason)];
+      lines.push(...cells.join(delimiter).split('\n'));
     }
     const text = lines.join(pick('\n', '\r\n', '\r'));
-    const utf16 = () => Buffer.from(pick('', '\ufeff') + text, 'utf16le');
-    const bytes = pick(text, `\ufeff${text}`, Buffer.from(text, 'latin1'), utf16(), utf16().swap16());
+    const bytes = pick(text, `\ufeff${text}`, Buffer.from(text, 'latin1'));
     assert.equal(parseSummary(bytes), [...good, ...broken].join(' '), JSON.stringify(text));
   }
+});
+
+test('whatever stray quotation marks a file has, each row is read rightly or named, or the file is refused', () => {
+  const pick = picker();
+  const outcomes = new Set();
+  for (let round = 0; round < 1_000; round += 1) {
+    const delimiter = pick(',', ';', '\t');
+    const note = () => pick('', '', 'x', '"x"', '"open', 'shut"', '"');
+    const people = Array.from({ length: 5 }, (_, person) => [`p${person}@x.example`, pick('bounced', 'complained')]);
+    const rows = [['Name', 'Email', 'Note', 'Reason'], ...people.map(([to, reason]) => [note(), to, note(), reason])];
+    const text = rows.map((cells) => cells.join(delimiter)).join('\n');
+    let list;
+    try {
+      list = readList(Buffer.from(text), 'list.csv', undefined, readReply);
+    } catch (error) {
+      assert.match(error.message, /quotation mark in line [2-6] is never closed/, text);
+      outcomes.add('refused');
+      continue;
+    }
+    for (const { at, address, reason } of list.entries) assert.deepEqual([address, reason], people[at - 2], text);
+    assert.deepEqual([...list.entries, ...list.leftOut].map(({ at }) => at).sort(), [2, 3, 4, 5, 6], text);
+    outcomes.add(list.leftOut.length > 0 ? 'named' : 'read');
+  }
+  assert.equal(outcomes.size, 3);
+});
+
+test('an address that is not in UTF-8 is named, in an import and in an export', () => {
+  const bytes = Buffer.from(`email,name\n${A},Jörg\nb@bücher.example,${D}`, 'latin1');
+  const { entries, leftOut } = readList(bytes, 'list.csv', undefined, readReply);
+  const addresses = readAddresses(bytes);
+  assert.deepEqual([entries.map(({ address }) => address), addresses.distinct], [[A], [A, D]]);
+  const named = [{ at: 3, why: 'an address has a character that is not in UTF-8: save the file as "CSV UTF-8"' }];
+  assert.deepEqual([leftOut, linesWithout(addresses, new Set())], [named, named]);
 });
 
 test("the dashboard's export gives only those whom Sealpost suppresses, whatever its name and --reason say", () => {
@@ -361,8 +444,8 @@ test("the dashboard's export gives only those whom Sealpost suppresses, whatever
     const read = (width) =>
       parseSummary(rows.map((cells) => line(cells.slice(0, width))).join('\r\n'), 'bounces.csv', 'bounced');
     assert.equal(read(14), 'b:bounced -c:complained d:bounced 2 3 5 6');
-    // The columns of release 0.7.0, and those without `cc`.
-    assert.equal(read(11), '-c:complained d:bounced 2 3 4 5 6');
+    // Without the column `suppressions`, no state is proof.
+    assert.equal(read(13), '2 3 4 5 6 7 8');
     assert.equal(read(6), '2 3 4 5 6 7 8');
   }
   assert.equal(parseSummary(rows.slice(1).map(asWritten).join('\n')), '1 2 3 4 5 6 7');
@@ -410,7 +493,7 @@ test('every address of a file is found for an export, whatever its format and it
       pick(address, address.toUpperCase(), `Ada <${address}>`, ` mailto:${address}\u200b`, address.replace('@', '＠'));
     const rows = addresses.map((address) => format([other(), written(address), other()]));
     const text = [...pick([], ['Users', format(['id', 'login', 'status'])]), ...rows].join(pick('\n', '\r\n', '\r'));
-    const { distinct } = readAddresses(Buffer.from(`\ufeff${text}`, pick('utf8', 'utf16le')));
+    const { distinct } = readAddresses(Buffer.from(pick('', '\ufeff') + text));
     assert.deepEqual(distinct, addresses, text);
   }
 });
