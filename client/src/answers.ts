@@ -173,8 +173,8 @@ export interface Story {
   nextAttemptAt: string | null;
   notBefore: string | null;
   notAfter: string | null;
-  /** The provider that it went to, or was last to go to. Releases before 0.4.0 leave it out. */
-  provider?: string | null;
+  /** The provider that it went to, or was last to go to. */
+  provider: string | null;
   providerMessageId: string | null;
   lastError: string | null;
   createdAt: string;

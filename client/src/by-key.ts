@@ -27,20 +27,15 @@ export interface KeyCanceled {
   status: KeyStatus;
 }
 
-export interface ByKey {
-  status(mail: MailKey, options?: Options): Promise<KeyState>;
-  cancel(mail: MailKey, options?: Options): Promise<KeyCanceled>;
+/** The outbox in which a mail was stored, or else a client. The functions of the same names call these members. */
+export interface KeySource {
+  statusByKey(mail: MailKey, options?: Options): Promise<KeyState>;
+  cancelByKey(mail: MailKey, options?: Options): Promise<KeyCanceled>;
 }
-
-/** The outbox in which a mail was stored, or else a client. */
-export type KeySource = { sweep(): unknown } | { send(mail: never): unknown };
-
-/** It is a registered symbol, because the test client may have its own copy of this module. */
-const BY_KEY = Symbol.for('sealpost.byKey');
 
 /** The state of the mail with this family, key and revision. For a mail from an outbox, pass that outbox. */
 export async function statusByKey(source: KeySource, mail: MailKey, options?: Options): Promise<KeyState> {
-  return callsOf(source).status(mail, options);
+  return source.statusByKey(mail, options);
 }
 
 /**
@@ -48,18 +43,7 @@ export async function statusByKey(source: KeySource, mail: MailKey, options?: Op
  * with `being_sent`, call it again later.
  */
 export async function cancelByKey(source: KeySource, mail: MailKey, options?: Options): Promise<KeyCanceled> {
-  return callsOf(source).cancel(mail, options);
-}
-
-/** To be spread into a client or an outbox. Apps implement those types for their tests, so they gain no member. */
-export function asKeySource(calls: ByKey): object {
-  return { [BY_KEY]: calls };
-}
-
-function callsOf(source: KeySource): ByKey {
-  const calls: ByKey | undefined = Object(source)[BY_KEY];
-  if (calls) return calls;
-  throw new TypeError('Sealpost: pass the client or the outbox, as Sealpost has returned it, before the key.');
+  return source.cancelByKey(mail, options);
 }
 
 /** A whole mail serves as its key too. */
@@ -67,7 +51,7 @@ export function keyJson({ family, key, idempotencyKey, revision }: MailKey): str
   return toJson({ family, key, idempotencyKey, revision });
 }
 
-export function byKey({ post }: Connection): ByKey {
+export function byKey({ post }: Connection): KeySource {
   async function stateOf(mail: MailKey, options?: Options): Promise<KeyState> {
     const { intents } = await post<{ intents: Standing[] }>(
       '/v1/keys/status',
@@ -90,5 +74,5 @@ export function byKey({ post }: Connection): ByKey {
     }
   }
 
-  return { status: stateOf, cancel };
+  return { statusByKey: stateOf, cancelByKey: cancel };
 }

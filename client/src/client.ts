@@ -1,5 +1,5 @@
 import type { Application, Canceled, Decided, Forecast, FormReceipt, Invitation, Invited, Page, Receipt, Replayed, Resubscribed, Standing, Story } from './answers.js';
-import { asKeySource, byKey } from './by-key.js';
+import { byKey } from './by-key.js';
 import { connect, ONE_RECEIPT, type Settings } from './connection.js';
 import { feed, type Feed } from './events.js';
 import type { Holds, Limits, Options } from './exchange.js';
@@ -49,7 +49,7 @@ export function createClient(settings: Settings, world: World = platform) {
   const status = (ids: string[], options?: Options) => standings(ids, (some) => ask('/v1/intents', { list: 'intents' }, { ids: some.join(',') }, options));
 
   return {
-    ...asKeySource(byKey(connection)),
+    ...byKey(connection),
 
     /** Sends one mail, once for its key. `outcome` says whether it is on its way, waits, or will not go out. */
     async send(mail: Intent, options?: Options): Promise<SendResult> {

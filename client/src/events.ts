@@ -9,23 +9,23 @@ import type { FamilyName } from './intent.js';
 export interface EventData {
   /** The id that Sealpost returned when it recorded the mail. */
   email_id: string;
-  /** The `Message-ID` that the provider was given, or an empty text. Sealpost sends it from 0.4.0 on. */
-  message_id?: string;
+  /** The `Message-ID` that the provider was given, or an empty text. */
+  message_id: string;
   /** When the mail was recorded. */
   created_at: string;
   from: string;
   to: string[];
   subject: string;
   tags: Record<string, string>;
-  /** The mail's own headers. Sealpost sends them from 0.4.0 on. */
-  headers?: { name: string; value: string }[];
+  /** The mail's own headers. */
+  headers: { name: string; value: string }[];
   sealpost: {
     family: FamilyName;
     /** The cause of the mail's new state, or the type of the provider event. */
     cause: string;
     /**
      * Whom a bounce blames, or a delay whose reason is known. With `set_up`, the sender or the content was refused, so
-     * do not mark the address as bad. Sealpost sends it from 0.10.0 on.
+     * do not mark the address as bad.
      */
     fault?: 'address' | 'set_up' | 'unclear';
     /** True if it is unclear which of the mail's recipients the event is about. Do not mark an address as bad then. */

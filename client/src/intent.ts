@@ -35,17 +35,16 @@ interface Named {
   contentId?: string;
 }
 
-/** A file: in base64, or as `Attachment<Bytes>` its bytes. */
-export interface Attachment<Body extends string | Bytes = string> extends Named {
-  content: Body;
+/** A file, as bytes or in base64. */
+export interface Attachment extends Named {
+  content: string | Bytes;
   path?: never;
 }
 
 /** A text file, such as a CSV or a calendar entry. It is attached in UTF-8, and never taken for base64. */
 export interface TextAttachment extends Named {
   text: string;
-  /** Leave it out. With `never` as its type, programs for 0.7.0, which know no text files, could not read a mail's list. */
-  content?: any;
+  content?: never;
   path?: never;
 }
 
@@ -57,7 +56,7 @@ export interface RemoteAttachment extends Named {
 }
 
 /** A mail's files. To tell them apart, ask `'text' in file` first, and then look at `path`. */
-export type Attachments = (Attachment<string | Bytes> | TextAttachment | RemoteAttachment)[];
+export type Attachments = (Attachment | TextAttachment | RemoteAttachment)[];
 
 /** What every intent may say. An app's declarations can spell out an alias that is not exported, but no such interface. */
 type Common = Head & {

@@ -7,7 +7,7 @@
 //    was new is now canceled, and the next sweep marks its row as refused.
 // 2. Delete the rows, also refused ones. A mail that Sealpost had before still waits, and the app has had no response.
 // 3. Cancel the mail in Sealpost. Only its response tells the app that the mail is canceled.
-import { type ByKey, type KeyState, keyJson } from './by-key.js';
+import { type KeySource, type KeyState, keyJson } from './by-key.js';
 import { SealpostError } from './error.js';
 import type { Options } from './exchange.js';
 import type { MailKey } from './intent.js';
@@ -18,10 +18,10 @@ import type { OutboxTable, PageRow } from './outbox-table.js';
 /** The errors for a family or key that Sealpost does not take, and under which it has recorded nothing. */
 const KEY_REFUSED = ['intents_invalid', 'not_allowed'];
 
-export function outboxByKey(table: OutboxTable, post: Post, sealpost: ByKey): ByKey {
+export function outboxByKey(table: OutboxTable, post: Post, sealpost: KeySource): KeySource {
   async function* rowsOf(mail: MailKey, options?: Options): AsyncGenerator<PageRow[]> {
     // The rows that lack the same value are other people's. This throws, unless the family has no such field.
-    if (lacksKey(mail)) await sealpost.status(mail, options);
+    if (lacksKey(mail)) await sealpost.statusByKey(mail, options);
     const asStored = keyedOf({ intent: keyJson(mail) });
     for await (const page of table.pages(rangesOfKey(mail), () => ({ rowsMax: SMALL_PAGE_ROWS, except: [] }))) {
       table.assertNoneHidden();
@@ -31,17 +31,17 @@ export function outboxByKey(table: OutboxTable, post: Post, sealpost: ByKey): By
   }
 
   return {
-    async status(mail, options) {
+    async statusByKey(mail, options) {
       let status: 'absent' | 'refused' | 'in_outbox' = 'absent';
       for await (const rows of rowsOf(mail, options)) {
         status = rows.some(({ refusedBy }) => refusedBy === null) ? 'in_outbox' : 'refused';
         if (status === 'in_outbox') break;
       }
-      const state = await ifRecorded(sealpost.status(mail, options), status !== 'absent');
+      const state = await ifRecorded(sealpost.statusByKey(mail, options), status !== 'absent');
       return state ?? { id: null, status, cause: null, delivery: null };
     },
 
-    async cancel(mail, options) {
+    async cancelByKey(mail, options) {
       for await (const rows of rowsOf(mail, options)) {
         const canceled = rows.map((row) => ({ ...row, canceled: true as const }));
         // Sealpost records a refused row as a canceled mail with its key, and without content. An alarm about that row
@@ -52,7 +52,7 @@ export function outboxByKey(table: OutboxTable, post: Post, sealpost: ByKey): By
         // goes out only if a deployment cures it in the seconds in which a sweep is still posting it.
         await table.delete(rows);
       }
-      const result = await sealpost.cancel(mail, options);
+      const result = await sealpost.cancelByKey(mail, options);
       return result.id === null ? { ...result, status: 'absent' } : result;
     },
   };

@@ -29,7 +29,7 @@ export function rangeOfRow({ id }: { id: string }): KeyRange {
   return ROW_ID.test(id) ? rangeOf(id.slice(0, KEY_HASH_DIGITS)) : [id, id];
 }
 
-/** The client of 0.8.0 hashes a key as it is spelt. */
+/** A stored row's id may also begin with the hash of its key as it is spelt, without `normalisedKey`. */
 export function rangesOfKey(mail: Keyed): KeyRange[] {
   return [normalisedKey(mail), mail.key ?? mail.idempotencyKey ?? ''].map(hashOf).map(rangeOf);
 }

@@ -1,6 +1,6 @@
 // Tells Sealpost of an app's sweeps, so that it can raise an alarm when they stop.
 //
-// A report is a hand-over of no rows. All that is new stands in a header, which an older Worker ignores.
+// A report is a hand-over of no rows, with a header that says so.
 import type { Connection, Settings } from './connection.js';
 import type { World } from './world.js';
 

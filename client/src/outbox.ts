@@ -1,9 +1,8 @@
 // An outbox in the app's own database: a mail is a row in the app's transaction, and is handed over to Sealpost after
 // the commit.
-import { asKeySource, byKey } from './by-key.js';
+import { byKey, type KeySource } from './by-key.js';
 import { connect, type Settings } from './connection.js';
-import { SealpostError } from './error.js';
-import type { Intent, OutboxMail } from './intent.js';
+import type { OutboxMail } from './intent.js';
 import { toJson } from './json.js';
 import { outboxByKey } from './outbox-by-key.js';
 import { newRowId } from './outbox-ids.js';
@@ -22,8 +21,6 @@ const REFUSED_ROWS_DEFAULT = 20;
 const INSERT = 'INSERT INTO sealpost_outbox (id, intent) VALUES (?, ?) ON CONFLICT (id) DO NOTHING';
 /** The id of the row that each of `statement`'s results inserts. */
 const insertedIds = new WeakMap<object, string>();
-/** Names the member behind `handOver`. As in `by-key.ts`, the types gain none. */
-const HAND_OVER = Symbol.for('sealpost.handOver');
 
 /** What the outbox uses of a `D1PreparedStatement`. */
 export interface OutboxStatement {
@@ -51,24 +48,12 @@ export interface OutboxSettings<Statement extends OutboxStatement = OutboxStatem
 export type SqlOutboxSettings = SweepSettings &
   ({ postgres: RunSql; sqlite?: never } | { sqlite: RunSql; postgres?: never });
 
-/**
- * A call takes any `OutboxMail`. A mock or a type that is derived from the function gets an `Intent`, as in 0.8.0,
- * because TypeScript uses a type parameter's default in a call, and its constraint elsewhere.
- */
-type RowMail<Use> = Use extends 'derived' ? Intent : OutboxMail;
-// biome-ignore lint/suspicious/noExplicitAny: only `any` meets the constraint and also takes the second branch
-type Called = any;
+/** A result of `outboxRow`, or of an outbox's `statement`. */
+type OwnRow = OutboxRow | OutboxStatement;
 
-/**
- * A spy such as `vi.fn` would apply the default to a single signature, so there are two. They belong to a method,
- * because only then can a function that takes an `Intent` stand in for them.
- */
-interface TakesMail<Result> {
-  method<Use extends 'derived' = Called>(mail: RowMail<Use>): Result;
-  method<_Use extends 'derived' = Called>(mail: Intent): Result;
-}
-
-export interface SqlOutbox {
+export interface SqlOutbox extends KeySource {
+  /** What the function `handOver` calls. */
+  handOver(rows: OwnRow | readonly OwnRow[]): Promise<SweepResult>;
   /**
    * Hands all committed rows over to Sealpost. Call it from a scheduled job. It never rejects: it logs a failure, and
    * leaves the rows for the next sweep. If it meets no error, it reports to Sealpost that it has run.
@@ -83,22 +68,14 @@ export interface D1Outbox<Statement = OutboxStatement> extends SqlOutbox {
    * The statement for your `batch`. The mail is stored if and only if that commits. Sealpost checks it afterwards, and
    * may still refuse it. It throws like `outboxRow`.
    */
-  statement: TakesMail<Statement>['method'];
+  statement(mail: OutboxMail): Statement;
 }
-
-/** A `D1Outbox` whose mails have keys. An app's own implementation may rely on that. */
-export interface Outbox<Statement = OutboxStatement> extends SqlOutbox {
-  statement(mail: Intent): Statement;
-}
-
-/** A result of `outboxRow`, or of an outbox's `statement`. */
-type OwnRow = OutboxRow | OutboxStatement;
 
 /**
  * The row of a mail, which the app inserts in its transaction. Without a key, each row is a mail of its own. It throws a
  * `TypeError` for a value outside `data` that JSON would change, and a `RangeError` for a mail that is too large.
  */
-export const outboxRow: TakesMail<OutboxRow>['method'] = (mail: OutboxMail) => {
+export function outboxRow(mail: OutboxMail): OutboxRow {
   const keyed = withKey(mail);
   const intent = toJson(keyed);
   const bytes = new TextEncoder().encode(intent).length;
@@ -108,7 +85,7 @@ export const outboxRow: TakesMail<OutboxRow>['method'] = (mail: OutboxMail) => {
     );
   }
   return { id: newRowId(keyed), intent };
-};
+}
 
 /**
  * A random key is stored with the mail, so every sweep posts the same one. A key that is `undefined` is left to be
@@ -155,11 +132,10 @@ export function createSqlOutbox(settings: SqlOutboxSettings, world: World = plat
 
 /**
  * Hands a request's own rows over to Sealpost, and a few that other requests have left behind. Call it after the
- * commit; in a Worker, inside `waitUntil`. Like `sweep`, it never rejects. For an app's own version of an outbox, such as
- * a mock, it calls `sweep`.
+ * commit; in a Worker, inside `waitUntil`. Like `sweep`, it never rejects.
  */
-export function handOver(outbox: Pick<SqlOutbox, 'sweep'>, rows: OwnRow | readonly OwnRow[]): Promise<SweepResult> {
-  return Object(outbox)[HAND_OVER]?.(rows) ?? outbox.sweep();
+export function handOver(outbox: SqlOutbox, rows: OwnRow | readonly OwnRow[]): Promise<SweepResult> {
+  return outbox.handOver(rows);
 }
 
 function outboxIn(engine: Engine, settings: SweepSettings, world: World, caller: string): SqlOutbox {
@@ -181,20 +157,21 @@ function outboxIn(engine: Engine, settings: SweepSettings, world: World, caller:
     return result;
   }
 
-  const outbox: SqlOutbox = {
-    async sweep() {
-      const result = await run((sweep) => sweep.all());
-      if (!result.error) await watch.report();
-      return result;
+  async function sweepAll(): Promise<SweepResult> {
+    const result = await run((sweep) => sweep.all());
+    if (!result.error) await watch.report();
+    return result;
+  }
+
+  return {
+    ...outboxByKey(table, post, byKey(connection)),
+    handOver(own) {
+      const rows = ownRows(own);
+      return rows ? run((sweep) => sweep.own(rows)) : sweepAll();
     },
+    sweep: sweepAll,
     refused: ({ limit = REFUSED_ROWS_DEFAULT } = {}) => table.refused(limit),
   };
-  return Object.assign(outbox, asKeySource(outboxByKey(table, post, byKey(connection))), {
-    [HAND_OVER](own: unknown): Promise<SweepResult> {
-      const rows = ownRows(own);
-      return rows ? run((sweep) => sweep.own(rows)) : outbox.sweep();
-    },
-  });
 }
 
 /** Finds none unless each item names a row. A statement that the app has written itself does not. */
@@ -206,8 +183,6 @@ function ownRows(own: unknown): { id: string }[] | undefined {
 
 function adviceForSweep(error: unknown): string {
   const left = 'Sealpost: a sweep met an error. Any rows that are left in sealpost_outbox wait for the next one.';
-  if (error instanceof SealpostError && error.code === 'no_such_door')
-    return `${left} The outbox needs Sealpost 0.8.0 or later: run \`npx sealpost deploy\`.`;
   const migrate = "apply the migration in Sealpost's docs/outbox.md.";
   // Postgres says the same of a table in another schema. The migration would then add an empty one, and hide the fault.
   if (/"sealpost_outbox" does not exist/.test(String(error)))

@@ -45,7 +45,7 @@ test('what JSON would change outside data throws with its field, before any requ
   assert.deepEqual(seen, []);
 });
 
-test('an unset entry of a list and a method in data are null, as in earlier releases', () => {
+test('an unset entry of a list and a method in data are null', () => {
   assert.deepEqual(written({ data: { user: { save() {} } } }), { data: { user: { save: null } } });
   assert.deepEqual(written({ cc: [undefined], bcc: new Array(1) }), { cc: [null], bcc: [null] });
 });

@@ -1,5 +1,5 @@
-// Values of an app's rows that are not plain JSON. tests/contract/released/data-values.json has, under the same names,
-// what the released clients wrote for each within `data`, unless that release refused it.
+// Values of an app's rows that are not plain JSON. tests/contract/data-values.json has, under the same names,
+// what stored requests hold for each within `data`.
 class Price {
   #cents = 5;
   get cents() {

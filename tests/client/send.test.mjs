@@ -15,7 +15,7 @@ const mail = {
 
 test('send makes one request, and derives the outcome from the returned status', async () => {
   // `receipt` is the Worker's report, to which `send` must add `expected`. `dead_letter` waits for an operator,
-  // `external` was sent outside Sealpost, and `of_a_later_worker` stands for a value of a future release.
+  // `external` was sent outside Sealpost, and `of_a_later_worker` stands for a value that this client does not know.
   for (const { receipt, expected } of [
     { receipt: { status: 'processing' }, expected: { outcome: 'on_its_way' } },
     { receipt: { status: 'dead_letter' }, expected: { outcome: 'waiting', reason: 'dead_letter' } },
@@ -27,9 +27,8 @@ test('send makes one request, and derives the outcome from the returned status',
       receipt: { status: 'pending', waitsFor: 'of_a_later_worker' },
       expected: { outcome: 'waiting', reason: 'of_a_later_worker' },
     },
-    // A Worker of 0.5.0 has only `cause`.
     {
-      receipt: { status: 'suppressed', cause: 'recipient_limit' },
+      receipt: { status: 'suppressed', cause: 'recipient_limit', stoppedBy: 'recipient_limit' },
       expected: { outcome: 'will_not_send', reason: 'recipient_limit' },
     },
   ]) {

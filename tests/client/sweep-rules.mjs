@@ -90,15 +90,11 @@ export function testSweepRules({ settings, run, insert, timeOf }) {
     assert.equal(warnings.callCount(), 1);
   });
 
-  test("all rows are taken for anything but rows, for an app's own outbox, and by a sweep as a callback", async () => {
+  test('all rows are taken for anything but rows, and by a sweep as a callback', async () => {
     const { handOver, sweep } = setUp();
     const other = client.outboxRow({ key: 2 });
     const noRows = [undefined, null, 7, { id: 'an order', intent: 'CAPTURE' }, [other, { success: true }]];
-    for (const call of [
-      ...noRows.map((value) => () => handOver(value)),
-      () => client.handOver({ sweep }, other),
-      () => Promise.resolve(other).then(sweep),
-    ]) {
+    for (const call of [...noRows.map((value) => () => handOver(value)), () => Promise.resolve(other).then(sweep)]) {
       await store([{ key: 1 }]);
       await keepYoung();
       assert.deepEqual(await call(), { handedOver: 1, refused: 0 });
@@ -306,15 +302,12 @@ export function testSweepRules({ settings, run, insert, timeOf }) {
     assert.doesNotMatch(unnamed, /ada@/);
   });
 
-  test('an older Sealpost or a missing table is logged with its cure', async () => {
-    const fetcher = { fetch: async () => Response.json({ code: 'no_such_door' }, { status: 404 }) };
+  test('a missing table is logged with its cure', async () => {
     await backlog(1);
-    await createOutbox({ ...settings, fetcher }).sweep();
     await run('ALTER TABLE sealpost_outbox RENAME TO away');
     await setUp().sweep();
     await run('ALTER TABLE away RENAME TO sealpost_outbox');
-    assert.match(log.calls[0].arguments[0], /npx sealpost deploy/);
-    assert.match(log.calls[1].arguments[0], /apply the migration/i);
+    assert.match(log.calls[0].arguments[0], /apply the migration/i);
     assert.equal((await setUp().sweep()).handedOver, 1);
   });
 
