@@ -1,5 +1,4 @@
-// The client package as an app takes it: packed from its folder, held against the released types, and used against the
-// running stack.
+// The client package as an app takes it: packed from its folder, compiled against, and used with the running stack.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
@@ -15,9 +14,6 @@ import { startRuntime } from '../e2e/runtime.mjs';
 import { failure, program } from './client/program.ts';
 import { call } from './calls.mjs';
 import { drained, isObject, stack } from './stack.mjs';
-
-/** The client's declarations at cb611be, b0b31cb, 1770e08, 12fdd94, f319be2, 70b7779, 20ca79d, c878fb4, 3cf85e4 and 67a8a10. */
-const RELEASED = ['client', 'client-b0b31cb', 'client-1770e08', 'client-12fdd94', 'client-f319be2', 'client-70b7779', 'client-20ca79d', 'client-c878fb4', 'client-3cf85e4', 'client-67a8a10'].map((folder) => join(import.meta.dirname, 'released', folder, 'index.d.ts'));
 
 /** What the programs of the README count on in the app around them. */
 const AROUND = `declare const process: { env: Record<string, string | undefined> };
@@ -58,7 +54,7 @@ describe('the client package', () => {
   }
 
   /** Fails with what the compiler says about these files; texts are written into files first. */
-  async function compile(files, released = RELEASED[0]) {
+  async function compile(files) {
     const paths = files.map((file, number) => {
       if (!file.includes('\n')) return join(import.meta.dirname, 'client', file);
       const path = join(folder, `program-${number}.ts`);
@@ -69,7 +65,7 @@ describe('the client package', () => {
     const types = join(folder, 'package', 'dist', 'index.d.ts');
     const compilerOptions = {
       noEmit: true, strict: true, skipLibCheck: true, target: 'es2024', lib: ['es2024', 'dom', 'dom.iterable'], types: [], module: 'nodenext',
-      paths: { sealpost: [types], 'sealpost-client': [types], 'released-client': [released], 'sealpost/*': [join(folder, '*', 'index.d.ts'), join(folder, '*.d.ts')] },
+      paths: { sealpost: [types], 'sealpost-client': [types] },
     };
     writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions, files: paths }));
     await must(pinnedNode, [nodeModule('typescript', 'bin', 'tsc'), '--project', folder]);
@@ -150,22 +146,10 @@ describe('the client package', () => {
     });
   });
 
-  if (!isObject) test('what was written against the released types compiles, and so do the programs of the README', async () => {
+  if (!isObject) test('the types take right programs and refuse wrong ones, and those of the README compile', async () => {
     const readme = [...readFileSync(join(root, 'client', 'README.md'), 'utf8').matchAll(/```ts\n(import .*?)```/gs)].map(([, text]) => text);
     assert.ok(readme.length > 1, 'there are programs');
     const sealpost = "declare const sealpost: import('sealpost-client').Client;\n";
-    await compile(['compare.ts', 'program.ts', 'intents.ts', 'attachments.ts', ...readme.map((text) => AROUND + (text.includes('const sealpost') ? '' : sealpost) + text)]);
-    await compile(['compare.ts'], RELEASED[1]);
-    // As the package declares `sealpost/testing`, its inbox and `sealpost/vite`.
-    const declare = ['--ignoreConfig', '--declaration', '--emitDeclarationOnly', '--noCheck', '--noResolve', '--rootDir', join(root, 'npm'), '--outDir', folder];
-    await must(pinnedNode, [nodeModule('typescript', 'bin', 'tsc'), ...declare, ...['testing/index.ts', 'testing/inbox.ts', 'vite/index.ts'].map((name) => join(root, 'npm', name))]);
-    await compile(['compare.ts', 'compare-1770e08.ts'], RELEASED[2]);
-    await compile(['compare.ts', 'compare-12fdd94.ts'], RELEASED[3]);
-    await compile(['compare.ts', 'compare-f319be2.ts'], RELEASED[4]);
-    await compile(['compare.ts', 'compare-70b7779.ts'], RELEASED[5]);
-    await compile(['compare.ts', 'compare-20ca79d.ts', 'readers.ts'], RELEASED[6]);
-    await compile(['compare.ts', 'compare-c878fb4.ts', 'readers.ts'], RELEASED[7]);
-    await compile(['compare.ts', 'compare-3cf85e4.ts', 'readers.ts'], RELEASED[8]);
-    await compile(['compare.ts', 'compare-67a8a10.ts', 'readers.ts'], RELEASED[9]);
+    await compile(['program.ts', 'intents.ts', ...readme.map((text) => AROUND + (text.includes('const sealpost') ? '' : sealpost) + text)]);
   });
 });

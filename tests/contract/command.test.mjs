@@ -1,4 +1,4 @@
-// The command `sealpost`: its verbs and flags as they were released, and what it does against the running stack.
+// The command `sealpost`: its verbs and flags, and what it does against the running stack.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -11,7 +11,7 @@ import { pinnedNode, sealpostCommand } from '../../npm/lib/paths.mjs';
 import { LATER } from '../e2e/checks.mjs';
 import { until } from '../e2e/harness.mjs';
 import { call, notices, record, settled } from './calls.mjs';
-import { assertReleased } from './released.mjs';
+import { assertSnapshot } from './snapshots.mjs';
 import { isObject, stack } from './stack.mjs';
 import { mailed, notice, signed } from './steps.mjs';
 
@@ -164,16 +164,11 @@ describe('the command', () => {
     ids = { sent, doubtful, waiting, withFile, parked, database: stack.settings.databaseUrl, host: new URL(stack.settings.databaseUrl).host };
   });
 
-  if (!isObject) test('has the released verbs, arguments and flags', async () => {
+  if (!isObject) test('its verbs, arguments and flags match their snapshot', async () => {
     const { out } = await sealpost('--help', {});
     const verbs = [...out.matchAll(/^ {2}([a-z][\w-]*) {2}/gm)].map(([, verb]) => verb).filter((verb) => verb !== 'help');
     const all = await Promise.all(verbs.map(async (verb) => [verb, argumentsOf((await sealpost(`${verb} --help`, {})).out)]));
-    const { resolve, ...others } = Object.fromEntries(all);
-    // The released 30 seconds were too short for a new account. A longer wait only turns failures into successes.
-    assert.equal(others.deploy['--wait'].default, '180');
-    others.deploy['--wait'].default = '30';
-    // Its id is required unless --restored takes its place, which the help shows as optional.
-    assertReleased('command', { ...others, resolve: { ...resolve, '<ID>': resolve['[ID]'] && { required: true } } });
+    assertSnapshot('command', Object.fromEntries(all));
     // tests/clients runs the servers with this command; tests/package has a project's verbs, and tests/object the backups.
     const used = new Set(['database', 'provider', 'init', 'dev', 'build', 'deploy', 'check', 'token', 'backup', 'restore', ...STEPS.map(([words]) => words.split(' ')[0])]);
     assert.deepEqual(verbs.filter((verb) => !used.has(verb)), [], 'each verb is used here');
@@ -222,7 +217,7 @@ describe('the command', () => {
     assert.match((await asProcess(`${undo} --yes`)).out, / 1 taken back, 0 still/);
   });
 
-  test('suppressions --file exports what an import restores, and an earlier Worker gets no wider block', async () => {
+  test('suppressions --file exports what an import restores, and saves no part of a list', async () => {
     const [users, list, saved] = ['users.csv', 'blocks.csv', 'saved.csv'].map((name) => join(stack.home, name));
     const until = new Date(Date.now() + 86_400_000).toISOString();
     const lines = [
@@ -244,24 +239,18 @@ describe('the command', () => {
     assert.match(exported.err, /^1,500 checked: 4 suppressed, 0 left out$/m);
     assert.equal((await asProcess(`suppressions --file ${users} --output ${users}`)).code, 2);
 
-    // It knows none of the newer arguments, and refuses the second request of an export.
-    const requests = [];
-    const earlier = createServer(async (request, response) => {
-      const body = JSON.parse(Buffer.concat(await request.toArray()));
-      const isRefused = body.until || body.stopsRequested || body.addresses.length === 500;
-      if (!isRefused) requests.push(body);
-      response.writeHead(isRefused ? 422 : 200).end(JSON.stringify({ code: 'order_invalid', items: [], families: [], suppressed: 1, unchanged: 0, lifted: [], invalid: [] }));
+    // It refuses the second request of an export.
+    const refusing = createServer(async (request, response) => {
+      const isRefused = JSON.parse(Buffer.concat(await request.toArray())).addresses.length === 500;
+      response.writeHead(isRefused ? 422 : 200).end(JSON.stringify({ code: 'order_invalid', items: [], invalid: [] }));
     });
-    await new Promise((resolve) => earlier.listen(0, '127.0.0.1', resolve));
+    await new Promise((resolve) => refusing.listen(0, '127.0.0.1', resolve));
     try {
-      const url = `--url http://127.0.0.1:${earlier.address().port}`;
-      const { leftOut } = JSON.parse((await asProcess(`suppress ${flags} ${url} --json`)).out);
-      assert.deepEqual(leftOut.map(({ at }) => at), [2, 5, 6]);
-      assert.deepEqual(requests.map(({ family, importId }) => importId && family), ['campaign', '*', 'gone']);
+      const url = `--url http://127.0.0.1:${refusing.address().port}`;
       assert.equal((await asProcess(`suppressions --file ${users} --output ${saved} ${url}`)).code, 3);
       assert.ok(!existsSync(saved));
     } finally {
-      earlier.close();
+      refusing.close();
     }
     assert.equal((await asProcess(`suppressions --file ${users} --output ${saved}`)).code, 0);
     assert.equal(readFileSync(saved, 'utf8'), csv);

@@ -7,7 +7,7 @@ import { Webhook } from 'svix';
 import { LATER, record } from '../e2e/checks.mjs';
 import { request } from '../e2e/control.mjs';
 import { until } from '../e2e/harness.mjs';
-import { assertReleased } from './released.mjs';
+import { assertSnapshot } from './snapshots.mjs';
 import { stack, startCounting } from './stack.mjs';
 import { ended, mailed, notice, operator, received, signed as signedWith, somebody, standing, withSettings } from './steps.mjs';
 
@@ -76,7 +76,7 @@ describe('signed events of the provider', () => {
     assert.doesNotMatch(stack.workerLog(), /panicked|Critical|RuntimeError|unreachable/);
   });
 
-  test('each type has its delivery, and says whether the recipient is written to again', async () => {
+  test('each type has its delivery, and says whether the recipient is written to again, as in the snapshot', async () => {
     const kinds = Object.entries(EVENTS);
     const people = kinds.map(() => somebody('event'));
     const mails = await mailed(...people.map((to) => notice(to)));
@@ -90,7 +90,7 @@ describe('signed events of the provider', () => {
         return [kind, { delivery, deliveryDetail, news, detail, event: events.at(-1).cause, nextMail: `${next[index].status}, ${next[index].cause}` }];
       }),
     );
-    assertReleased('events', Object.fromEntries(told));
+    assertSnapshot('events', Object.fromEntries(told));
   });
 
   test('events come in any order', async () => {

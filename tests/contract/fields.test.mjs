@@ -12,9 +12,7 @@ const ERRORS_MAX = 20;
 
 /** No request can bring these about, as `families.toml` is. */
 const OUT_OF_REACH = {
-  secret_needs_template: 'only releases up to 0.4.0 give it',
-  content_nul: 'only releases up to 0.5.0 give it',
-  locale_invalid: 'only releases up to 0.10.0 give it',
+  content_nul: 'normalisation removes the character',
   header_control_character: 'normalisation puts the value on one line',
   header_twice: 'normalisation joins the values',
   content_id_invalid: 'normalisation replaces the id',

@@ -5,7 +5,7 @@ import { randomUUID } from 'node:crypto';
 import { after, before, beforeEach, describe, test } from 'node:test';
 import { createClient } from '@libsql/client';
 import { buildClient, clientModule } from '../../scripts/lib/client-build.mjs';
-import { assertReleased } from './released.mjs';
+import { assertSnapshot } from './snapshots.mjs';
 import { isObject, stack } from './stack.mjs';
 import { app, ended, notice, operator, received, somebody, standing } from './steps.mjs';
 
@@ -47,9 +47,9 @@ if (!isObject) describe('the letterbox', () => {
 
   const order = (id = randomUUID()) => ({ sql: 'INSERT INTO shop_orders (id) VALUES (?)', args: [id] });
 
-  test('has its released columns', async () => {
+  test('its columns match their snapshot', async () => {
     const { rows } = await db.execute(`SELECT name, type, "notnull" FROM pragma_table_info('letterbox') WHERE name IN ('id', 'intent', 'created_at')`);
-    assertReleased('letterbox', { columns: Object.fromEntries(rows.map(({ name, type, notnull }) => [name, { type, required: notnull === 1 }])) });
+    assertSnapshot('letterbox', { columns: Object.fromEntries(rows.map(({ name, type, notnull }) => [name, { type, required: notnull === 1 }])) });
     for (const id of ['short', 'x'.repeat(65), 'with space', 'with.dot']) await assert.rejects(db.execute(letter('{}', id)), { code: 'SQLITE_CONSTRAINT' }, id);
   });
 

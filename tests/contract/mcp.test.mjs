@@ -7,7 +7,7 @@ import { Client as OlderClient } from '@modelcontextprotocol/sdk/client/index.js
 import { StreamableHTTPClientTransport as OlderTransport } from '@modelcontextprotocol/sdk/client/streamableHttp.js';
 import { LATER } from '../e2e/checks.mjs';
 import { call, notices, record, states } from './calls.mjs';
-import { assertReleased } from './released.mjs';
+import { assertSnapshot } from './snapshots.mjs';
 import { stack } from './stack.mjs';
 
 const INFO = { name: 'sealpost-test', version: '1.0.0' };
@@ -32,7 +32,7 @@ describe('tools of the Model Context Protocol', () => {
     return { body, isError };
   };
 
-  test('the tools are those that were released, with their arguments', async () => {
+  test('the tools and their arguments match their snapshot', async () => {
     assert.equal(modern.getNegotiatedProtocolVersion(), '2026-07-28');
     for (const client of Object.values(clients)) {
       const { tools } = await client.listTools();
@@ -40,7 +40,7 @@ describe('tools of the Model Context Protocol', () => {
         name,
         { readOnly: annotations.readOnlyHint, needs: required, takes: Object.fromEntries(Object.entries(properties).map(([member, { type }]) => [member, type])) },
       ]);
-      assertReleased('mcp', Object.fromEntries(tree));
+      assertSnapshot('mcp', Object.fromEntries(tree));
       assert.ok(!tools.some(({ name }) => ['parked', 'reveal', 'reveal_mails', 'message'].includes(name)), 'what shows people is no tool');
     }
   });

@@ -1,4 +1,4 @@
-// Steps that several files of this folder take. They ask by the released routes alone, never the tables behind them.
+// Steps that several files of this folder take. They ask by the documented routes alone, never the tables behind them.
 import { createHmac, randomUUID } from 'node:crypto';
 import { after, before } from 'node:test';
 import { Webhook } from 'svix';

@@ -71,7 +71,7 @@ describe('a new version of the Worker', () => {
     await restart({ ...vars, MAIL_FROM: 'Another name <other@sealpost.example>', ENVIRONMENT: 'changed' }, other);
   });
   after(async () => {
-    // The released version does not know the families of the corpus.
+    // The usual build does not know the families of the corpus.
     for (const family of ['one', 'choices', 'invoice', 'formats', 'newsletter']) await call('POST /v1/queues/main/purge', { scope: 'dead', family, note: 'test' });
     await restart(vars, build);
   });
@@ -112,10 +112,11 @@ describe('a new version of the Worker', () => {
     }
   });
 
-  test('a request with such values repeats the one that a released client wrote', async () => {
-    const released = JSON.parse(readFileSync(join(import.meta.dirname, 'released', 'data-values.json'), 'utf8'));
-    for (const [release, texts] of Object.entries(released)) {
-      // 0.7.0 looped over its `{}` for a Set. That mail is known, although it would be refused today.
+  test('a request with such values repeats a stored one', async () => {
+    // It records what the client of each release wrote. Never change it.
+    const recorded = JSON.parse(readFileSync(join(import.meta.dirname, 'data-values.json'), 'utf8'));
+    for (const [release, texts] of Object.entries(recorded)) {
+      // A stored mail may loop over the `{}` of a Set. It is known, although it would be refused today.
       const mail = (row) => one(release, { as: 'list', value: 'set' in texts ? UNUSABLE.set : [], row });
       const written = Object.entries(texts).map(([name, text]) => `"${name}":${text}`);
       const body = JSON.stringify({ intents: [mail('ROW')] }).replace('"ROW"', `{${written}}`);

@@ -1,6 +1,6 @@
 // What the compiler must take and must refuse; it is never run. A line below `@ts-expect-error` that has no error is one.
 import { createClient as libsql } from '@libsql/client';
-import { cancelByKey, createClient, createOutbox, createSqlOutbox, handOver, outboxRow, outboxStatements, statusByKey, type Attachment, type Intent, type Outbox, type OutboxDatabase } from 'sealpost-client';
+import { cancelByKey, createClient, createOutbox, createSqlOutbox, handOver, outboxRow, outboxStatements, statusByKey, type Attachments, type Bytes, type D1Outbox, type Intent, type OutboxDatabase, type OutboxMail } from 'sealpost-client';
 
 const to = 'ada@example.com';
 const content = { subject: 'Hello', text: 'Good news.' };
@@ -16,8 +16,10 @@ export const right: Intent[] = [
   { family: 'report', idempotencyKey: 'd', to, content, attachments: [{ filename: 'a.png', content: new ArrayBuffer(1), contentId: 'a' }, { filename: 'b.pdf', path: 'https://example.com/b' }, { filename: 'c.csv', text: 'c' }] },
 ];
 
-/** A program that reads the files it has made finds text there. */
-export const decoded = (file: Attachment): string => atob(file.content);
+/** A program can tell a mail's files apart. */
+export const sources = (files: Attachments): (string | Bytes)[] => files.map((file) => ('text' in file ? file.text : file.path === undefined ? file.content : file.path));
+// @ts-expect-error: a text file has neither
+export const withoutTexts = (files: Attachments): (string | Bytes)[] => files.map((file) => file.content ?? file.path);
 
 export const wrong: Intent[] = [
   // @ts-expect-error: it names no fact
@@ -38,6 +40,12 @@ export const wrong: Intent[] = [
   { family: 'application_decision', idempotencyKey: 'a', to, data: { company: 'a', programme: 'b', applicantName: 'c', decision: 'maybe' } },
   // @ts-expect-error: a file is in one place
   { family: 'report', idempotencyKey: 'a', to, content, attachments: [{ filename: 'a.txt', content: 'YQ==', path: 'https://example.com/a' }] },
+  // @ts-expect-error: a file has its text or its content
+  { family: 'report', idempotencyKey: 'a', to, content, attachments: [{ filename: 'a.txt', text: 'a', content: 'YQ==' }] },
+  // @ts-expect-error: a file has its text or a path
+  { family: 'report', idempotencyKey: 'a', to, content, attachments: [{ filename: 'a.txt', text: 'a', path: 'https://example.com/a' }] },
+  // @ts-expect-error: a file without a name
+  { family: 'report', idempotencyKey: 'a', to, content, attachments: [{ content: 'YQ==' }] },
   // @ts-expect-error: a Blob must be read first
   { family: 'report', idempotencyKey: 'a', to, content, attachments: [{ filename: 'a.txt', content: new Blob() }] },
   // @ts-expect-error: a file without content
@@ -77,28 +85,11 @@ export async function byKey(): Promise<void> {
   await createClient({}).send({ family: 'notice', to, content });
 }
 
-/** An app's own stand-in with the members of 0.8.0 also fits where its type is inferred. */
-export async function standIn(db: OutboxDatabase, outbox = createOutbox({ db })): Promise<void> {
-  const own = { statement: (mail: Intent) => outbox.statement(mail), sweep: () => outbox.sweep(), refused: async () => [] };
-  const recording: Outbox = { ...own, statement: (mail) => own.statement(mail) };
-  await Promise.all([standIn(db, own), standIn(db, recording)]).then(outbox.sweep);
-}
-
-/** What mocks derive from the outbox's functions is as in 0.8.0. */
-export function derived(db: OutboxDatabase): Intent[] {
-  const outbox = createOutbox({ db } as never);
-  const seen: Parameters<typeof outboxRow | typeof outbox.statement>[0][] = [];
-  const spy: ReturnType<typeof createOutbox> = { ...outbox, statement: (mail) => outbox.statement(seen[0] = mail), sweep: (...none) => outbox.sweep(...none) };
-  return seen.filter(spy.statement);
-}
-
-/** An app's own versions of the functions, with the parameters of 0.8.0. */
-export const wrapped: typeof createOutbox = (settings, world) => createOutbox({ ...settings, db: settings.db }, world);
-export const keyedRow: typeof outboxRow = (mail: Intent) => outboxRow(mail);
-export const sendingRow: typeof outboxRow = (mail) => (void createClient({}).send(mail), outboxRow(mail));
-export function inferred(db: OutboxDatabase, seen: Intent[], outbox = createOutbox({ db })): typeof outbox {
-  return { ...outbox, statement: (mail) => outbox.statement(seen[0] = mail), sweep: (...none) => outbox.sweep(...none) };
-}
-export function forwarding(db: OutboxDatabase, declared: Outbox, outbox = createOutbox({ db })): typeof outbox {
-  return { ...outbox, sweep: (...none) => declared.sweep(...none) };
+/** A function that wraps `statement` takes a mail without a key too, and an app's own outbox needs every member. */
+export function wrapped(db: OutboxDatabase, seen: OutboxMail[]): D1Outbox {
+  const outbox = createOutbox({ db });
+  const keyless: Parameters<typeof outbox.statement>[0] = { family: 'notice', to, content };
+  // @ts-expect-error: it cannot hand a row over
+  handOver({ sweep: outbox.sweep }, outbox.statement(keyless));
+  return { ...outbox, statement: (mail) => outbox.statement(seen[0] = mail) };
 }

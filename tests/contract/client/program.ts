@@ -1,5 +1,5 @@
-// A program that was written against the released client: it uses every function as client/README.md shows them. The
-// compiler holds it against today's types, and it runs against a Worker.
+// A program that uses every function of the client as client/README.md shows them. The compiler checks it, and it runs
+// against a Worker.
 import type * as Package from 'sealpost-client';
 import type { FormReceipt, Intent, Letter, Mail, Page, Receipt, Settings, Standing } from 'sealpost-client';
 

@@ -1,2 +1,0 @@
-/** Writes a value as JSON; bigints as plain numbers. */
-export declare function toJson(value: unknown): string;
