@@ -13,7 +13,7 @@ const MINUTE_MS = 60_000;
 export const URGENT = ['pledge_receipt'];
 
 const MAILBOX_FULL = '552 5.2.2 Mailbox full';
-const DMARC = "550 5.7.26 Unauthenticated email is not accepted due to the domain's DMARC policy";
+export const DMARC = "550 5.7.26 Unauthenticated email is not accepted due to the domain's DMARC policy";
 
 /** The receiving server's reply to each stage's mail. */
 const REPLIES = {
@@ -27,10 +27,10 @@ const REPLIES = {
   bounced_too_large: '552 5.3.4 Message size exceeds fixed limit',
 };
 
-const withReply = (reply: string) => ({ subType: 'General', diagnosticCode: [`smtp; ${reply}`] });
+export const withReply = (reply: string) => ({ subType: 'General', diagnosticCode: [`smtp; ${reply}`] });
 
 /** Sends a stage's mail, and has the provider report a permanent bounce with these details. */
-async function bounce(steps: Steps, stage: string, details: object, to = steps.address(stage)): Promise<void> {
+export async function bounce(steps: Steps, stage: string, details: object, to = steps.address(stage)): Promise<void> {
   const { ask: submit, hear, notice, reach: waitForStatus } = steps;
   await submit([stage], '/v1/intents', { intents: [notice(stage, { to })] });
   await waitForStatus(stage, 'sent');

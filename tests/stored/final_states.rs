@@ -64,6 +64,7 @@ const FINAL_STATES: &[(&str, &str)] = &[
          bounced_full bounced_unclear bounced_authentication bounced_reputation bounced_content bounced_too_large \
          bounced_listed deferred_one deferred_other deferred_last row_late row_without_reply_to",
     ),
+    ("sent", "bounced_then_canceled bounced_then_blocked"),
     ("failed", "sender_refused quota_probe_failed"),
     ("failed", "failed_for_address failed_for_set_up failed_for_neither"),
     (

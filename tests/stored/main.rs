@@ -22,6 +22,7 @@ mod arrival;
 mod corrected;
 mod final_states;
 mod limits;
+mod notes;
 mod program;
 
 use std::time::Duration;
@@ -30,7 +31,7 @@ use program::Program;
 use serde_json::{Map, Value as Json, json};
 
 /// The SQL dump and the record of each release.
-const RELEASES: [(&str, &str); 10] = [
+const RELEASES: [(&str, &str); 11] = [
     (include_str!("schema-5.sql"), include_str!("schema-5.json")),
     (include_str!("schema-7.sql"), include_str!("schema-7.json")),
     (include_str!("schema-11.sql"), include_str!("schema-11.json")),
@@ -46,6 +47,10 @@ const RELEASES: [(&str, &str); 10] = [
     (
         include_str!("schema-35-0.10.0.sql"),
         include_str!("schema-35-0.10.0.json"),
+    ),
+    (
+        include_str!("schema-35-0.11.0.sql"),
+        include_str!("schema-35-0.11.0.json"),
     ),
 ];
 const HOUR: Duration = Duration::from_secs(3_600);

@@ -16,7 +16,7 @@ import { SETTINGS, makeStages } from './stages.mjs';
 const { values: options } = parseArgs({
   options: {
     /** The commit whose Worker writes. */
-    commit: { type: 'string', default: '67a8a10' },
+    commit: { type: 'string', default: '3605104' },
     /** A checkout of that commit that is built already, instead of a fresh one. */
     checkout: { type: 'string' },
     /** Where the files go. */

@@ -10,6 +10,7 @@ import { providersFail } from './backup.ts';
 import { chainsGrow, chainsWait, limitsAreReached, providerRefuses, sendCopy, useUpTries } from './guards.ts';
 import { eventsAreDated, fieldIsRefused, unknownExpires } from './latest.ts';
 import { lossIsDismissed, mailsAreLost, mailsArePutOff } from './losses.ts';
+import { appReportsSweep, ordersComeLate } from './notes.ts';
 import { mailStalls, quotaIsLearnt, stallEndsForNow } from './troubles.ts';
 import { providersHold, rateLimitsHold } from './waits.ts';
 
@@ -53,7 +54,7 @@ const QUIET = { RESEND_READ_KEY: undefined, BACKOFF_BASE_MS: 600_000, DATABASE_T
 /** A timeout that leaves no time for an inline send, so that a lone mail waits for the queue. */
 const QUEUE_ONLY = { PROVIDER_TIMEOUT_MS: 21_000 };
 
-/** A build's first module. It adds the clock, which the harness of an earlier release lacks. */
+/** A build's first module. It adds the clock. */
 const MAIN_MODULE = `import './project.js';
 import { withClock } from './clock.js';
 import Worker from './worker.js';
@@ -362,6 +363,8 @@ export async function makeStages(stack, buildWith, until, appUrl) {
   await fieldIsRefused(steps);
   await unknownExpires(steps);
   await mailsBounce(steps);
+  await ordersComeLate(steps);
+  await appReportsSweep(steps, 'blog', 'expected');
   await mailsAreDeferred(steps);
   await rowsAreNoted(steps);
   await stallEndsForNow(steps);
@@ -439,6 +442,7 @@ export async function makeStages(stack, buildWith, until, appUrl) {
 
   // Everything is paused, for two reasons, and an app has just written a letter.
   await restart();
+  await appReportsSweep(steps, 'store', 'done');
   await order('/v1/pauses', { scope: '*', until: time(2 * HOUR), reason: 'maintenance' });
   await order('/v1/pauses', { scope: '*', until: time(HOUR), reason: 'reputation' });
   await letter('letter-waiting', notice('letter_waiting'));
