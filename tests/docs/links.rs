@@ -1,4 +1,5 @@
-//! Checks that the links and file paths in the Markdown files exist, and that every page is linked.
+//! Checks that the links and file paths in the Markdown files exist, that every page is linked, and that the pages
+//! and headings which the product's messages name exist.
 
 use std::path::Path;
 
@@ -85,56 +86,91 @@ fn every_page_has_a_line_in_the_index_or_among_the_internals() {
     listed.extend(["docs/README.md", "docs/internals/README.md"].map(str::to_owned));
     let internals = targets(&read("docs/internals/README.md"));
     listed.extend(internals.iter().map(|name| format!("docs/internals/{name}")));
-    // These only lead from a released message to the present page.
-    listed.extend(["docs/reference-deployment.md", "docs/first-app.md"].map(str::to_owned));
     for name in files("docs", "md") {
         assert!(listed.contains(&name), "give {name} a line in its folder's README.md");
     }
 }
 
-#[test]
-fn what_released_messages_name_can_be_found() {
-    for (page, parts) in [
-        ("api", &[][..]),
-        (
-            "backups",
-            &["# A lost database", "# A closed database", "# After a restore"],
-        ),
-        ("ci", &["# A nightly backup"]),
-        ("configuration", &[]),
-        ("d1", &["# Refused rows", "CREATE TABLE"]),
-        ("deployment", &["# The free plan", "day's rows"]),
-        ("errors", &[]),
-        ("events", &[]),
-        ("families", &[]),
-        ("first-app", &["guide/README.md"]),
-        ("frameworks", &["# The scheduled sweep"]),
-        ("free-plan", &["# The day's rows", "# Limits of the free plan"]),
-        ("glossary", &[]),
-        ("monitoring", &[]),
-        ("outbox", &["# Refused rows", "d1.md", "postgres.md", "sqlite.md"]),
-        ("postgres", &["CREATE POLICY"]),
-        ("sqlite", &["CREATE TABLE"]),
-        ("init", &["# Environments", "# Previews", "`env`"]),
-        ("reference-deployment", &["# Limits of the free plan"]),
-        (
-            "runbook",
-            &[
-                "# A full database",
-                "# Undo a purge",
-                "# Error 1102",
-                "# A leaked token",
-            ],
-        ),
-        ("states", &[]),
-        ("templates", &["families.md"]),
-    ] {
-        let text = read(&format!("docs/{page}.md"));
-        assert!(
-            parts.iter().all(|part| text.contains(part)),
-            "{page}.md needs {parts:?}"
-        );
+/// The folders whose source files have messages for users, each with the extension of those files.
+const SOURCES: [(&str, &str); 8] = [
+    ("src", "rs"),
+    ("crates/command/src", "rs"),
+    ("crates/templates/src", "rs"),
+    ("crates/worker/src", "rs"),
+    ("crates/worker/src", "ts"),
+    ("client/src", "ts"),
+    ("npm", "ts"),
+    ("npm", "mjs"),
+];
+
+/// The pages of the manual that a line of source code names, from `docs/` on, each with the heading that it names.
+fn pages_named(line: &str) -> Vec<(&str, Option<&str>)> {
+    let pages = line.match_indices(".md").filter_map(|(at, extension)| {
+        let (through, after) = line.split_at(at + extension.len());
+        let before = through.trim_end_matches(|c: char| c.is_ascii_alphanumeric() || "/._-".contains(c));
+        let path = through.strip_prefix(before)?;
+        // A script may hold a page's name alone, and print the folder elsewhere.
+        let is_alone = before.ends_with('\'') && path.starts_with(char::is_lowercase);
+        let page = path.split_once("docs/").map(|(_, page)| page);
+        Some((page.or(is_alone.then_some(path))?, heading_named(before, after)))
+    });
+    pages.collect()
+}
+
+/// Finds the heading in the text around a page: `"Heading" in PAGE`, `see Heading in PAGE`, `follow Heading in PAGE`,
+/// or `PAGE says under Heading.`
+fn heading_named<'a>(before: &'a str, after: &'a str) -> Option<&'a str> {
+    if let Some(rest) = after.strip_prefix(" says under ") {
+        return rest.split('.').next();
     }
+    let before = before.trim_end_matches("Sealpost's ").strip_suffix(" in ")?;
+    if let Some(quoted) = before.strip_suffix('"') {
+        return quoted.rsplit('"').next();
+    }
+    let clause = before.rsplit(['.', ',', ':', ';']).next()?;
+    let (_, heading) = ["see ", "See ", "follow "]
+        .iter()
+        .find_map(|verb| clause.rsplit_once(verb))?;
+    heading.starts_with(char::is_uppercase).then_some(heading)
+}
+
+#[test]
+fn each_way_of_naming_a_page_is_recognised() {
+    for (line, page, heading) in [
+        ("Look it up in Sealpost's docs/a.md.", "a.md", None),
+        ("{ page: 'a.md' }, 'AGENTS.md'", "a.md", None),
+        ("See \"A b\" in Sealpost's docs/a.md.", "a.md", Some("A b")),
+        ("(\"A b\" in node_modules/sealpost/docs/b/a.md)", "b/a.md", Some("A b")),
+        ("Open it to see who, and follow A b in docs/a.md.", "a.md", Some("A b")),
+        ("Do as docs/a.md says under A b. Then deploy.", "a.md", Some("A b")),
+    ] {
+        assert_eq!(pages_named(line), [(page, heading)], "{line}");
+    }
+}
+
+#[test]
+fn every_page_and_heading_that_a_message_names_exists() {
+    let mut headings = 0;
+    for name in SOURCES.iter().flat_map(|(folder, extension)| files(folder, extension)) {
+        // Without backslashes, an escaped quotation mark is like any other.
+        for line in read(&name).replace('\\', "").lines() {
+            for (page, heading) in pages_named(line) {
+                let page = format!("docs/{page}");
+                assert!(root().join(&page).exists(), "{name}: there is no {page}");
+                let Some(heading) = heading else { continue };
+                headings += 1;
+                // A message may name several headings by their first words, such as "Bounces".
+                let wanted = format!("# {heading} ");
+                let is_wanted = |line: &str| line.starts_with('#') && format!("{line} ").contains(&wanted);
+                assert!(
+                    read(&page).lines().any(is_wanted),
+                    "{name}: {page} has no heading {heading:?}"
+                );
+            }
+        }
+    }
+    // Guards against a change of wording that this test does not recognise.
+    assert!(headings > 20, "only {headings} headings were found");
 }
 
 #[test]
