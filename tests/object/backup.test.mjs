@@ -10,6 +10,7 @@ import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import Database from 'libsql';
+import { PACKAGE_VERSION } from '../../npm/backup/version.ts';
 import { exchange } from '../../npm/lib/http.mjs';
 import { root } from '../../npm/lib/paths.mjs';
 import { migrate, startDatabase } from '../../npm/lib/stack.mjs';
@@ -110,15 +111,26 @@ test('a closing backup waits for a running provider call, and new mail is refuse
   await waitForStatus((await record(stack, notices('closed', 1)))[0], 'sent');
 });
 
-test('if the Worker is too old for backups, the command recommends upgrading it first', async (context) => {
-  const worker = await serve('127.0.0.1:0', async (_call, response) =>
-    response.writeHead(404).end('{"code":"no_such_door"}'),
-  );
+test('a Worker of another release is refused before any step, with the remedy', async (context) => {
+  let version;
+  const paths = new Set();
+  const worker = await serve('127.0.0.1:0', async (call, response) => {
+    paths.add(call.url);
+    response.writeHead(503).end(JSON.stringify({ status: 'troubled', version }));
+  });
   context.after(worker.close);
-  assert.match(
-    await assertCommand(REFUSED, 'backup --file early.db', { url: worker.url }),
-    /deploy ENVIRONMENT` first, with the present database/,
-  );
+  const refusalOf = (line) => assertCommand(REFUSED, line, { url: worker.url });
+  for (version of ['0.9.0', `${PACKAGE_VERSION}-rc.1`]) {
+    assert.match(
+      await refusalOf('backup --file early.db'),
+      /deploy ENVIRONMENT` first.*package of the Worker's release/,
+    );
+    assert.match(await refusalOf('restore --reopen'), /deploy ENVIRONMENT` first/);
+  }
+  version = '100.0.0';
+  for (const line of ['backup --close --file early.db', 'restore --reopen'])
+    assert.match(await refusalOf(line), /Nothing was changed.* Install sealpost 100\.0\.0\.$/m);
+  assert.deepEqual([...paths], ['/health']);
 });
 
 test('a backup that is taken while mails flow is a consistent snapshot, and is logged', async (context) => {

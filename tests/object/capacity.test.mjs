@@ -189,11 +189,11 @@ test('an object that is full to the last page, with nothing to compress, is back
   await until(() => stack.tick().then(() => record(stack, notices('next', 1))));
 });
 
-test('an object that 0.4.0 has filled with tiny mails is backed up with all their contents', async (context) => {
+test('an object that is full of tiny mails and their routine events is backed up with all their contents', async (context) => {
   const { stack } = await startObjectStack({ TEST_PAGES });
   context.after(() => stack.stop());
   const ids = await submitUntilFull(stack, 'waiting', BULK);
-  // That release stored a row for each of a mail's first steps.
+  // Stored mails may have a row for each of their first steps.
   await stack.sql(`INSERT INTO events (outbox_id, at, to_status, cause)
     SELECT o.id, created_at, key, value FROM outbox o, json_each('{"pending":"recorded","enqueued":"published"}')`);
   await fillFreeSpace(stack);

@@ -1,4 +1,4 @@
-// Tests that a Durable Object ("the object") which an earlier release has filled can still be backed up, although it
+// Tests that a Durable Object ("the object") which was filled under an old schema can still be backed up, although it
 // has no space for all of today's migrations. `TEST_PAGES` limits the object to 3 MB.
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
@@ -6,10 +6,6 @@ import { test } from 'node:test';
 import { BackupFile } from '../../npm/backup/file.ts';
 import { faultOf } from '../../npm/deploy/worker.ts';
 import { deployObject, runCommand, startObjectStack, TEST_PAGES } from './small-object.mjs';
-
-// A schema version is the number of the last migration applied.
-const SCHEMA_OF_0_4 = 15;
-const SCHEMA_OF_0_5 = 21;
 
 // Each jurisdiction has its own object. The old one is in the EU, and the empty one has no jurisdiction.
 const switchToOldObject = (stack) => stack.configure({ DATABASE_JURISDICTION: 'eu' });
@@ -55,9 +51,9 @@ async function startOldObject(context, { schema, inserts, freeBytes }) {
   return { stack, asOperator };
 }
 
-test('an object that 0.4.0 has filled to its last pages is migrated as far as a backup needs', async (context) => {
+test('an object of schema 15 that is full to its last pages is migrated as far as a backup needs', async (context) => {
   const inserts = [ADD_SUPPRESSIONS, ADD_MAILS];
-  const { stack } = await startOldObject(context, { schema: SCHEMA_OF_0_4, inserts, freeBytes: 10_000 });
+  const { stack } = await startOldObject(context, { schema: 15, inserts, freeBytes: 10_000 });
   await runCommand(stack, 'backup --close --file old.db');
   const file = new BackupFile(join(stack.home, 'old.db'));
   assert.deepEqual(file.column('SELECT max(version) BETWEEN 21 AND 22 FROM schema_migrations'), [1]);
@@ -70,9 +66,9 @@ test('an object that 0.4.0 has filled to its last pages is migrated as far as a 
   assert.deepEqual(await stack.sql(counts), [{ mails: 200, waitingContents: 50 }]);
 });
 
-test('an object of 0.5.0 that is too full for its migrations is backed up whole, and restored elsewhere', async (context) => {
+test('an object of schema 21 that is too full for its migrations is backed up whole, and restored elsewhere', async (context) => {
   const inserts = [ADD_SUPPRESSIONS];
-  const { stack, asOperator } = await startOldObject(context, { schema: SCHEMA_OF_0_5, inserts, freeBytes: 220_000 });
+  const { stack, asOperator } = await startOldObject(context, { schema: 21, inserts, freeBytes: 220_000 });
   // `deploy` and `check` judge the Worker by this function.
   assert.match(faultOf({}, '', await stack.fetch('/health')), /too full to be migrated.*only a changed value/);
   await runCommand(stack, 'backup --close --file first.db');

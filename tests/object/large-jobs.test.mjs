@@ -97,7 +97,7 @@ test("a restore is refused while the day's mail needs the rows, and then writes 
 test('an unfinished restore stops short of the limit, and goes on from there with the same file', async () => {
   await run(OK, 'lift-pause * --yes');
   await run(OK, 'backup --close --file whole.db');
-  // Release 0.7.0 leaves this behind: a begun restore without a position.
+  // A restore that has begun, and has stored no position.
   await asOperator('/v1/backup/begin-restore', { backup: 'bkp_earlier' });
   await spendRows(80_000);
   assert.match((await run(FAILED, 'restore --file whole.db')).output, /as far as it can.*After 00:00 UTC/s);

@@ -8,7 +8,6 @@ import { judgeLargeJob, largeJobOf, PASSES } from '../../npm/deploy/job-rows.ts'
 import { root } from '../../npm/lib/paths.mjs';
 import { DAY_MS, HOUR_MS, startFreeStack } from './free-plan.mjs';
 
-const SCHEMA_OF = { '0.5.0': 21, '0.6.0': 27, '0.7.0': 31 };
 const MAILS = 4_000;
 const ADD_MAILS = `WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ${MAILS})
   INSERT INTO outbox (id, idempotency_key, status, settled_at, pruned_at, family, cause, fingerprint, fingerprint_version,
@@ -41,7 +40,7 @@ test('each migration reads the mails as often as deploy assumes, and writes no r
   context.after(() => runtime.dispose());
   const measure = async (list) =>
     (await runtime.dispatchFetch('http://127.0.0.1/', { method: 'POST', body: JSON.stringify(list) })).json();
-  const oldest = SCHEMA_OF['0.5.0'];
+  const oldest = 21;
   await measure(['CREATE TABLE schema_migrations (version, serves_from);', ...scripts.slice(0, oldest), ADD_MAILS]);
   for (const [index, { rowsRead, rowsWritten }] of (await measure(scripts.slice(oldest))).entries()) {
     const version = oldest + index + 1;
@@ -63,19 +62,19 @@ const factsOf = (schema, report, database = 'object') => ({
 });
 
 test('deploy refuses the migrations that do not fit, and lets a project of a year upgrade', () => {
-  const judge = (release, report) => judgeLargeJob(factsOf(SCHEMA_OF[release], report), 365_000).join(' ');
-  assert.match(judge('0.7.0', { lastBackupAt: now - 2 * HOUR_MS }), /^rows .* reads about 1,460,000 rows/);
-  assert.match(judge('0.6.0', { lastBackupAt: now - 2 * HOUR_MS }), /^rows /);
-  assert.throws(() => judge('0.6.0', { lastBackupAt: now }), /Nothing was uploaded.\nDeploy after 00:00 UTC.*\$5/);
-  assert.throws(() => judge('0.5.0'), /one release a day/);
-  assert.throws(() => judge('0.7.0', { dayRows: { spare: { read: 1_000 } } }), /spare about 1,000 today/);
+  const judge = (schema, report) => judgeLargeJob(factsOf(schema, report), 365_000).join(' ');
+  assert.match(judge(31, { lastBackupAt: now - 2 * HOUR_MS }), /^rows .* reads about 1,460,000 rows/);
+  assert.match(judge(27, { lastBackupAt: now - 2 * HOUR_MS }), /^rows /);
+  assert.throws(() => judge(27, { lastBackupAt: now }), /Nothing was uploaded.\nDeploy after 00:00 UTC.*\$5/);
+  assert.throws(() => judge(21), /one release a day/);
+  assert.throws(() => judge(31, { dayRows: { spare: { read: 1_000 } } }), /spare about 1,000 today/);
   assert.match(judgeLargeJob(factsOf(21), undefined)[1], /nothing shows/);
   assert.equal(largeJobOf(factsOf(scripts.length)), undefined);
   assert.equal(largeJobOf({ ...factsOf(21), cloudflarePlan: 'paid' }), undefined);
 });
 
 test('deploy refuses a move that no free day can restore', () => {
-  const move = factsOf(scripts.length, { phase: 'closed', isClosed: true }, 'turso');
+  const move = factsOf(scripts.length, { phase: 'closed' }, 'turso');
   assert.deepEqual([judgeLargeJob(move, 2_000)[0], judgeLargeJob(move, 6_000)[0]], ['rows', 'warning']);
   assert.throws(() => judgeLargeJob(move, 12_000), /Nothing was uploaded.*\$5.*--reopen/s);
   assert.equal(largeJobOf({ ...move, abandonFlag: 'leave-mails' }), undefined);

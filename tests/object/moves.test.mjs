@@ -17,6 +17,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { objectOf } from '../../crates/worker/src/object/calls.ts';
+import { isClosed } from '../../npm/backup/state.ts';
 import { notices, record, STEADY } from '../e2e/checks.mjs';
 import { startStack } from '../e2e/harness.mjs';
 
@@ -39,7 +40,7 @@ const forEpoch = (epoch, overrides) => ({ deployment: null, move: moveToEpoch(ep
 /** Imitates a deployment, which replaces the settings of the one before and keeps the data. */
 const deploy = (settings) => stack.configure(settings);
 const rollBackToEpochZero = () => deploy({});
-const isClosed = async () => (await requestStep('state')).isClosed;
+const refusesMail = async () => isClosed(await requestStep('state'));
 
 /** Closes the database to new mail, with the steps of `backup --close`. `backup` is the backup's id. */
 async function closeWithBackup(backup) {
@@ -52,7 +53,7 @@ test('retiring needs the id of the running deployment, and a higher epoch', asyn
     await assertFails('retire', WRONG_DEPLOYMENT, forEpoch(6, { deployment, force: true }));
   await assertFails('reopen', WRONG_DEPLOYMENT, { deployment: 'two' });
   await assertFails('retire', EPOCH_NOT_HIGHER, forEpoch(5, { deployment: 'one' }));
-  assert.equal(await isClosed(), false);
+  assert.equal(await refusesMail(), false);
 
   // The same request may be repeated, but a second move is refused.
   for (const _ of ['once', 'again']) await assertSucceeds('retire', forEpoch(6, { deployment: 'one' }));
@@ -69,7 +70,7 @@ test('retiring needs the id of the running deployment, and a higher epoch', asyn
   await deploy({ DATABASE_EPOCH: '7', AWAITED_BACKUP: 'none_empty' });
   await assertSucceeds('reopen');
   await rollBackToEpochZero();
-  assert.deepEqual([(await requestStep('state')).move, await isClosed()], [null, false]);
+  assert.deepEqual([(await requestStep('state')).move, await refusesMail()], [null, false]);
 });
 
 test('a database with mails is retired only with its closing backup or by force, and unretire undoes that', async () => {
@@ -90,9 +91,9 @@ test('a database with mails is retired only with its closing backup or by force,
   await assertFails('reopen', 'database_moved');
   await assertSucceeds('unretire', { epoch: 10 });
   // The database stays closed, but expects no backup, so it can be reopened.
-  assert.deepEqual([await isClosed(), (await requestStep('state')).expects], [true, null]);
+  assert.deepEqual([await refusesMail(), (await requestStep('state')).expects], [true, null]);
   await assertSucceeds('reopen');
-  assert.equal(await isClosed(), false);
+  assert.equal(await refusesMail(), false);
 });
 
 test('a moved database can be read, and opens again only for a later version that awaits its backup', async () => {

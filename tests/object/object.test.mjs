@@ -124,12 +124,8 @@ describe('the object', async () => {
     const { html, text } = await stack.content((await stack.accepted()).at(-1));
     const shown = await asOperator(`/v1/intents/${id}/message`, {});
     assert.ok(html === content.html && text === content.text && shown.body.text === text);
-    const [{ bytes, marks }] = await stack.sql(
-      'SELECT length(body) AS bytes, (SELECT count(*) FROM object_mark) AS marks FROM letters WHERE outbox_id = ?',
-      [id],
-    );
+    const [{ bytes }] = await stack.sql('SELECT length(body) AS bytes FROM letters WHERE outbox_id = ?', [id]);
     assert.ok(bytes < 8_500, 'the content of about 30 kB has shrunk');
-    assert.equal(marks, 2, 'a second row in object_mark records that compression is in use');
     assert.equal(
       (await asOperator('/v1/recipients/forget', { address: 'named@example.org', eraseElsewhere: true })).body.removed
         .letters,

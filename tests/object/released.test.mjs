@@ -1,4 +1,4 @@
-// Restores the backups that 0.4.0 to 0.10.0 wrote (see tests/stored/README.md) into today's Durable Object, and checks
+// Restores the backups that releases wrote (see tests/stored/README.md) into today's Durable Object, and checks
 // that no row is lost and that stored provider requests go out unchanged.
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -19,7 +19,7 @@ const HOUR_MS = 3_600_000;
 
 const readStored = (name) => readFileSync(join(root, 'tests', 'stored', name));
 
-for (const schema of [15, 21, 27, 31, 32, '32-0.9.0', '35-0.10.0'])
+for (const schema of [15, 21, 27, 31, 32, '32-0.9.0', '35-0.10.0', '35-0.11.0'])
   test(`the backup of schema ${schema}`, (context) => testRestore(schema, context));
 
 async function testRestore(schema, context) {

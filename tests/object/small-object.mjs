@@ -35,14 +35,16 @@ export async function fillFreeSpace(stack, freeBytes = 0) {
   await stack.sql(`CREATE TABLE weight AS SELECT zeroblob(${(TEST_PAGES - 2) * PAGE_BYTES - bytes - freeBytes})`);
 }
 
+export const readRecording = (name) => gunzipSync(readFileSync(join(root, 'tests', 'stored', name)));
+
 /**
  * Restarts the stack on the same data, with the object that the module `source` exports. That module can import
- * today's object from ./worker.js, and the one of release 0.5.0 from ./released.js.
+ * today's object from ./worker.js, and the previous release's, with its `callObject`, from ./previous.js.
  */
 export async function deployObject(stack, source) {
   const build = join(stack.home, 'build');
   cpSync(buildDir, build, { recursive: true });
-  writeFileSync(join(build, 'released.js'), gunzipSync(readFileSync(join(root, 'tests', 'stored', 'object-21.js.gz'))));
+  writeFileSync(join(build, 'previous.js'), readRecording('object-35-0.11.0.js.gz'));
   const worker = "import './project.js'; export { default, SealpostBinding } from './worker.js';";
   writeFileSync(join(build, 'index.js'), worker + source);
   await stack.stopWorker();

@@ -1,58 +1,52 @@
-// During a deployment or a rollback, the Worker and the Durable Object can run different releases for some minutes.
-// These tests pair today's Worker with the recorded object of 0.5.0, and call today's object as earlier Workers do.
+// During an upgrade, the Worker and the Durable Object run different releases for some minutes. These tests pair
+// today's Worker with the previous release's recorded object, and today's object with that release's recorded calls.
 //
 // A claim is the transaction that reserves mails for sending. `TEST_PAGES` limits the object to 3 MB, and
 // `fillFreeSpace(stack, n)` fills it with a table named `weight` until n bytes are free.
 import assert from 'node:assert/strict';
-import { createHash, randomBytes } from 'node:crypto';
 import { test } from 'node:test';
 import { mailHtml } from '../../benches/html.ts';
-import { HOUR_MS } from '../../crates/worker/src/object/growth.ts';
-import { assertSentOnce, notices, record, settled } from '../e2e/checks.mjs';
+import { startSmtp } from '../../npm/local/mime/smtp.ts';
+import { assertSentOnce, notices, record, settled, states } from '../e2e/checks.mjs';
+import { openD1 } from '../e2e/d1.ts';
 import { until } from '../e2e/harness.mjs';
+import * as previousClient from '../outbox/recorded/client.mjs';
 import { deployObject, fillFreeSpace, runCommand, startObjectStack, TEST_PAGES } from './small-object.mjs';
 
-/** The object of 0.5.0. Like that of 0.6.0, it has no method for forwarded work. */
-const RELEASED_OBJECT = `import { DurableObject } from 'cloudflare:workers';
-import { SealpostDatabase as Released } from './released.js';
-export class SealpostDatabase extends DurableObject {
-  #released = new Released(this.ctx, {});
-  run(...all) { return this.#released.run(...all); }
-  async transact(...all) {
-    const [response] = (await this.#released.transact(...all)) ?? [];
-    return response;
+/**
+ * Returns the source of an object that passes each call on. While the expression `isPrevious` holds, the previous
+ * release's object gets it as today's Worker made it. Otherwise that release's `callObject` makes it to today's object.
+ * Forwarded work is declined, because the two sides have different stamps.
+ */
+const mixedObject = (isPrevious) => `import { SealpostDatabase as Current } from './worker.js';
+import { SealpostDatabase as Previous, callObject } from './previous.js';
+export class SealpostDatabase extends Current {
+  #previous = new Previous(this.ctx, this.env);
+  perform(_, work) {
+    return ${isPrevious} ? this.#previous.perform('another', work) : super.perform('another', work);
+  }
+  run(...all) {
+    if (${isPrevious}) return this.#previous.run(...all);
+    const [body, version, need, limitBytes, , freeBytesMin] = all;
+    const DATABASE = { idFromName() {}, get: () => ({ run: (...passed) => super.run(...passed) }) };
+    const text = new TextDecoder().decode(body);
+    return callObject({ DATABASE }, text, version, 60_000, limitBytes, freeBytesMin, undefined, need);
   }
 }`;
 
-/** Today's object, with only the five arguments that the Worker of 0.5.0 sends. */
-const RELEASED_CALLS = `import { SealpostDatabase as Current } from './worker.js';
-export class SealpostDatabase extends Current {
-  perform() { return { declined: 'other_deployment' }; }
-  run(...all) { return super.run(...all.slice(0, 5)); }
-}`;
+async function startMixedStack(context, isPrevious, vars) {
+  const started = await startObjectStack(vars, { hasWorker: false });
+  context.after(() => started.stack.stop());
+  await deployObject(started.stack, mixedObject(isPrevious));
+  return started;
+}
 
-/** Today's object, with the offer of a mail that the Worker of 0.6.0 adds. That sends it unless it reads `hasTaken`. */
-const OFFERING_CALLS = `import { SealpostDatabase as Current } from './worker.js';
-export class SealpostDatabase extends Current {
-  perform() { return { declined: 'other_deployment' }; }
-  async run(body, version, _, ...more) {
-    const response = await super.run(body, version, { id: 'ntc_offered', isUrgent: true, stamp: '' }, ...more);
-    if (response.hasTaken) throw new Error('nobody would send the mail');
-    return response;
-  }
-}`;
-
-const CURRENT_OBJECT = "export { SealpostDatabase } from './worker.js';";
-
-for (const [name, source] of [
-  ["today's Worker and the object of 0.5.0", RELEASED_OBJECT],
-  ["the calls of 0.5.0 and today's object", RELEASED_CALLS],
-  ["the calls of 0.6.0 and today's object", OFFERING_CALLS],
+for (const [name, isPrevious] of [
+  ["today's Worker and the previous object", true],
+  ["the previous calls and today's object", false],
 ]) {
-  test(`${name} send, compress and restore short and long contents`, async (context) => {
-    const { stack } = await startObjectStack();
-    context.after(() => stack.stop());
-    await deployObject(stack, source);
+  test(`${name} migrate, send, compress and restore short and long contents`, async (context) => {
+    const { stack } = await startMixedStack(context, isPrevious);
     // The second HTML has over 2 MB. It is passed as a separate SQL parameter, and its stored request must be split.
     for (const html of [mailHtml(1), 'long '.repeat(410_000)]) {
       const ids = await record(stack, notices(`size-${html.length}`, 1, { content: { subject: 'News', html } }));
@@ -67,59 +61,68 @@ for (const [name, source] of [
     await runCommand(stack, 'restore --file mixed.db');
     assert.equal(await countCompressed(), 2);
   });
-}
 
-test("today's object refuses the claims of 0.5.0 when it is full", async (context) => {
-  const { stack } = await startObjectStack({ TEST_PAGES });
-  context.after(() => stack.stop());
-  // Announcements are bulk mails, which wait until the scheduled job (`stack.tick`) runs.
-  await record(stack, notices('waiting', 5, { family: 'announcement' }));
-  await fillFreeSpace(stack, 100_000);
-  await deployObject(stack, RELEASED_CALLS);
-  await stack.tick();
-  await until(() => /claim_failed.*database_full/.test(stack.workerLog()));
-  assert.deepEqual(await stack.requests(), []);
-});
-
-test("the object of 0.5.0 still recognises today's claims, and shrinks them when it is full", async (context) => {
-  const { stack } = await startObjectStack({ TEST_PAGES });
-  context.after(() => stack.stop());
-  const ids = await record(stack, notices('waiting', 40, { family: 'announcement' }));
-  await fillFreeSpace(stack, 300_000);
-  await deployObject(stack, RELEASED_OBJECT);
-  await settled(stack, ids, { ticks: true });
-  await assertSentOnce(stack, ids);
-  // That release claims one mail for each 8 kB beyond the last 100 kB, which is about 25 with 300 kB free.
-  assert.deepEqual(await stack.sql('SELECT count(*) FROM attempts GROUP BY claim_token HAVING count(*) > 26'), []);
-});
-
-for (const [name, source] of [
-  ['0.5.0', RELEASED_OBJECT],
-  ['this version', CURRENT_OBJECT],
-]) {
-  test(`attachments that ${name} deflated in a full object are backed up, sent whole and erased`, async (context) => {
-    const { stack, asOperator } = await startObjectStack({ TEST_PAGES });
-    context.after(() => stack.stop());
-    const pause = { scope: 'report', until: new Date(Date.now() + HOUR_MS).toISOString(), reason: 'manual' };
-    await asOperator('/v1/pauses', { ...pause, note: 'Until it is full.' });
-    const file = randomBytes(30_000);
-    const attachments = [{ filename: 'a.pdf', content: file.toString('base64') }];
-    const ids = await record(stack, notices('file', 22, { family: 'report', to: 'ada@example.org', attachments }));
-    await until(async () => (await stack.sql('SELECT 1 FROM paused_mails')).length === ids.length);
-    await deployObject(stack, source);
-    await fillFreeSpace(stack);
-    // A full object compresses attachments to gain space, and stores them as blobs.
-    assert.notDeepEqual(await stack.sql("SELECT id FROM object_pieces WHERE typeof(text) = 'blob'"), []);
-
-    await deployObject(stack, CURRENT_OBJECT);
-    await runCommand(stack, 'backup --file deflated.db');
-    await stack.sql('DROP TABLE weight');
-    await asOperator('/v1/pauses/report/lift', {});
-    await settled(stack, ids, { ticks: true, timeoutMs: 60_000 });
+  // Only the free plan's calls have every argument.
+  test(`${name} agree on the size limit on the free plan`, async (context) => {
+    const vars = { CLOUDFLARE_PLAN: 'free', DATABASE_LIMIT_MB: 500 };
+    const { stack, asOperator, isFull } = await startMixedStack(context, isPrevious, vars);
+    // Announcements are bulk mails, which wait until the scheduled job (`stack.tick`) runs.
+    const ids = await record(stack, notices('bulk', 5, { family: 'announcement' }));
+    await settled(stack, ids, { ticks: true });
     await assertSentOnce(stack, ids);
-    const hashes = new Set((await stack.accepted()).map((mail) => mail.attachments[0].sha256));
-    assert.deepEqual([...hashes], [createHash('sha256').update(file).digest('hex')]);
-    await asOperator('/v1/recipients/forget', { address: 'ada@example.org' });
-    assert.deepEqual(await stack.sql('SELECT id FROM object_pieces'), []);
+    // An argument that is mistaken for a refused commit would lower the limit to the present size.
+    assert.equal((await asOperator('/health')).body.database.limitBytes, 500_000_000);
+    assert.equal(await isFull(), false);
+  });
+
+  test(`${name} claim no mail whose outcome might not fit`, async (context) => {
+    const { stack } = await startMixedStack(context, isPrevious, { TEST_PAGES });
+    await record(stack, notices('waiting', 5, { family: 'announcement' }));
+    await fillFreeSpace(stack, 100_000);
+    await stack.tick();
+    await until(() => /claim_failed.*database_full/.test(stack.workerLog()));
+    assert.deepEqual(await stack.requests(), []);
   });
 }
+
+test('an object that is upgraded under traffic, with the previous client, sends each mail once, over SMTP', async (context) => {
+  // SMTP has no idempotency key, so a repeated call would be a second mail. The server replies after the upgrade.
+  const recipients = [];
+  const upgraded = Promise.withResolvers();
+  const onMail = async (_mime, [to]) => {
+    const id = `smtp-${recipients.push(to)}`;
+    await upgraded.promise;
+    return { status: 200, isTaken: true, id };
+  };
+  const smtp = await startSmtp(0, onMail, async () => undefined);
+  context.after(smtp.close);
+  const isPrevious = `this.ctx.storage.sql.exec("SELECT 1 FROM sqlite_schema WHERE name = 'upgraded'").toArray().length === 0`;
+  const { stack } = await startMixedStack(context, isPrevious, { PROVIDER: 'smtp', SMTP_URL: smtp.url });
+  const { db, close } = await openD1(previousClient.OUTBOX_SCHEMA);
+  context.after(close);
+  const outbox = previousClient.createOutbox({ db, url: stack.settings.workerUrl, token: stack.secrets.producerToken });
+  const submitted = [];
+  const newMail = () => {
+    const to = `person-${submitted.length}@example.org`;
+    submitted.push(to);
+    return { family: 'notice', idempotencyKey: to, to, content: { subject: 'News', text: 'Good news.' } };
+  };
+  const submit = async () => {
+    for (let round = 0; round < 5; round += 1) {
+      await db.batch([outbox.statement(newMail())]);
+      await Promise.all([record(stack, [newMail()]), outbox.sweep()]);
+    }
+  };
+
+  await submit();
+  await until(() => recipients.length > 0);
+  await Promise.all([submit(), stack.sql('CREATE TABLE upgraded (id)')]);
+  upgraded.resolve();
+  await submit();
+
+  const ids = (await stack.sql('SELECT id FROM outbox')).map(({ id }) => id);
+  await settled(stack, ids);
+  assert.deepEqual(await states(stack, ids), { sent: submitted.length });
+  assert.deepEqual(recipients.toSorted(), submitted.toSorted());
+  assert.equal(await db.prepare('SELECT count(*) AS count FROM sealpost_outbox').first('count'), 0);
+});

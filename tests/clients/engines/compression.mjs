@@ -184,7 +184,7 @@ describe('a compressed content in the object', () => {
   });
 
   for (const bytes of [2_400, 30_000]) {
-    test(`replaces uncompressed content of ${bytes} bytes in a full object, on which release 0.4.0 then does not start`, async (context) => {
+    test(`replaces uncompressed content of ${bytes} bytes in a full object`, async (context) => {
       const fullObject = await startObject();
       context.after(fullObject.stop);
       const contents = Array.from({ length: 250 }, (_, seed) => typicalContent(seed, bytes));
@@ -196,14 +196,9 @@ describe('a compressed content in the object', () => {
         fullObject,
         contents.map((body, index) => ['INSERT INTO letters VALUES (:id, :body)', { id: idOf(index), body }]),
       );
-      // Release 0.4.0 cannot read compressed content, so it must not start after a rollback. It starts only if the
-      // table `object_mark` has one row, and compression therefore adds a second.
-      const countMarks = async () => (await queryRows(fullObject, 'SELECT mark FROM object_mark')).length;
-      assert.equal(await countMarks(), 1);
       const { before: bytesBefore, after: bytesAfter } = (await request(`${fullObject.url}/compress-when-full`)).body;
       assert.ok(bytesAfter < bytesBefore * 0.6, `${bytesBefore} bytes became ${bytesAfter}`);
       assert.ok(isDeepStrictEqual((await queryRows(fullObject, 'SELECT body FROM letters')).flat(), contents));
-      assert.equal(await countMarks(), 2);
     });
   }
 });

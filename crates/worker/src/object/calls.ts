@@ -151,7 +151,7 @@ export async function callObject(
       ]);
     // A stub that has failed stays broken, so each call takes a new one.
     const response = await Promise.race([
-      objectOf(env).run(new TextEncoder().encode(body), version, undefined, limitBytes, wasRefused, freeBytesMin, need),
+      objectOf(env).run(new TextEncoder().encode(body), version, need, limitBytes, wasRefused, freeBytesMin),
       timeout,
     ]);
     wasRefused = false;

@@ -19,9 +19,9 @@ import { CleanUp } from './clean-up.ts';
 import type { Engine } from './engine.ts';
 import { daysLeft, HOUR_MS, MINUTE_MS, withSize } from './growth.ts';
 import type { SpaceReport } from './protocol.ts';
-import { countClaimed, countWaiting, newestSeq, recordedAfter, reserveBytes, sum, type Waiting } from './reserve.ts';
+import { countWaiting, newestSeq, recordedAfter, reserveBytes, sum, type Waiting } from './reserve.ts';
 import { SAVE_BYTES_MIN, type State, StateStore, UNSAVED_MAILS_MAX } from './saved-state.ts';
-import { HEADROOM_BYTES, MEASURE_BYTES_MAX, SizeLimit } from './size-limit.ts';
+import { HEADROOM_BYTES, SizeLimit } from './size-limit.ts';
 
 /** New mails are accepted up to these shares of the limit. The rest is for late events, operations and backups. */
 const SHARES = { bulk: 0.8, ordinary: 0.9, urgent: 0.95 };
@@ -51,7 +51,7 @@ export class Capacity {
     this.#store = new StateStore(storage);
     this.#state = this.#store.state;
     this.#limit = new SizeLimit(storage, this.#state);
-    this.#cleanUp = new CleanUp(storage, engine, this.#limit, this.#store);
+    this.#cleanUp = new CleanUp(storage, engine, this.#limit);
   }
 
   /** Sets the configured limit, `DATABASE_LIMIT_MB`. */
@@ -85,14 +85,7 @@ export class Capacity {
     state.sizes = withSize(state.sizes, { at: Date.now(), bytes: bytesBefore });
     this.#countNewMails();
     this.#confirmHeadroom(bytesBefore, request.length);
-    // During an upgrade the caller can still be release 0.5.0, which passes no `freeBytesMin`. Near the limit it must
-    // not claim a mail, because there might be no space to store the outcome.
-    const forbidsClaims = freeBytesMin === undefined && this.#limit.freeBytes < MEASURE_BYTES_MAX;
-    const claimsBefore = forbidsClaims ? countClaimed(this.#storage.sql) : 0;
-    return this.runLeaving(request, freeBytesMin, () => {
-      if (forbidsClaims && countClaimed(this.#storage.sql) > claimsBefore) throw NO_SPACE;
-      this.#admitNewMails(bytesBefore);
-    });
+    return this.runLeaving(request, freeBytesMin, () => this.#admitNewMails(bytesBefore));
   }
 
   /** Runs a request, and rolls it back if it leaves less than `freeBytesMin` or if `check` throws `NO_SPACE`. */
@@ -129,15 +122,11 @@ export class Capacity {
     }
     this.#store.save(this.#limit.freeBytes);
     const isFull = state.refusal !== undefined || now.bytes > limitBytes * SHARES.bulk;
-    // `isShort` makes the Worker prune finished mails early. That loses data, so it waits for compression to finish,
-    // unless there is no space to save `isCompressed`.
-    const isShort =
-      (state.isCompressed || this.#limit.freeBytes < SAVE_BYTES_MIN) && now.bytes > limitBytes * PRUNE_SHARE;
     return {
       bytes: now.bytes,
       limitBytes,
       isFull,
-      isShort,
+      isShort: now.bytes > limitBytes * PRUNE_SHARE,
       daysLeft: isFull ? 0 : daysLeft(state.sizes, now, limitBytes * SHARES.bulk),
     };
   }

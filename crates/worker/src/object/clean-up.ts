@@ -1,15 +1,12 @@
-// Frees space in a Durable Object that is filling up. In the background, it compresses old mails. If almost nothing is
-// free, it also compresses and deletes at once, so that the database can still be migrated and backed up.
+// Frees space in a Durable Object that has almost none left. It compresses and deletes, so that the database can still
+// be migrated and backed up.
 import type { Storage } from 'cloudflare:workers';
 import type { Engine } from './engine.ts';
 import { isFull } from './free-space.ts';
-import type { StateStore } from './saved-state.ts';
 import type { SizeLimit } from './size-limit.ts';
 
-/** Above this share of the limit, mail contents that release 0.4.0 stored uncompressed are compressed. */
-const COMPRESS_SHARE = 0.5;
-/** The pause between two batches of background compression, in which requests are served. */
-const COMPRESS_PAUSE_MS = 50;
+/** Below this share of the limit, nothing is cleaned up. */
+const AMPLE_SHARE = 0.5;
 /** The free space to recover in a completely full database, so that it can be migrated and backed up. */
 const FREE_BYTES_MIN = 200_000;
 /** With less free space a backup cannot begin, so finished mails lose their content. */
@@ -25,21 +22,18 @@ export class CleanUp {
   readonly #storage: Storage;
   readonly #engine: Engine;
   readonly #limit: SizeLimit;
-  readonly #store: StateStore;
-  #isCompressing = false;
   /** The database's size before the last search for space to recover. */
   #searchedAtBytes: number | undefined;
 
-  constructor(storage: Storage, engine: Engine, limit: SizeLimit, store: StateStore) {
+  constructor(storage: Storage, engine: Engine, limit: SizeLimit) {
     this.#storage = storage;
     this.#engine = engine;
     this.#limit = limit;
-    this.#store = store;
   }
 
   /** Frees space for a request of this size. The remedies that lose no data come first. */
   run(requestBytes: number): void {
-    if (this.#hasAmpleSpace) return;
+    if (this.#limit.usedBytes < this.#limit.bytes * AMPLE_SHARE) return;
     this.#freeUp(FREE_BYTES_MIN + requestBytes, () => this.#engine.contents.compressOld());
     // These searches read many rows, which count towards the plan's daily limit. If they free nothing, they are not
     // repeated until the database's size has changed.
@@ -52,11 +46,6 @@ export class CleanUp {
       this.#freeUp(FREE_BYTES_MIN, () => deleteRoutineEvents(this.#storage));
       this.#freeUp(BACKUP_BYTES_MIN, () => deleteFinishedContents(this.#storage));
     }
-    if (!this.#isCompressing) this.#compressInBackground();
-  }
-
-  get #hasAmpleSpace(): boolean {
-    return this.#limit.usedBytes < this.#limit.bytes * COMPRESS_SHARE;
   }
 
   /** Repeats `runBatch` until `bytes` are free, or until it returns false because it has nothing left to do. */
@@ -66,17 +55,6 @@ export class CleanUp {
     } catch (error) {
       if (!isFull(error)) throw error;
     }
-  }
-
-  /** Compresses one batch of old contents, and schedules the next. */
-  #compressInBackground(): void {
-    const { state } = this.#store;
-    this.#isCompressing = false;
-    if (state.isCompressed || this.#hasAmpleSpace) return;
-    state.isCompressed = !this.#engine.contents.compressOld();
-    this.#store.save(this.#limit.freeBytes);
-    this.#isCompressing = true;
-    setTimeout(() => this.#compressInBackground(), COMPRESS_PAUSE_MS);
   }
 }
 

@@ -248,7 +248,7 @@ function toWire(value: Value): WireValue | { type: 'integer'; value: number } {
 function toSqlError(error: unknown): SqlError {
   const message = error instanceof Error ? error.message : '';
   // The runtime's errors have only a message. SQLite's code comes last in it, after any text from a trigger. An
-  // exceeded platform limit has no such code, and becomes `BLOCKED_…`, which every release treats as a refusal.
+  // exceeded platform limit has no such code, and becomes `BLOCKED_…`, which the Worker treats as a refusal.
   if (isDailyLimit(message)) return { code: isSpendingLimit(message) ? 'BLOCKED_SPENDING' : 'BLOCKED_TODAY', message };
   const code =
     message.match(/SQLITE_[A-Z]+/g)?.at(-1) ?? (/Exceeded allowed/.test(message) ? 'BLOCKED_OTHER' : 'SQLITE_UNKNOWN');

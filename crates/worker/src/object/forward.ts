@@ -26,8 +26,6 @@ const REQUEST_TIMEOUT_MS = 10_000;
 const BACKGROUND_TIMEOUT_MS = 15_000;
 /** For this long a busy object is not asked again, because each decline costs a round trip. */
 const BUSY_MS = 1_000;
-/** The error of an object up to release 0.6.0. */
-const METHOD_MISSING = /does not implement.*perform/;
 /** Starts a first run of the webhook: see `RUN_URL` in webhook.rs. */
 const EVENT_RUN_URL = 'https://sealpost.internal/deliver-events/0';
 
@@ -49,7 +47,7 @@ async function forward(env: Env, work: Work, timeoutMs: number): Promise<Perform
     if (performed.declined) logDecline(env, work, performed.declined);
     return performed;
   } catch (error) {
-    return METHOD_MISSING.test(String(error)) ? { declined: 'other_deployment' } : { fault: noteFault(error) };
+    return { fault: noteFault(error) };
   } finally {
     clearTimeout(timer);
   }

@@ -64,11 +64,10 @@ export class SealpostDatabase extends DurableObject implements Database {
   async run(
     body: string | Uint8Array,
     version: number,
-    _offer?: unknown,
+    need?: RowNeed,
     limitBytes?: number,
     wasRefused?: boolean,
     freeBytesMin?: number,
-    need?: RowNeed,
   ): Promise<ObjectResponse> {
     this.#load.noteCall(Date.now());
     if (limitBytes) this.#capacity.settingBytes = limitBytes;

@@ -1,32 +1,31 @@
 // The contract between the Worker and the Durable Object that holds the database.
 //
-// For some minutes after a deployment or a rollback, the two can run different releases. So arguments and members may
-// be added here, but never renamed, reordered or removed.
+// For some minutes after a deployment, the two can run different releases. So a change here must leave the other side
+// unable to misread an argument or a member, and able to record the outcome of a call to a provider that is under way.
+// tests/object/versions.test.mjs checks both directions.
 
 export interface Database {
   /**
    * Runs one transaction or migration.
    * @param body A request in Turso's protocol. Send bytes: a string can count twice towards the size limit of RPC.
    * @param version The schema version that the request needs. Migrations pass 0.
-   * @param offer Ignored. Workers up to 0.6.0 name a mail here, and send it themselves unless the result says otherwise.
+   * @param need What the transaction asks of the day's rows, if it can wait.
    * @param limitBytes `DATABASE_LIMIT_MB`, in bytes.
    * @param wasRefused Whether Cloudflare refused the caller's last commit because the database is too large.
    * @param freeBytesMin The free space that the transaction must leave, which follows from its `TransactionKind`
-   * in src/ports/database.rs. Workers up to 0.5.0 do not send it.
-   * @param need What the transaction asks of the day's rows, if it can wait.
+   * in src/ports/database.rs.
    */
   run(
     body: string | Uint8Array,
     version: number,
-    offer?: unknown,
+    need?: RowNeed,
     limitBytes?: number,
     wasRefused?: boolean,
     freeBytesMin?: number,
-    need?: RowNeed,
   ): Promise<ObjectResponse>;
 
   /**
-   * Does small work in the Worker's place, or declines it before anything has run. Objects up to 0.6.0 lack this method.
+   * Does small work in the Worker's place, or declines it before anything has run.
    * @param stamp A hash of the Worker's code and settings. The object does the work only if its own is the same.
    */
   perform(stamp: string, work: Work): Promise<Performed>;

@@ -57,8 +57,3 @@ export function countWaiting(sql: SqlStorage, seq: number): Waiting {
     FROM (SELECT ${FUTURE_REQUEST_BYTES} AS bytes ${fromWaitingMails} ORDER BY relay_at LIMIT ${FROZEN_MAILS_MAX})`;
   return sql.exec(query, seq).one() as Waiting;
 }
-
-/** Counts the mails that are claimed, which means locked by a sender. */
-export function countClaimed(sql: SqlStorage): number {
-  return Number(sql.exec('SELECT count(*) AS mails FROM outbox WHERE claim_token IS NOT NULL').one().mails);
-}

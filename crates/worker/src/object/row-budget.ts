@@ -130,7 +130,7 @@ export class RowBudget {
       this.#state.demand = this.#countDemand(now);
       this.#mustSave ||= isOld;
     }
-    // A demand that release 0.8.0 has saved lacks `appEvents`.
+    // A saved demand may lack `appEvents`.
     return { ...NO_DEMAND, ...this.#state.demand, used: this.#meter.used, msLeft: DAY_MS - (now % DAY_MS) };
   }
 

@@ -4,7 +4,7 @@ import type { Storage } from 'cloudflare:workers';
 import { MINUTE_MS, type Size } from './growth.ts';
 import type { Waiting } from './reserve.ts';
 
-/** The key in the object's key-value storage. Released objects use it and the names in `State`, so none can change. */
+/** The key in the object's key-value storage. Objects have stored it and the names in `State`, so none can change. */
 const KEY = 'room';
 /** The state is saved after this many new mails, because each waking of the object reads the unsaved ones again. */
 export const UNSAVED_MAILS_MAX = 20;
@@ -26,8 +26,6 @@ export interface State {
   refusal: Size | undefined;
   /** One size for each of the last days, for the forecast. */
   sizes: Size[];
-  /** Whether the background compression of old contents has finished. */
-  isCompressed: boolean;
 }
 
 const INITIAL_STATE: State = {
@@ -35,7 +33,6 @@ const INITIAL_STATE: State = {
   waiting: { seq: 0, mails: 0, bodyBytes: 0 },
   refusal: undefined,
   sizes: [],
-  isCompressed: false,
 };
 
 export class StateStore {
@@ -55,7 +52,7 @@ export class StateStore {
     const { state } = this;
     const saved = this.#saved;
     const hasChanged =
-      (['reach', 'sizes', 'isCompressed'] as const).some((name) => state[name] !== saved[name]) ||
+      (['reach', 'sizes'] as const).some((name) => state[name] !== saved[name]) ||
       Math.abs((state.refusal?.at ?? 0) - (saved.refusal?.at ?? 0)) > MINUTE_MS ||
       Math.abs(state.waiting.seq - saved.waiting.seq) > UNSAVED_MAILS_MAX;
     if (!hasChanged || freeBytes < SAVE_BYTES_MIN) return;

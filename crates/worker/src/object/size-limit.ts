@@ -17,7 +17,7 @@ import type { State } from './saved-state.ts';
  * the mails that wait.
  */
 export const HEADROOM_BYTES = { min: 500_000, max: 8_000_000 };
-export const MEASURE_BYTES_MAX = 2 * HEADROOM_BYTES.max;
+const MEASURE_BYTES_MAX = 2 * HEADROOM_BYTES.max;
 
 export class SizeLimit {
   /** `DATABASE_LIMIT_MB`, as the last caller has read it. */

@@ -1,12 +1,9 @@
 // Applies compression.ts to the table `letters`, which holds mails' contents: to new rows as they are inserted, and in
-// batches to the rows that release 0.4.0 stored uncompressed.
+// batches to rows that were stored uncompressed, once the object is full.
 //
 // The table `object_mark` has one column, `mark`, and up to two rows:
 // - Row 1 is a random string, by which compressed values are recognised.
 // - Row 2 is the progress of the batches: the last rowid of `letters` that they have examined.
-//
-// Row 2 also prevents a downgrade to 0.4.0, which would take compressed content for damaged content. That release does
-// not start if the table has two rows, so the row is added as soon as anything is compressed.
 import type { Storage } from 'cloudflare:workers';
 import { CONTENT_BYTES_MIN, Compression } from './compression.ts';
 import { isFull } from './free-space.ts';
@@ -35,10 +32,7 @@ export class StoredContents {
 
   /** Returns a content as it is to be stored. */
   compressed(content: string): string {
-    const stored = this.#compression.compressed(content);
-    // Add the second row, which locks 0.4.0 out. Its 0 means that no old row has been examined.
-    if (stored !== content) this.#storage.sql.exec('INSERT OR IGNORE INTO object_mark (rowid, mark) VALUES (2, 0)');
-    return stored;
+    return this.#compression.compressed(content);
   }
 
   /** Compresses the `text` of each item in a JSON list, which src/db/lists.rs has written. */

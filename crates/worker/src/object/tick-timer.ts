@@ -4,8 +4,8 @@
 // Each tick of the cron trigger moves the timer to a little after the next one, so it fires only if that tick is missing.
 // It then fires once in each interval, until the cron trigger moves it again. Either way, that writes one row a minute.
 //
-// The timer can be missing: the object was closed, full or on an earlier release, the day's rows were used up, or
-// Cloudflare has lost it. So every transaction sets it if necessary.
+// The timer can be missing: the object was closed or full, the day's rows were used up, or Cloudflare has lost it.
+// So every transaction sets it if necessary.
 import type { Storage } from 'cloudflare:workers';
 import { MINUTE_MS } from './growth.ts';
 
