@@ -44,7 +44,7 @@ export class TestShop extends Shop {
     await Promise.all(tasks);
   }
   async orderAndCrash(id, mail) {
-    this.outbox = { sweep: () => this.crash() };
+    this.outbox = { handOver: () => this.crash() };
     await this.order(id, mail);
   }
   async crashInAlarm() {
