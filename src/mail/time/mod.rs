@@ -10,10 +10,10 @@ use core::fmt;
 use core::time::Duration;
 
 use az::SaturatingAs;
-use jiff::Timestamp;
 use jiff::civil::Date;
 use jiff::fmt::temporal::{DateTimePrinter, Pieces};
 use jiff::tz::Offset;
+use jiff::{SignedDuration, Timestamp};
 
 /// One minute in milliseconds.
 const MINUTE_MS: i64 = 60_000;
@@ -81,8 +81,13 @@ impl Millis {
 
     /// Its date in UTC, or the nearest date in the years 0 to 9999.
     pub(crate) fn date(self) -> Date {
-        let at = Timestamp::from_millisecond(self.0.clamp(FIRST_MS, LAST_MS)).unwrap_or_default();
-        Offset::UTC.to_datetime(at).date()
+        Offset::UTC.to_datetime(self.nearest_timestamp()).date()
+    }
+
+    fn nearest_timestamp(self) -> Timestamp {
+        // `Timestamp::from_millisecond` would refuse the fractions of the last second.
+        let since_epoch = SignedDuration::from_millis(self.0.clamp(FIRST_MS, LAST_MS));
+        Timestamp::from_duration(since_epoch).unwrap_or(Timestamp::MAX)
     }
 
     /// Reads an RFC 3339 time with an offset (RFC 3339, section 5.6), also with a space for the T and without the colon
@@ -158,8 +163,8 @@ impl fmt::Display for Millis {
     /// Formats as RFC 3339 in UTC with milliseconds, the format of all JSON responses.
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         const PRINTER: DateTimePrinter = DateTimePrinter::new().precision(Some(3));
-        match Timestamp::from_millisecond(self.0) {
-            Ok(at) if self.0 >= FIRST_MS => out.write_str(&PRINTER.timestamp_to_string(&at)),
+        match self.0 {
+            FIRST_MS..=LAST_MS => out.write_str(&PRINTER.timestamp_to_string(&self.nearest_timestamp())),
             _ => write!(out, "{}ms", self.0),
         }
     }
