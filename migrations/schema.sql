@@ -560,17 +560,7 @@ CREATE TABLE relay_health (
   counts_until TEXT,
   counts_due_at INTEGER,
   judged_at INTEGER,
-  last_sent TEXT,
-  last_delivered TEXT, own_tick_at INTEGER) STRICT;
-
-CREATE TRIGGER outbox_earlier_release AFTER UPDATE OF last_tick_at ON relay_health
-WHEN NEW.own_tick_at IS NOT NEW.last_tick_at
-BEGIN
-  DELETE FROM alarms WHERE code IN ('mails_bounced', 'mails_deferred', 'results_missing', 'hand_over_late');
-  DELETE FROM outbox_stalls WHERE code IN ('mails_bounced', 'mails_deferred', 'results_missing', 'hand_over_late');
-  DELETE FROM outbox_ended_alarms
-  WHERE code IN ('mails_bounced', 'mails_deferred', 'results_missing', 'hand_over_late');
-END;
+  last_sent TEXT, last_delivered TEXT) STRICT;
 
 CREATE TABLE guards (
   broken TEXT NOT NULL CONSTRAINT guard CHECK (broken IS NULL)

@@ -52,7 +52,6 @@ row!(Mail {
     provider,
     provider_scope,
     earlier_was_sent,
-    copied_recipients,
 });
 row!(Pause {
     scope,

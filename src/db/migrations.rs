@@ -107,6 +107,9 @@ pub static MIGRATIONS: &[Migration] = migrations! {
         34: "0034_stopped_mail",
         35: "0035_arrival",
     }
+    serves_from 36 {
+        36: "0036_open_originals",
+    }
 };
 
 /// `SCHEMA_VERSION` must be that of the newest migration.

@@ -1,23 +1,30 @@
-//! Tests that the lists and a mail's page agree on the blame for a refusal, also for mails that 0.9.0 has stored.
+//! Tests that the lists and a mail's page agree on the blame for a refusal, also if a migration has judged it.
 
-use sealpost::ports::database::TransactionKind;
-use sealpost_testkit::internals::{Hrana, MIGRATIONS, migrate};
 use sealpost_testkit::{TestWorld, config_with, list_items, notice_to, operator_post};
 use serde_json::json;
 
+use crate::migrations::run_part_again;
 use crate::smtp::SETTINGS;
 use crate::stalls::attempt;
 
-/// Drops the stored blames, as in a database of 0.9.0, and upgrades that.
-async fn upgrade_from_0_9_0(world: &TestWorld) {
-    let database = Hrana::new(world.transport.clone(), world.clock.clone());
-    let script = include_str!("../../docs/return-to-0.9.0.sql");
-    database.run_script(script, TransactionKind::Migration).await.unwrap();
-    migrate(&database, MIGRATIONS, world.clock.now()).await.unwrap();
+/// Drops the stored blames, and has the migration that added them judge the replies.
+async fn migrate_blames(world: &TestWorld) {
+    for table in ["outbox", "attempts", "receipts"] {
+        world
+            .sql(format!("UPDATE {table} SET fault = NULL").leak(), vec![])
+            .await;
+    }
+    run_part_again(
+        world,
+        33,
+        "CREATE VIEW outbox_former_blames",
+        "CREATE VIEW outbox_given_up",
+    )
+    .await;
 }
 
 #[tokio::test]
-async fn a_refused_mail_has_the_same_list_and_explanation_whichever_release_has_stored_it() {
+async fn a_refused_mail_has_the_same_list_and_explanation_if_it_was_stored_without_a_blame() {
     for (reply, list, explanation) in [
         (("Recipient", 550, "5.1.1 User unknown"), "address", "does not exist"),
         (("Recipient", 452, "4.2.2 Mailbox full"), "address", "is full"),
@@ -33,14 +40,14 @@ async fn a_refused_mail_has_the_same_list_and_explanation_whichever_release_has_
         let report = json!({ "id": "m", "step": step, "reply": said, "refused": refused });
         world.mailer.script_response(code, &report);
         let id = attempt(&world, notice_to("k", "ada@example.com")).await;
-        for is_upgraded in [false, true] {
+        for is_migrated in [false, true] {
             let listed = list_items(&world, &format!("/v1/mails?which=unreached&fault={list}")).await;
-            assert_eq!(listed.len(), 1, "{reply:?} {is_upgraded}");
+            assert_eq!(listed.len(), 1, "{reply:?} {is_migrated}");
             let page = operator_post(&world, &format!("/v1/intents/{id}/message"), &json!({})).await;
             let report = &page.body["reports"][0];
             assert_eq!(report["fault"] == "address", list == "address", "{reply:?} {report}");
-            // 0.9.0 knew a policy only by its status.
-            let explanation = if is_upgraded && text.contains("Illegal") {
+            // The migration knows a policy only by its status.
+            let explanation = if is_migrated && text.contains("Illegal") {
                 ""
             } else {
                 explanation
@@ -48,9 +55,9 @@ async fn a_refused_mail_has_the_same_list_and_explanation_whichever_release_has_
             let shown = report["explanation"].as_str().unwrap_or_default();
             assert!(
                 shown.contains(explanation) && shown.is_empty() == explanation.is_empty(),
-                "{reply:?} {is_upgraded} {report}"
+                "{reply:?} {is_migrated} {report}"
             );
-            upgrade_from_0_9_0(&world).await;
+            migrate_blames(&world).await;
         }
     }
 }

@@ -3,14 +3,15 @@
 //! The app has only the original's id, so the status and events of that id must reflect all copies. For example, if the
 //! copy to Ada is sent and the copy to Bo fails, the app gets `email.sent` and no failure.
 //!
-//! Making a copy cancels the original. Release 0.3.0 (the "earlier version" in test names) left it a dead letter, so a
-//! retry could send a second mail. `reopen_as_dead_letter` recreates such data.
+//! Making a copy cancels the original. But a database may hold an *open original*, which is still a dead letter or
+//! waits, and which a migration ends. `reopen_as_dead_letter` recreates such data.
 //!
 //! The original goes to `n0@example.com`. Sending it again with `{}` keeps its recipients, and `only_to(..)` replaces
 //! them.
 
 use serde_json::{Value as Json, json};
 
+use crate::migrations::run_part_again;
 use crate::send_again::{request_copy, retry_dead_letter, run_half_an_hour, send_copy_and_deliver, sent_mails_contain};
 use sealpost_testkit::{
     APP, SECOND, TestWorld, config_without_family, notice_with_key, operator_post, pipeline_dead_letters,
@@ -66,12 +67,28 @@ async fn failed_copy(world: &TestWorld, id: &str, arguments: Json) -> String {
     copy
 }
 
-/// Resets every original to `dead_letter`, the state in which release 0.3.0 left it after making a copy.
+/// Resets every original to `dead_letter`.
 pub async fn reopen_as_dead_letter(world: &TestWorld) {
     let reopen = "UPDATE outbox SET status = 'dead_letter', cause = 'outbox_id_unclaimed', dead_class = 'pipeline',
       settled_at = NULL, relay_at = NULL, next_attempt_at = NULL WHERE copy_of IS NULL";
     world.sql(reopen, vec![]).await;
     world.clock.advance(SECOND);
+}
+
+/// Has a dead letter wait again, as after a retry that did not look for copies.
+async fn requeue(world: &TestWorld, id: &str) {
+    let requeue = "UPDATE outbox SET status = 'retry', cause = 'retried_by_operator', dead_class = NULL,
+      next_attempt_at = updated_at, relay_at = updated_at WHERE id = ?1";
+    world.sql(requeue, vec![id.into()]).await;
+}
+
+async fn end_open_originals(world: &TestWorld) {
+    run_part_again(world, 36, "WITH RECURSIVE", "DROP TRIGGER").await;
+}
+
+async fn own_state(world: &TestWorld, id: &str) -> String {
+    let (status, cause) = world.state(id).await;
+    format!("{status} {cause}")
 }
 
 async fn status_for_app(world: &TestWorld, id: &str) -> Json {
@@ -86,7 +103,7 @@ async fn later_event_types(world: &TestWorld) -> Vec<Json> {
 }
 
 #[tokio::test]
-async fn the_app_stops_the_waiting_copy_that_an_earlier_version_made() {
+async fn the_app_stops_the_waiting_copy_of_an_open_original() {
     for operator_canceled_original in [false, true] {
         let (world, id) = world_with_dead_letter().await;
         let copy = request_copy(&world, &id, same_recipients()).await.body["id"].take();
@@ -102,7 +119,7 @@ async fn the_app_stops_the_waiting_copy_that_an_earlier_version_made() {
 }
 
 #[tokio::test]
-async fn a_cancel_reports_the_sent_copy_that_an_earlier_version_made() {
+async fn a_cancel_reports_the_sent_copy_of_an_open_original() {
     let (world, id) = world_with_dead_letter().await;
     send_copy_and_deliver(&world, &id, same_recipients()).await;
     reopen_as_dead_letter(&world).await;
@@ -114,7 +131,7 @@ async fn a_cancel_reports_the_sent_copy_that_an_earlier_version_made() {
 }
 
 #[tokio::test]
-async fn the_failure_of_a_copy_that_an_earlier_version_made_stays_in_the_feed() {
+async fn the_failure_of_a_copy_of_an_open_original_stays_in_the_feed() {
     for is_canceled in [false, true] {
         let (world, id) = world_with_dead_letter().await;
         failed_copy(&world, &id, same_recipients()).await;
@@ -130,18 +147,87 @@ async fn the_failure_of_a_copy_that_an_earlier_version_made_stays_in_the_feed() 
 }
 
 #[tokio::test]
-async fn only_one_of_two_copies_from_an_earlier_version_goes_to_the_same_recipient() {
-    let (mut world, id) = world_with_dead_letter().await;
-    let first = dead_copy(&mut world, &id, same_recipients()).await;
-    // Release 0.3.0 did not check for an existing copy. Imitate that by unlinking the first while making the second.
-    let link = "UPDATE outbox SET copy_of = nullif(?2, '') WHERE id = ?1";
-    world.sql(link, vec![first.clone().into(), "".into()]).await;
-    send_copy_and_deliver(&world, &id, same_recipients()).await;
-    world.sql(link, vec![first.clone().into(), id.clone().into()]).await;
+async fn the_migration_cancels_an_open_original_whose_recipients_all_have_a_copy() {
+    for (waits, is_copy_sent) in [(false, false), (false, true), (true, false), (true, true)] {
+        let (world, id) = world_with_dead_letter_for_two().await;
+        request_copy(&world, &id, same_recipients()).await;
+        if is_copy_sent {
+            run_half_an_hour(&world).await;
+        }
+        reopen_as_dead_letter(&world).await;
+        if waits {
+            requeue(&world, &id).await;
+        }
+        end_open_originals(&world).await;
+        assert_eq!(own_state(&world, &id).await, "canceled replaced_by_copy");
+        run_half_an_hour(&world).await;
+        assert_eq!(world.mailer.accepted_count(), 1);
+        assert_eq!(status_for_app(&world, &id).await, "sent");
+    }
+}
+
+#[tokio::test]
+async fn the_migration_leaves_an_open_original_whose_copy_has_failed() {
+    let (world, id) = world_with_dead_letter().await;
+    failed_copy(&world, &id, same_recipients()).await;
     reopen_as_dead_letter(&world).await;
-    assert_eq!(retry_dead_letter(&world, &first).await, "canceled");
+    end_open_originals(&world).await;
+    run_half_an_hour(&world).await;
+    assert_eq!(world.status(&id).await, "sent");
+    assert_eq!(world.mailer.accepted_count(), 1);
+}
+
+#[tokio::test]
+async fn no_retry_sends_a_dead_letter_whose_copy_has_gone_out() {
+    let (world, id) = world_with_dead_letter().await;
+    send_copy_and_deliver(&world, &id, same_recipients()).await;
+    reopen_as_dead_letter(&world).await;
+    assert_eq!(retry_dead_letter(&world, &id).await, "stays");
     run_half_an_hour(&world).await;
     assert_eq!(world.mailer.accepted_count(), 1);
+}
+
+#[tokio::test]
+async fn the_migration_leaves_one_of_two_copies_to_the_same_recipient() {
+    for (first_waits, is_second_sent) in [(false, false), (false, true), (true, false), (true, true)] {
+        let (mut world, id) = world_with_dead_letter().await;
+        let first = dead_copy(&mut world, &id, same_recipients()).await;
+        // Hide the first copy from the check that would refuse the second.
+        let link = "UPDATE outbox SET copy_of = nullif(?2, '') WHERE id = ?1";
+        world.sql(link, vec![first.clone().into(), "".into()]).await;
+        assert_eq!(request_copy(&world, &id, same_recipients()).await.status, 202);
+        if is_second_sent {
+            world.deliver_all_due().await;
+        }
+        world.sql(link, vec![first.clone().into(), id.clone().into()]).await;
+        reopen_as_dead_letter(&world).await;
+        if first_waits {
+            requeue(&world, &first).await;
+        }
+        end_open_originals(&world).await;
+        assert_eq!(own_state(&world, &first).await, "canceled replaced_by_copy");
+        run_half_an_hour(&world).await;
+        assert_eq!(world.mailer.accepted_count(), 1);
+    }
+}
+
+#[tokio::test]
+async fn a_failed_copy_is_not_retried_once_its_second_recipient_has_another() {
+    for is_other_sent in [false, true] {
+        let (world, id) = world_with_dead_letter_for_two().await;
+        let for_both = failed_copy(&world, &id, same_recipients()).await;
+        if is_other_sent {
+            send_copy_and_deliver(&world, &id, only_to("bo")).await;
+        } else {
+            failed_copy(&world, &id, only_to("bo")).await;
+        }
+        let retry = json!({ "scope": "failed", "note": "The template is mended." });
+        let response = operator_post(&world, "/v1/queues/main/retry-dead", &retry).await;
+        assert_eq!(response.status, 200, "{}", response.body);
+        run_half_an_hour(&world).await;
+        assert_eq!(world.status(&for_both).await, "failed");
+        assert_eq!(sent_mails_contain(&world, "bo@example.com"), [true]);
+    }
 }
 
 #[tokio::test]
@@ -157,13 +243,14 @@ async fn a_mail_that_went_to_one_of_its_recipients_stays_sent() {
 }
 
 #[tokio::test]
-async fn a_dead_letter_that_an_earlier_version_copied_for_some_recipients_waits_for_a_person() {
+async fn after_the_migration_an_open_original_with_a_copy_for_some_recipients_waits_for_a_person() {
     let (world, id) = world_with_dead_letter_for_two().await;
     send_copy_and_deliver(&world, &id, only_to("ada")).await;
     reopen_as_dead_letter(&world).await;
-    // Only Ada got a copy. A retry would mail her twice and a cancel would leave Bo out, so an operator must
-    // decide. A retry reports `still_unreadable` for any mail that stays a dead letter.
-    assert_eq!(retry_dead_letter(&world, &id).await, "still_unreadable");
+    requeue(&world, &id).await;
+    end_open_originals(&world).await;
+    // Only Ada got a copy. A retry would mail her twice and a cancel would leave Bo out, so an operator must decide.
+    assert_eq!(retry_dead_letter(&world, &id).await, "stays");
     run_half_an_hour(&world).await;
     let events = world.mail_details(&id).await["events"].take();
     run_half_an_hour(&world).await;
@@ -174,14 +261,6 @@ async fn a_dead_letter_that_an_earlier_version_copied_for_some_recipients_waits_
     // Each array has an entry for each sent mail: the first went to Ada only, and the second to Bo only.
     assert_eq!(sent_mails_contain(&world, "ada@example.com"), [true, false]);
     assert_eq!(sent_mails_contain(&world, "bo@example.com"), [false, true]);
-}
-
-#[tokio::test]
-async fn a_dead_letter_that_an_earlier_version_copied_for_all_recipients_is_canceled() {
-    let (world, id) = world_with_dead_letter_for_two().await;
-    send_copy_and_deliver(&world, &id, same_recipients()).await;
-    reopen_as_dead_letter(&world).await;
-    assert_eq!(retry_dead_letter(&world, &id).await, "canceled");
 }
 
 #[tokio::test]

@@ -1,7 +1,6 @@
 //! Tests of schema migrations: a failed migration is rolled back, each is applied once, and the Worker refuses to work
 //! on an incompatible schema.
 
-use sealpost::mail::trouble::Trouble;
 use sealpost_testkit::{
     APP, AckOrRetry, DatabaseFault, EngineTransport, OPERATOR, TestClock, TestWorld,
     internals::{
@@ -34,6 +33,15 @@ async fn schema(database: &Database) -> Vec<String> {
 /// Returns the number of migrations recorded as applied.
 async fn applied_count(database: &Database) -> usize {
     column(database, "SELECT version FROM schema_migrations").await.len()
+}
+
+/// Runs the part of a migration's script from the text `from` up to the text `until`, on the world's rows.
+pub async fn run_part_again(world: &TestWorld, version: usize, from: &str, until: &str) {
+    let script = MIGRATIONS[version - 1].script;
+    let part = &script[script.find(from).unwrap()..script.find(until).unwrap()];
+    let database = Hrana::new(world.transport.clone(), world.clock.clone());
+    let kind = sealpost::ports::database::TransactionKind::Migration;
+    database.run_script(part, kind).await.unwrap();
 }
 
 /// The statements of a script: a trigger ends with its END, everything else with a semicolon at a line's end.
@@ -299,24 +307,6 @@ async fn the_worker_and_the_commands_agree_on_a_newer_schema() {
 }
 
 #[tokio::test]
-async fn the_script_for_a_return_leaves_the_schema_of_that_release() {
-    let (database, _, clock) = empty_database().await;
-    let definitions = "SELECT sql FROM sqlite_schema WHERE sql IS NOT NULL ORDER BY name";
-    migrate(&database, &MIGRATIONS[..27], clock.now()).await.expect("27");
-    let released = column(&database, definitions).await;
-    migrate(&database, MIGRATIONS, clock.now()).await.expect("all");
-    let script = concat!(
-        include_str!("../../docs/return-to-0.9.0.sql"),
-        include_str!("../../docs/return-to-0.7.0.sql"),
-        include_str!("../../docs/return-to-0.6.0.sql")
-    );
-    let kind = sealpost::ports::database::TransactionKind::Migration;
-    database.run_script(script, kind).await.expect("the return");
-    assert_eq!(column(&database, definitions).await, released);
-    assert_eq!(applied_count(&database).await, 27);
-}
-
-#[tokio::test]
 async fn an_apps_tables_with_sealposts_names_are_found_before_and_between_migrations() {
     let taken = async |database: &Database| match check_names(database).await {
         Err(MigrateError::NamesTaken { names }) => names,
@@ -358,54 +348,4 @@ async fn an_apps_tables_with_sealposts_names_are_found_before_and_between_migrat
     let (names, mut all) = (taken(&database).await, schema(&database).await);
     all.retain(|name| !names.split(", ").any(|known| known == name));
     assert_eq!(all, ["schema_migrations"]);
-}
-
-/// 0.10.0 judges no trouble while any stored alarm has a code that it does not know.
-#[test]
-fn every_alarm_has_a_code_that_0_10_0_can_read() {
-    let released: serde_json::Value = serde_json::from_str(include_str!("../contract/released/codes.json")).unwrap();
-    for trouble in Trouble::ALL.into_iter().filter(|trouble| trouble.is_posted()) {
-        assert!(
-            released["Alarm"].as_array().unwrap().contains(&trouble.as_str().into()),
-            "{trouble}"
-        );
-    }
-}
-
-#[tokio::test]
-async fn a_tick_of_0_9_0_deletes_the_alarms_that_it_cannot_read() {
-    let released = include_str!("../contract/released/codes.json");
-    let world = TestWorld::new().await;
-    world.tick().await;
-    let mut codes = Vec::from_iter(
-        Trouble::ALL
-            .iter()
-            .filter(|code| code.is_posted())
-            .map(|code| code.as_str()),
-    );
-    codes.sort_unstable();
-    codes.dedup();
-    for code in &codes {
-        for insert in [
-            "INSERT INTO alarms (code, figure, since, seen_at, told_figure) VALUES (?1, 1, 0, 0, 0)",
-            "INSERT INTO outbox_stalls (scope, app, code, family, reason, since, found_at, mails) \
-             VALUES ('dismissed:', '', ?1, '', '', 0, 0, 0)",
-            "INSERT INTO outbox_ended_alarms VALUES (0, ?1, 0, 'cleared', NULL, 0, 0, 0, 0, 0, 0, NULL)",
-        ] {
-            world.sql(insert, vec![(*code).into()]).await;
-        }
-    }
-    world
-        .sql("UPDATE relay_health SET last_tick_at = last_tick_at + 1", vec![])
-        .await;
-    let of_0_10_0 = ["hand_over_late", "mails_bounced", "mails_deferred", "results_missing"];
-    codes.retain(|code| released.contains(&format!("\"{code}\"")) && !of_0_10_0.contains(code));
-    for select in [
-        "SELECT code FROM alarms ORDER BY 1",
-        "SELECT code FROM outbox_stalls ORDER BY 1",
-        "SELECT code FROM outbox_ended_alarms ORDER BY 1",
-    ] {
-        let left = world.sql(select, vec![]).await;
-        assert_eq!(Vec::from_iter(left.iter().map(|row| text(&row[0]))), codes);
-    }
 }

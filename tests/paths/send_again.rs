@@ -297,39 +297,6 @@ async fn a_race_between_a_retry_and_a_copy_sends_one_mail() {
 }
 
 #[tokio::test]
-async fn a_dead_letter_that_an_earlier_version_sent_again_does_not_go_out_too() {
-    let mut world = TestWorld::new().await;
-    let ids = pipeline_dead_letters(&mut world, 2).await;
-    for id in &ids {
-        send_copy_and_deliver(&world, id, json!({})).await;
-    }
-    // Release 0.3.0 left the original a dead letter after copying it.
-    let restore_old_state =
-        "UPDATE outbox SET status = 'dead_letter', cause = 'outbox_id_unclaimed', dead_class = 'pipeline',
-      settled_at = NULL WHERE copy_of IS NULL";
-    world.sql(restore_old_state, vec![]).await;
-    assert_eq!(retry_dead_letter(&world, &ids[0]).await, "canceled");
-    run_half_an_hour(&world).await;
-    for id in &ids {
-        assert_eq!(world.state(id).await, replaced());
-    }
-    assert_eq!(world.mailer.accepted_count(), 2);
-}
-
-#[tokio::test]
-async fn a_dead_letter_that_an_earlier_version_copied_for_somebody_else_still_goes_out() {
-    let mut world = TestWorld::new().await;
-    let id = pipeline_dead_letters(&mut world, 1).await.remove(0);
-    send_copy_and_deliver(&world, &id, json!({ "to": "eve@example.com" })).await;
-    let restore_old_state =
-        "UPDATE outbox SET status = 'dead_letter', cause = 'outbox_id_unclaimed', dead_class = 'pipeline',
-      settled_at = NULL WHERE copy_of IS NULL";
-    world.sql(restore_old_state, vec![]).await;
-    run_half_an_hour(&world).await;
-    assert_eq!(sent_mails_contain(&world, "n0@example.com"), [false, true]);
-}
-
-#[tokio::test]
 async fn the_app_sees_the_copy_of_its_dead_letter_under_the_original_id() {
     let mut world = TestWorld::new().await;
     let id = pipeline_dead_letters(&mut world, 1).await.remove(0);

@@ -189,7 +189,7 @@ pub const ALL: &[StateChange] = &[
     ),
     change(
         "An operator has sent the dead letter again as a new email",
-        &[Processing, DeadLetter],
+        &[DeadLetter],
         Canceled,
         Causes::Only(&[Cause::ReplacedByCopy]),
     ),
@@ -197,7 +197,7 @@ pub const ALL: &[StateChange] = &[
         "This version cannot send it",
         &[Processing],
         DeadLetter,
-        Causes::OrReadError(&[Cause::PartlySentAgain, Cause::ClaimsExhausted, Cause::OutboxIdUnclaimed]),
+        Causes::OrReadError(&[Cause::ClaimsExhausted, Cause::OutboxIdUnclaimed]),
     ),
     change(
         "It must not be repeated, and may have been accepted",

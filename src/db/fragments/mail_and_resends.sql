@@ -4,8 +4,8 @@
 -- Whether B is depends on who cancels, which :cause says:
 --
 -- - The app: B is canceled too.
--- - An operator: B is canceled too, unless A was a dead letter (an unsent mail that waits for an operator). Release
---   0.3.0 left A on the list of dead letters after B was made. Canceling A only tidies that list, so B must go out.
+-- - An operator: B is canceled too, unless A was a dead letter (an unsent mail that waits for an operator). A stored
+--   A may still be on the list of dead letters. Canceling it only tidies that list, so B must go out.
 --
 -- A canceled mail stores the reason in `cause`, and the time in `settled_at`.
 mail (id) AS (

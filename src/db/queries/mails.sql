@@ -59,10 +59,7 @@ SELECT
       AND +earlier.seq < o.seq
       AND +earlier.resolved_at IS NOT NULL
       AND +earlier.status = 'sent'
-  ) AS earlier_was_sent,
-  -- An operator can also copy a mail for some of its recipients. This counts those who are served by such a copy, and
-  -- would get the mail twice.
-  ({copied_recipients}) AS copied_recipients
+  ) AS earlier_was_sent
 FROM outbox o
 WHERE o.id IN (SELECT value FROM json_each(:ids)) OR o.claim_token = :token
 ORDER BY {sending_order}, o.seq

@@ -92,9 +92,6 @@ pub struct Mail {
     /// Whether this mail has become needless: it is an operator's resend of a mail with an unknown outcome, and the
     /// original or an earlier resend has since proved to be sent.
     pub earlier_was_sent: bool,
-    /// The number of recipients to whom an operator has sent a copy that went out or still may. Older releases left the
-    /// original as a dead letter, so retrying it could reach them twice.
-    pub copied_recipients: usize,
 }
 
 impl Mail {

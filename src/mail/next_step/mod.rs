@@ -118,10 +118,6 @@ fn reason_to_stop(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> Opti
     // stopped even at that price, because honouring an unsubscribe matters more there than delivering the rest.
     // The other reasons below apply to every mail: none may go out after its deadline, for example.
     let can_cancel_or_suppress = !mail.must_be_repeated_for_others();
-    // An operator's resend is a separate mail, and `copied_recipients` counts the recipients of this mail who got one.
-    // The list `recipients` is empty for a mail to one person, so any resend of such a mail is a resend to all.
-    let was_resent = mail.copied_recipients > 0 && !mail.may_have_been_accepted();
-    let was_resent_to_all = was_resent && mail.copied_recipients >= mail.recipients.len();
     let has_key_expired = settings.deduplicated_until(mail).is_some_and(|end| end <= now);
 
     if has_key_expired && !settings.may_go_twice(mail) {
@@ -131,9 +127,6 @@ fn reason_to_stop(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> Opti
         // The mail is an operator's resend, and the original turned out to have been sent.
         // If a Worker is sending it, or a provider may have it, it is not canceled, and the recipient may get both.
         Some((Status::Canceled, Cause::FirstWasSent))
-    } else if was_resent_to_all {
-        // The mail is the original, and an operator's resend has taken its place.
-        Some((Status::Canceled, Cause::ReplacedByCopy))
     } else if can_cancel_or_suppress && mail.called_off_at.is_some() {
         // The app canceled the mail while a consumer was processing it.
         Some((Status::Canceled, Cause::CanceledByProducer))
@@ -141,10 +134,6 @@ fn reason_to_stop(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> Opti
         Some((Status::Suppressed, Cause::RecipientSuppressed))
     } else if mail.not_after.is_some_and(|end| end <= now.get()) {
         Some((Status::Expired, Cause::WindowMissed))
-    } else if was_resent {
-        // An operator has resent it to only some recipients. Sending it would mail them twice, and canceling it would
-        // leave the others without it. As a dead letter, it waits for an operator's decision.
-        Some((Status::DeadLetter, Cause::PartlySentAgain))
     } else if mail.isolated_crashes >= settings.isolated_crashes_max {
         // The Worker crashed too often while processing only this mail, so the mail is probably the cause.
         Some((Status::DeadLetter, Cause::ClaimsExhausted))

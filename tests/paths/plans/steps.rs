@@ -448,7 +448,6 @@ impl Tour {
             "/v1/replays",
             "/v1/replays/b",
             "/v1/suppressions",
-            "/v1/suppressions?after=0.*",
             "/v1/undelivered",
             "/v1/unknown",
             &day,

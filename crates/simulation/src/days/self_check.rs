@@ -404,7 +404,8 @@ pub fn check_families() {
     }
 }
 
-/// Speed must not cost mail. Each day has the codes that arrived with 0.6.0, which left at most one receipt `unknown`.
+/// Speed must not cost mail. Each day has the least number of codes that must arrive, and leaves at most one receipt
+/// `unknown`.
 pub fn check_outages_cost_no_more() {
     let store = open_store();
     for (name, codes_min) in [

@@ -7,9 +7,6 @@
 use super::{Planted, in_sql};
 use crate::invariant::Invariant::{NothingLost, OneMailPerFact};
 
-/// Disables the consumer's own check for copies, which would hide both bugs in nearly every run.
-const SKIP_COPY_CHECK: (&str, &str) = (" AS copied_recipients", " * 0 AS copied_recipients");
-
 pub static ALL: [Planted; 7] = [
     // Making the copy does not cancel the dead letter, so an operator can retry it as well.
     in_sql(
@@ -18,17 +15,13 @@ pub static ALL: [Planted; 7] = [
         &[
             ("WHERE id = :id AND status = 'dead_letter'", "WHERE id = :id AND false"),
             ("WHERE (NOT is_earlier_mail OR +m.seq > o.seq)", "WHERE m.seq = o.seq"),
-            SKIP_COPY_CHECK,
         ],
     ),
     // Removes the check that no earlier copy has gone out or may still go out.
     in_sql(
         "copies: a dead letter gets a second one",
         OneMailPerFact,
-        &[
-            ("WHERE live.id NOT IN (SELECT id FROM unsent) AND", "WHERE false AND"),
-            SKIP_COPY_CHECK,
-        ],
+        &[("WHERE live.id NOT IN (SELECT id FROM unsent) AND", "WHERE false AND")],
     ),
     in_sql(
         "copies: a late cancellation leaves no mark",

@@ -4,7 +4,7 @@
 -- Returns `remaining`, the number of mails whose check (`relay_at`) is still due after this run. The count stops at
 -- 1000, which is enough to show a backlog.
 INSERT INTO relay_health (
-  id, last_tick_at, published, settled, remaining, broker_error, judged_at, last_sent, last_delivered, own_tick_at
+  id, last_tick_at, published, settled, remaining, broker_error, judged_at, last_sent, last_delivered
 )
 SELECT
   -- :published counts the mails that this run queued, and :moved (stored as `settled`) those whose state it changed
@@ -23,14 +23,14 @@ SELECT
     )
   ),
   :broker_error, :judged_at, iif(:judged_at IS NULL, NULL, {last_sent}),
-  iif(:judged_at IS NULL, NULL, {last_delivered}), :now
+  iif(:judged_at IS NULL, NULL, {last_delivered})
 -- `WHERE true` lets SQLite parse ON CONFLICT after a SELECT.
 WHERE true
 ON CONFLICT (id) DO UPDATE
 SET
   last_tick_at = excluded.last_tick_at, published = excluded.published, settled = excluded.settled,
   remaining = excluded.remaining, judged_at = coalesce(:judged_at, judged_at),
-  own_tick_at = excluded.own_tick_at, last_sent = coalesce(excluded.last_sent, last_sent),
+  last_sent = coalesce(excluded.last_sent, last_sent),
   last_delivered = coalesce(excluded.last_delivered, last_delivered),
   -- A run without an error may have queued nothing, so it does not prove that the queue works again. The last error
   -- stays until the queue accepts messages, when `clear_queue_error.sql` removes it.
