@@ -13,33 +13,33 @@ export interface Families {
   };
   application_decision: {
     key: { applicationId: KeyPart; decision: KeyPart };
-    data: { applicantName: Word; company?: Word; companyAddress?: Word; decision: 'accepted' | 'declined' | 'waitlisted'; message?: string; nextStepUrl?: string; programme: Word };
+    data: { applicantName: Word; company?: Word | null; companyAddress?: Word | null; decision: 'accepted' | 'declined' | 'waitlisted'; message?: string | null; nextStepUrl?: string | null; programme: Word };
   };
   campaign: {
     key: { campaignId: KeyPart; contactId: KeyPart };
   };
   demo_request_team: {
     key: { submissionId: KeyPart };
-    data: { company?: Word; companyAddress?: Word; email: Word; leadUrl?: string; message?: string; name: Word; organisation?: Word; phone?: Word; submittedAt: Word };
+    data: { company?: Word | null; companyAddress?: Word | null; email: Word; leadUrl?: string | null; message?: string | null; name: Word; organisation?: Word | null; phone?: Word | null; submittedAt: Word };
   };
   demo_request_visitor: {
     key: { submissionId: KeyPart };
-    data: { company?: Word; companyAddress?: Word; message?: string; name: Word; replyWithin: Word };
+    data: { company?: Word | null; companyAddress?: Word | null; message?: string | null; name: Word; replyWithin: Word };
   };
   invitation: {
     key: { invitationId: KeyPart };
-    data: { acceptUrl: string; company?: Word; companyAddress?: Word; expiresOn?: Word; inviterName: Word; note?: string; programme: Word; recipientName?: Word };
+    data: { acceptUrl: string; company?: Word | null; companyAddress?: Word | null; expiresOn?: Word | null; inviterName: Word; note?: string | null; programme: Word; recipientName?: Word | null };
   };
   notice: {
     key: { reference: KeyPart };
   };
   pledge_receipt: {
     key: { pledgeId: KeyPart };
-    data: { amount: Word; beneficiary: Word; company?: Word; companyAddress?: Word; donorName: Word; matchedBy?: Word; pledgedOn: Word; reference: Word };
+    data: { amount: Word; beneficiary: Word; company?: Word | null; companyAddress?: Word | null; donorName: Word; matchedBy?: Word | null; pledgedOn: Word; reference: Word };
   };
   renewal_notice: {
     key: { subscriptionId: KeyPart; periodStart: KeyPart; kind: KeyPart };
-    data: { amount: Word; cancelBy?: Word; company?: Word; companyAddress?: Word; customerName: Word; manageUrl: string; paymentMethod?: Word; plan: Word; renewsOn: Word };
+    data: { amount: Word; cancelBy?: Word | null; company?: Word | null; companyAddress?: Word | null; customerName: Word; manageUrl: string; paymentMethod?: Word | null; plan: Word; renewsOn: Word };
     secret: { cancelUrl?: string };
     window: true;
   };
@@ -406,7 +406,6 @@ export type FieldCode =
   | 'key_part_invalid'
   | 'letter_too_large'
   | 'link_invalid'
-  | 'locale_invalid'
   | 'message_too_long'
   | 'name_twice'
   | 'not_carried'
@@ -423,7 +422,6 @@ export type FieldCode =
   | 'secret_in_data'
   | 'secret_invalid'
   | 'secret_name_invalid'
-  | 'secret_needs_template'
   | 'secret_not_printed'
   | 'secrets_count'
   | 'send_id_invalid'

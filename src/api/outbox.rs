@@ -86,7 +86,7 @@ pub(super) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
     Ok(Response::json(200, body).then_publish(to_publish))
 }
 
-/// Any other value of the header is ignored, since a later client may send one.
+/// Any other value of the header is ignored, so that it stops no mail.
 async fn watch_sweeps(world: &impl World, config: &Config, request: &Request<'_>) -> Result<(), DatabaseError> {
     match (&config.caller, request.header("sealpost-sweep")) {
         (Some(app), Some("expected")) => sweeps::expect(world.database(), &app.name, world.now()).await,

@@ -25,7 +25,7 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
     // The mail's id, or `None` if the token's signature is invalid.
     let outbox_id = verify(&config.recipient_secret, token);
     // A link's *subject* says who unsubscribes from what: it is the signed recipient hash and family. With it, the link
-    // still works after the mail has been deleted. Links from older releases have none.
+    // still works after the mail has been deleted. Some links in sent mails have none.
     let signed_subject = request.parameter(SUBJECT_PARAMETER).unwrap_or_default();
     let subject = outbox_id
         .and_then(|id| verify_subject(&config.recipient_secret, id, &signed_subject))

@@ -27,8 +27,7 @@ const WORD_SEARCH_PAGES_MAX: usize = 5;
 const LISTS: [&str; 6] = ["search", "find", "mails", "unknown", "dead_letters", "undelivered"];
 /// The columns that a file has only while personal data is shown.
 const PERSONAL_COLUMNS: [&str; 6] = ["to", "cc", "bcc", "left_out", "subject", "recipient_states"];
-/// More of those. They follow `bounce_type`, because a released column never moves. `npm/suppress/own-export.ts` reads
-/// `suppressions`.
+/// More of those, which follow `bounce_type`. `npm/suppress/own-export.ts` reads `suppressions`.
 ///
 /// `recipient_bounce_types` has each recipient's bounce type, if they have fared differently. `suppressions` has the
 /// recipients who are now suppressed for good after a bounce or complaint, such as `bounced: ada@example.com`.

@@ -8,8 +8,8 @@
 //! | *notice key* | subscription, period and kind | the notices of the renewal flow |
 //! | *business key* | the same, and the revision | every mail |
 //!
-//! The notice key finds all revisions at once. A notice that came through `/v1/intents` or an earlier release has
-//! none, so the business keys of the likely revisions are tried too.
+//! The notice key finds all revisions at once. A stored notice may have none, as when it came through
+//! `/v1/intents`, so the business keys of the likely revisions are tried too.
 //!
 //! Each hash also covers a namespace, the *key space*. Since an earlier revision, the secret may have been rotated, or
 //! new settings may have given the app another space. Each key is therefore looked up with every secret and in all of

@@ -137,7 +137,7 @@ responses! {
         opened_at: Time,
         outcome: Option<Outcome>,
         code: Option<String>,
-        /// The provider that was called. Releases before 0.5.0 did not store it.
+        /// The provider that was called, if the attempt is stored with it.
         #[serde(skip_serializing_if = "Option::is_none")]
         provider: Option<String>,
         may_have_gone_out: bool,

@@ -63,10 +63,6 @@ async fn details(
                 .created_at
                 .is_some_and(|at| now.since(Millis::new(at)) > FIRST_TICK_WAIT_MAX.saturating_add(config.timing.tick)),
         oldest_due_at: stored.oldest_due_at.map(time),
-        pause: WidePause {
-            reason: stored.pause_reason,
-            until: stored.pause_until.map(time),
-        },
         pauses: listed(&pauses, now),
         bulk: BulkBacklog {
             waiting: stored.bulk_waiting,
@@ -116,12 +112,6 @@ responses! {
         plan_limit: Option<UsedUpPlan>,
         #[serde(flatten)]
         details: Option<HealthDetails>,
-    }
-
-    /// The pause of all mail; both fields are null if there is none.
-    struct WidePause {
-        reason: Option<String>,
-        until: Option<Time>,
     }
 
     /// The bulk mails that wait.
@@ -181,7 +171,6 @@ responses! {
         /// Whether the relay has never run, although the database is older than 20 minutes and one interval.
         is_first_tick_overdue: bool,
         oldest_due_at: Option<Time>,
-        pause: WidePause,
         pauses: Vec<ShownPause>,
         bulk: BulkBacklog,
         memory: InstanceMemory,
@@ -193,7 +182,7 @@ responses! {
         unknown: i64,
         /// Whether `ALARM_URL` is set. Without it, alarms reach only the log.
         has_alarm_url: bool,
-        project: Option<&'static ProjectDigests>,
+        project: &'static ProjectDigests,
         sweeps: Vec<AppSweep>,
     }
 }

@@ -132,7 +132,7 @@ responses! {
         http_status: Option<u16>,
         // The error code, if the call failed.
         code: Option<String>,
-        /// The provider that was called. Releases before 0.5.0 did not store it.
+        /// The provider that was called, if the attempt is stored with it.
         #[serde(skip_serializing_if = "Option::is_none")]
         provider: Option<String>,
     }

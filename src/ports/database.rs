@@ -269,7 +269,7 @@ impl DatabaseError {
     pub const fn refusal(&self) -> RefusalCode {
         match self {
             Self::Busy => RefusalCode::DatabaseBusy,
-            // Released clients know that this code means "nothing was written". A new one leaves them in doubt.
+            // The code says that nothing was written, and has a sweep offer its urgent rows by themselves.
             Self::Refused { .. }
             | Self::OverBudget
             | Self::PlanUsedUp {
@@ -277,7 +277,7 @@ impl DatabaseError {
             } => RefusalCode::DatabaseRefused,
             Self::PlanUsedUp { is_ambiguous: true, .. } => RefusalCode::DatabasePlanUsedUp,
             Self::Full => RefusalCode::DatabaseFull,
-            // `Closed` shares this code, because released clients already treat it as "nothing was written".
+            // The schema guard refuses both, and an app does the same about either.
             Self::SchemaMismatch | Self::Closed => RefusalCode::SchemaMismatch,
             Self::Constraint { .. } => RefusalCode::DatabaseConstraint,
             Self::Failed { .. } => RefusalCode::DatabaseStatementFailed,

@@ -246,7 +246,7 @@ fn a_subject_or_a_name_is_encoded_as_a_whole() {
     }
 }
 
-/// Each entry has a body that an earlier release froze, its stored files, and the MIME message that the same release
+/// Each entry has a body that a release froze, its stored files, and the MIME message that the same release
 /// sent for it.
 fn released_requests() -> Vec<Json> {
     serde_json::from_str(include_str!("frozen.json")).unwrap()

@@ -120,7 +120,7 @@ async fn a_mail_recorded_before_the_app_was_isolated_is_still_a_duplicate() {
     let mut world = TestWorld::with(config("")).await;
     let owned_id = record(&world, SHOP, notice_with_key("own")).await;
     let ownerless_id = record(&world, SHOP, notice_with_key("old")).await;
-    // Make the second mail look like one from a release that did not store the app.
+    // Make the second mail one that is stored without its app.
     world
         .sql(
             "UPDATE outbox SET app = NULL WHERE id = ?1",

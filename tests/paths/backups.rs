@@ -147,7 +147,7 @@ async fn a_schema_of_a_newer_release_is_neither_backed_up_nor_replaced() {
     world.database().run(Transaction::write(vec![statement])).await.unwrap();
     for name in ["begin", "begin-restore"] {
         let refusal = run_step(&world, name, "bkp_nightly").await;
-        assert_eq!(refusal["code"], "operation_invalid");
+        assert_eq!(refusal["code"], "order_invalid");
         assert!(refusal["detail"].to_string().contains("deploy that release again"));
     }
     assert_eq!(send_and_get_status(&world, intent_for("notice", "ada")).await, "sent");

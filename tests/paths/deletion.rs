@@ -209,7 +209,7 @@ async fn old_and_new_unsubscribe_links_work_after_the_mail_is_deleted() {
             .split_once('?')
             .unwrap();
         if !link_has_query {
-            // Make the mail look as if an earlier release had sent it.
+            // Make the mail one whose unsubscribe link may lack `for=`.
             world.sql("UPDATE outbox SET standalone_request = NULL", vec![]).await;
         }
         world.config = config_with(SETTINGS);
@@ -356,7 +356,7 @@ async fn deletion_waits_for_the_webhook_the_last_provider_event_and_a_running_ba
     assert_eq!(mail_count(&world).await, 0);
 }
 
-/// The test inserts 24,000 old sent mails, in the form in which an earlier release stored them.
+/// The test inserts 24,000 old sent mails, whose unsubscribe links may lack `for=`.
 #[tokio::test]
 async fn a_tick_with_the_default_budget_prunes_21000_mails_or_deletes_11000() {
     struct Case {

@@ -69,7 +69,7 @@ async fn keys_that_differ_only_in_whitespace_or_unicode_form_are_duplicates() {
     // In one request, too.
     let both = world.submit(APP, &[intent_with("C-1"), intent_with("C-1 ")]).await;
     assert_eq!(both.body["intents"][0]["id"], both.body["intents"][1]["id"]);
-    // Imitate an older release, which stored only the caller's spelling, by deleting the normalised key. Of the mail's
+    // Leave only the caller's spelling, as a mail may be stored, by deleting the normalised key. Of the mail's
     // hashes in `intent_keys`, that is the one inside its idempotency key for the provider.
     let old = world.submit(APP, &[intent_with("D-1 ")]).await;
     let id = old.body["intents"][0]["id"].as_str().unwrap();

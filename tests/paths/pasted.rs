@@ -11,8 +11,6 @@ use crate::find::{find, found_ids};
 struct SearchCase {
     to: &'static str,
     subject: &'static str,
-    /// The search text that release 0.4.0 stored.
-    old_search_text: &'static str,
     /// `ID` in a query is replaced by the mail's id.
     queries: &'static [&'static str],
 }
@@ -21,7 +19,6 @@ const MAILS: [SearchCase; 6] = [
     SearchCase {
         to: "Ada Lovelace <ada@example.com>",
         subject: "Your order #4711 has been shipped and will arrive on Monday, 5 January between 9 and 12",
-        old_search_text: "ada lovelace ada@example.com your order #4711 has been shipped and will arrive on monday, 5 january between 9 and 12",
         queries: &[
             "Your order #4711 has been shipped and will arrive on Monday, 5 January between 9 and 12",
             "Re: Your order #4711 has been shipped and will arrive on Monday, 5 January between 9 and 12",
@@ -65,31 +62,26 @@ const MAILS: [SearchCase; 6] = [
     SearchCase {
         to: "Søren Kjær <sk@example.dk>",
         subject: "Faktura 9021",
-        old_search_text: "søren kjær sk@example.dk faktura 9021",
         queries: &["soren", "SØREN", "Søren’s", "soeren kjaer", "#9021"],
     },
     SearchCase {
         to: "Łukasz Đorđević <l@example.pl>",
         subject: "Rachunek",
-        old_search_text: "łukasz đorđevic l@example.pl rachunek",
         queries: &["lukasz", "dordevic", "Odp: Rachunek"],
     },
     SearchCase {
         to: "Işık Yıldız <i@example.org>",
         subject: "İade",
-        old_search_text: "isik yildiz i@example.org iade",
         queries: &["isik yildiz", "IŞIK", "iade"],
     },
     SearchCase {
         to: "Jürgen Weiß <mueller@example.de>",
         subject: "Zahlungs\u{ad}erinnerung",
-        old_search_text: "jurgen weiss mueller@example.de zahlungs\u{ad}erinnerung",
         queries: &["juergen weiss", "Müller", "„Zahlungserinnerung“"],
     },
     SearchCase {
         to: "Sean O’Brien <s@example.ie>",
         subject: "Booking – 3–7 May 🎉",
-        old_search_text: "sean o'brien s@example.ie booking – 3–7 may 🎉",
         queries: &["o'brien", "Booking - 3-7 May", "Booking – 3–7 May 🎉", "🎉"],
     },
 ];
@@ -108,18 +100,18 @@ async fn store_text(world: &TestWorld, id: &str, text: &str) {
 }
 
 #[tokio::test]
-async fn what_people_paste_finds_its_mail_also_if_an_earlier_release_stored_it() {
+async fn what_people_paste_finds_its_mail_also_if_its_search_text_has_no_mark() {
     let world = TestWorld::new().await;
     let mut ids = Vec::new();
     for (at, mail) in MAILS.iter().enumerate() {
         ids.push(record(&world, &format!("key-{at}"), mail.to, mail.subject).await);
     }
     let mut browser = Browser::sign_in(&world).await;
-    for is_old in [false, true] {
+    for is_unmarked in [false, true] {
         for (id, mail) in ids.iter().zip(MAILS) {
             for query in mail.queries.iter().map(|query| query.replace("ID", id)) {
-                if is_old {
-                    store_text(&world, id, mail.old_search_text).await;
+                if is_unmarked {
+                    store_text(&world, id, "outdated").await;
                 }
                 assert_eq!(found_ids(&world, &query).await, [id.as_str()], "{query}");
                 let page = browser.submit("Search", &[("q", &query)]).await;
@@ -175,7 +167,7 @@ async fn a_right_and_a_wrong_guess_at_hidden_text_get_the_same_response() {
     let code_in_link = world.record(&[with_secret]).await.remove(0);
     let restore_stale_texts = async || {
         // A search rebuilds outdated search texts, so put them back for each query. A leading U+001F marks a text that
-        // was built while its mail was not sensitive. The texts without a mark stand for those of an earlier release.
+        // was built while its mail was not sensitive. A stored text may also have no mark.
         store_text(&world, &code_in_key, "\u{1f}ada@example.com code 481516").await;
         store_text(&world, &code_in_old_text, "ada@example.com code 481516").await;
         store_text(&world, &code_in_link, "ada@example.com code 481516").await;

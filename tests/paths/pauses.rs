@@ -259,7 +259,7 @@ async fn reports_api_key_problem(world: &TestWorld) -> bool {
     troubles.retain(|entry| entry["trouble"] != "rows_late" || entry["isPosted"] == true);
     let alarms = operator_get(world, "/v1/alarms").await.body;
     let health = operator_get(world, "/health").await.body;
-    let text = json!([causes, alarms, health["troubles"], health["pause"]]).to_string();
+    let text = json!([causes, alarms, health["troubles"]]).to_string();
     text.contains("api_key") || text.contains("sending_paused")
 }
 

@@ -332,7 +332,7 @@ async fn counts_go_when_their_window_has_passed() {
     world.record(&to_ada(0..2)).await;
     world.record_one(notice_to("two", json!([ADA, "bo@example.com"]))).await;
     world.consume_all_once().await;
-    // An earlier release has left more than a page of them.
+    // More than a page of them is stored.
     let old = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 1500)
       INSERT INTO outbox_recipient_counts SELECT 'old' || i, 'h', 'notice', 1, NULL FROM n";
     world.sql(old, vec![]).await;

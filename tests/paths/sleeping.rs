@@ -92,15 +92,15 @@ async fn the_next_tick_resumes_a_backlog_after_a_crash_around_the_waking() {
     }
 }
 
-/// Release 0.6.0 did not note which pauses hold a mail, and could set its next attempt hours after their end.
+/// The next attempt of such a mail may be hours after the end of its pause.
 #[tokio::test]
-async fn mails_that_an_earlier_release_has_held_are_woken_when_the_pause_ends() {
+async fn held_mails_that_name_no_pause_are_woken_when_the_pause_ends() {
     for cause in ["paused", "provider_down", "provider_refuses"] {
         let world = TestWorld::new().await;
         let ids = sleeping_notices(&world, 3).await;
-        let as_released = "UPDATE outbox SET held_by = NULL, cause = ?1, next_attempt_at = ?2, relay_at = ?2";
+        let without_pauses = "UPDATE outbox SET held_by = NULL, cause = ?1, next_attempt_at = ?2, relay_at = ?2";
         let due_at = world.clock.now().plus(5 * HOUR).get();
-        world.sql(as_released, vec![cause.into(), due_at.into()]).await;
+        world.sql(without_pauses, vec![cause.into(), due_at.into()]).await;
         world.run_with_redelivery_for(MINUTE, MINUTE).await;
         assert_eq!(world.state(&ids[0]).await, state("retry", cause));
         world.run_with_redelivery_for(HOUR, HOUR).await;

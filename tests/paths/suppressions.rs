@@ -261,33 +261,21 @@ async fn undoing_an_import_keeps_a_later_unsubscribe() {
 }
 
 #[tokio::test]
-async fn the_list_is_newest_first_but_an_older_releases_cursor_still_pages_by_hash() {
+async fn the_list_is_newest_first() {
     let world = TestWorld::new().await;
     for number in 0..6 {
         world.suppress(&format!("n{number}@example.com")).await;
         // Pairs of entries share a time, so the cursor must break ties.
         world.clock.advance(number % 2 * MINUTE);
     }
-    // Pages through the list from this cursor, and returns one member of each entry.
-    let collect_pages = async |mut after: Json, member: &str| {
-        let mut values = Vec::new();
-        while let Some(cursor) = after.as_str() {
-            let page = operator_get(&world, &format!("/v1/suppressions?limit=1&after={cursor}"))
-                .await
-                .body;
-            values.push(page["items"][0][member].to_string());
-            after = page["next"].clone();
-        }
-        assert_eq!(values.len(), 6);
-        values
-    };
-    assert!(collect_pages(json!(""), "createdAt").await.iter().rev().is_sorted());
-    // An older cursor is a hash and a family. This one sorts before every entry.
-    assert!(
-        collect_pages(json!("0".repeat(64) + ".*"), "recipientHash")
-            .await
-            .is_sorted()
-    );
+    let (mut times, mut after) = (Vec::new(), json!(""));
+    while let Some(cursor) = after.as_str() {
+        let page = operator_get(&world, &format!("/v1/suppressions?limit=1&after={cursor}")).await;
+        times.push(page.body["items"][0]["createdAt"].to_string());
+        after = page.body["next"].clone();
+    }
+    assert_eq!(times.len(), 6);
+    assert!(times.iter().rev().is_sorted());
 }
 
 #[tokio::test]

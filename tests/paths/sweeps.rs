@@ -103,7 +103,7 @@ async fn an_app_that_hands_over_and_never_sweeps_is_posted_after_30_minutes() {
 }
 
 #[tokio::test]
-async fn an_older_client_a_later_word_and_the_local_stack_raise_nothing() {
+async fn a_client_without_the_header_an_unknown_word_and_the_local_stack_raise_nothing() {
     let world = world_with(|_| {}).await;
     hand_over(&world, SECOND, &[mail(0, &json!({}))]).await;
     hand_over_with(&world, "later", 1).await;

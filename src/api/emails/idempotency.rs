@@ -45,7 +45,7 @@ pub(super) struct KeyedRequest {
     has_callers_key: bool,
     /// The hash of the whole request. It is left empty unless the caller sent a key.
     pub(super) hash: String,
-    /// The hash as releases up to 0.3.0 computed it, which is needed to recognise the requests that they recorded.
+    /// The hash without the files that came as plain text, which some stored fingerprints have.
     former_hash: String,
     /// The length of the batch, or 1 for a single mail.
     pub(super) mail_count: usize,
@@ -149,9 +149,9 @@ impl KeyedRequest {
     /// Finds the position in this request of each mail that is stored under its key. There are four cases:
     ///
     /// 1. The whole request was recorded. The fingerprint has no position, and the only candidate is the mail's number.
-    /// 2. An earlier release recorded a part of it, and put no position in the fingerprint. The mail gets the first
+    /// 2. A part of it was recorded, with no position in the fingerprint. The mail gets the first
     ///    candidate position that has its recipient or, failing that, the earliest.
-    /// 3. This release recorded a part of it. The position cannot be read from a hash, so each candidate is tried.
+    /// 3. A part of it was recorded, with the position. That cannot be read from a hash, so each candidate is tried.
     /// 4. The caller has reused another request's key. No fingerprint matches, and the result is `None`.
     fn assign_positions(
         &self,
@@ -191,7 +191,7 @@ impl KeyedRequest {
     }
 }
 
-/// Hashes a request and its files twice: in the current way, and as releases up to 0.3.0 did. A time such as
+/// Hashes a request and its files twice: with all of them, and without those in plain text. A time such as
 /// `in 5 minutes` is hashed as written, so a later repetition has the same hash.
 fn hashes_of(document: &Value, uploads: &[Upload]) -> [String; 2] {
     let mut hash = Sha256::new_with_prefix(canonical(document));
@@ -199,7 +199,6 @@ fn hashes_of(document: &Value, uploads: &[Upload]) -> [String; 2] {
     for upload in uploads {
         let file = upload.bytes().map(Bytes::sha256_hex).unwrap_or_default();
         hash.update(&file);
-        // Releases up to 0.3.0 hashed only decoded files, and not those sent as plain text.
         if let Upload::Read(_) = upload {
             former.update(&file);
         }

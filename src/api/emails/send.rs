@@ -213,8 +213,8 @@ async fn record_or_find_earlier<W: World>(
     mode: Mode,
 ) -> Result<Recorded, IntakeError> {
     let is_permissive = mode == Mode::PermissiveBatch;
-    // The response must show which mails of a permissive batch were recorded, but older releases did not store their
-    // positions. If such a batch was for Ann and Bob and only Bob's mail is stored, its recipient reveals position 1.
+    // The response must show which mails of a permissive batch were recorded, but a stored fingerprint may lack the
+    // position. If such a batch was for Ann and Bob and only Bob's mail is stored, its recipient reveals position 1.
     // Valid mails come first, so they are preferred if several have the same recipient.
     let candidates = mails.valid.iter().chain(&mails.refused_by_settings);
     let recipient_hashes = Vec::from_iter(candidates.map(|mail| AtPosition {

@@ -62,7 +62,7 @@ pub struct MailOfCall<'a> {
     pub bytes: usize,
     /// The template's version; `None` if the app supplied the finished content.
     pub template_version: Option<&'a str>,
-    /// Whether the request may contain an older release's unsubscribe link. Such a link has only the mail's id, and
+    /// Whether the request may contain an unsubscribe link without `for=`. Such a link has only the mail's id, and
     /// needs a database row to find the recipient.
     #[serde(skip_serializing_if = "core::ops::Not::not")]
     pub link_needs_row: bool,

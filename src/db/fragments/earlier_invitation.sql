@@ -7,7 +7,7 @@
 -- Another app's invitation must not match, so both searches check who owns the invitation's mail, `existing`:
 --
 -- - {belongs_to_caller} is true if the calling app does.
--- - {has_unknown_app} is true if the owner cannot be determined, as for a mail that an earlier release stored.
+-- - {has_unknown_app} is true if the owner cannot be determined, as for a mail that is stored without its app.
 coalesce(
   -- First search: by address and programme.
   (

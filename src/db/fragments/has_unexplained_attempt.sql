@@ -12,7 +12,7 @@
   SELECT count(*)
   FROM attempts a
   WHERE a.outbox_id = o.id
-    -- Older releases stored no provider with an attempt. It then counts for the one that the mail first went to.
+    -- An attempt that is stored without a provider counts for the one that the mail first went to.
     AND coalesce(a.provider, o.first_copy_provider) = :provider
     AND (coalesce(a.outcome, 'ambiguous') = 'ambiguous' OR a.provider_message_id = :message_id)
 ) > (

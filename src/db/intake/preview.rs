@@ -149,7 +149,6 @@ impl Preview {
             attempt_count: 0,
             uncounted_attempts: 0,
             ambiguous_attempts: 0,
-            copied_recipients: 0,
             refusals: Vec::new(),
         };
         Some(Claimed {

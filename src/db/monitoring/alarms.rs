@@ -22,8 +22,8 @@ impl Column for Trouble {
     }
 }
 
-/// The codes of this release's alarms, as a JSON list. Each read skips the rows with other codes and leaves them as
-/// they are. So a later release can add an alarm without a migration, and a team can still return to this one.
+/// The codes of the alarms, as a JSON list. Each read skips the rows with other codes and leaves them as they are, so
+/// a new alarm needs no migration.
 pub(super) fn known_codes() -> libsql::Value {
     let posted = Trouble::ALL.into_iter().filter(|trouble| trouble.is_posted());
     json(&Vec::from_iter(posted.map(Trouble::as_str)))

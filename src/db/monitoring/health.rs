@@ -18,10 +18,6 @@ pub struct HealthData {
     pub bulk_due_at: Option<i64>,
     /// Bulk mails that wait to be queued, counted up to 1000.
     pub bulk_waiting: i64,
-    /// The reason code, if all sending is paused.
-    pub pause_reason: Option<String>,
-    /// When that pause ends (Unix ms).
-    pub pause_until: Option<i64>,
     /// Unresolved mails with an unknown outcome, counted up to 1000.
     pub unknown: i64,
 }

@@ -117,7 +117,7 @@ pub struct AttemptRow {
     pub http_status: Option<u16>,
     /// The error code, if the call failed.
     pub error: Option<String>,
-    /// The provider that was called. Releases before 0.5.0 did not store it.
+    /// The provider that was called, if the attempt is stored with it.
     pub provider: Option<String>,
     /// False for an SMTP session that ended before the step at which the server can accept the mail.
     pub was_offered: bool,

@@ -17,7 +17,6 @@ use crate::db::stored_mail::StoredMail;
 use crate::db::transaction::{TransactionBuilder, read_all, read_if_spare};
 use crate::mail::recipient_results::RecipientResults;
 use crate::mail::row_budget::{Rank, RowCount};
-use crate::mail::search::{UNFOLDED_LETTERS, UNFOLDED_MARKS};
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 use crate::provider;
@@ -226,9 +225,6 @@ pub async fn candidates(
         longest = longest.map(|[word, _]| word.as_str()),
         respelled = longest.map(|[_, other]| other.as_str()),
         readable,
-        // These two patterns detect search texts that release 0.4.0 normalised less thoroughly.
-        unfolded_letters = UNFOLDED_LETTERS,
-        unfolded_marks = UNFOLDED_MARKS,
         lowest_seq = range.lowest_seq,
         pruned_until = range.pruned_until,
         data_bytes_max = LISTED_DATA_BYTES_MAX,

@@ -85,34 +85,23 @@ pub struct SuppressionKey<'a> {
 /// Lists a page of suppressions, newest first. `includes_ended` adds lifted and expired ones.
 ///
 /// `after_at` and `after` are the cursor: the creation time and key of the previous page's last entry. The first page
-/// passes the latest possible time. Only a cursor from a release up to 0.5.0 has no time. Those releases listed by
-/// hash, so such a listing continues in that order.
+/// passes the latest possible time.
 pub async fn list(
     database: &impl Database,
     now: Millis,
     includes_ended: bool,
-    (after_at, after): (Option<i64>, SuppressionKey<'_>),
+    (after_at, after): (i64, SuppressionKey<'_>),
     rows_max: i64,
 ) -> Result<Vec<Entry>, DatabaseError> {
-    let list = match after_at {
-        Some(at) => query!(
-            "operate/list_suppressions",
-            after_at = at,
-            after_hash = after.recipient_hash,
-            after_family = after.family,
-            all = includes_ended,
-            now,
-            rows_max
-        ),
-        None => query!(
-            "operate/suppressions_by_hash",
-            after_hash = after.recipient_hash,
-            after_family = after.family,
-            all = includes_ended,
-            now,
-            rows_max
-        ),
-    };
+    let list = query!(
+        "operate/list_suppressions",
+        after_at,
+        after_hash = after.recipient_hash,
+        after_family = after.family,
+        all = includes_ended,
+        now,
+        rows_max
+    );
     read_all(database, list).await
 }
 

@@ -96,16 +96,12 @@ codes! {
         SecretInvalid = "secret_invalid",
         SecretNameInvalid = "secret_name_invalid",
         SecretInData = "secret_in_data",
-        // Only releases up to 0.4.0 return the next code. It stays because apps may still name it in their source.
-        SecretNeedsTemplate = "secret_needs_template",
         SecretNotPrinted = "secret_not_printed";
         /// The times that say [when the email goes out](scheduling.md#when-an-email-goes-out)
         TimeInvalid = "time_invalid",
         TimeOutOfRange = "time_out_of_range",
         TimeWithoutOffset = "time_without_offset",
         TimeZoneUnknown = "time_zone_unknown",
-        // Only releases up to 0.10.0 return the next code.
-        LocaleInvalid = "locale_invalid",
         DelayInvalid = "delay_invalid",
         DurationInvalid = "duration_invalid",
         DurationTooLong = "duration_too_long",

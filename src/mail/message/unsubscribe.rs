@@ -3,7 +3,7 @@
 //! - The *token*, `{outbox id}.{proof}`, has the mail's id. The mail's row then gives the family to unsubscribe from
 //!   and the hash of the recipient's address.
 //! - The *subject*, `{family}.{recipient hash}.{proof}`, is unrelated to a subject line. It states who unsubscribes
-//!   from what, so that the link still works if the row is deleted or lost. Links from earlier releases may lack it.
+//!   from what, so that the link still works if the row is deleted or lost. Some links in sent mails lack it.
 //!
 //! Each proof is a truncated HMAC. A link must work for years, so it does not expire, and is signed with the secret of
 //! the recipient hash, which is never rotated. The token holds no personal data.

@@ -32,8 +32,7 @@ pub struct FrozenBody {
 /// Freezes a request body.
 pub fn freeze(body: String) -> FrozenBody {
     let files: Vec<StoredFile> = split_at_references(&body).filter_map(|(_, file)| file).collect();
-    // After a rollback, a release that knows no file references may read this body, and would send a reference as if it
-    // were the file. That release hashes without the label, so its verification fails and it sends nothing.
+    // The stored hash of a body with file references has this label.
     let label = if files.is_empty() { "" } else { "with files " };
     let sha256_hex = hex::encode(Sha256::new_with_prefix(label).chain_update(&body).finalize());
     FrozenBody {

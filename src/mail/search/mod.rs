@@ -18,15 +18,6 @@ const STORED_BYTES_MAX: usize = 2_048;
 const SENSITIVE_MARK: char = '\u{1e}';
 const ORDINARY_MARK: char = '\u{1f}';
 
-/// Texts stored by release 0.4.0 can still contain characters that are folded now, such as `ø`, so a folded query would
-/// miss them. SQL finds those texts with these GLOB patterns, and the search rebuilds them.
-///
-/// The first matches letters and invisible characters, and the second a dash or quote that follows a non-space. They
-/// are separate because the SQLite of a Durable Object limits a pattern to 50 bytes.
-pub(crate) const UNFOLDED_LETTERS: &str =
-    "*[\u{ad}\u{e6}-\u{2bc}\u{61c}\u{180e}\u{200b}-\u{200f}\u{2060}-\u{206f}\u{feff}]*";
-pub(crate) const UNFOLDED_MARKS: &str = "*[^ ][\u{2010}-\u{2018}\u{2212}]*";
-
 /// Normalises a text for comparison: removes case, accents, strokes, invisible characters and full-width forms.
 fn fold(text: &str) -> String {
     let letters = DecomposingNormalizerBorrowed::new_nfkd().normalize_iter(text.chars());

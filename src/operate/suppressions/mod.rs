@@ -42,31 +42,17 @@ pub(crate) async fn list<W: World>(
         Some("true") => true,
         Some(_) => return Err(query_invalid().into()),
     };
-    // The cursor names the last entry of the previous page:
-    //
-    // - No cursor: the list is sorted newest first, so it starts at the latest possible time.
-    // - `HASH.FAMILY`: the listing began under a release up to 0.5.0, which sorted by hash. It continues in that order,
-    //   or entries would be skipped and repeated.
-    // - `HASH.FAMILY.CREATED_AT`: the usual cursor.
+    // The cursor, `HASH.FAMILY.CREATED_AT`, names the last entry of the previous page. The newest entries come first.
     let parts = Vec::from_iter(page.after.iter().flat_map(|cursor| cursor.splitn(3, '.')));
     let (cursor_time, recipient_hash, family) = match parts[..] {
-        [] => (Some(i64::MAX), "", ""),
-        [hash, family] => (None, hash, family),
-        [hash, family, at] => (Some(at.parse().map_err(|_| query_invalid())?), hash, family),
+        [] => (i64::MAX, "", ""),
+        [hash, family, at] => (at.parse().map_err(|_| query_invalid())?, hash, family),
         _ => return Err(query_invalid().into()),
     };
     let after = (cursor_time, SuppressionKey { recipient_hash, family });
     let now = world.now();
     let entries = suppressions::list(world.database(), now, includes_ended, after, page.rows_max()).await?;
-    let cursor_of = |Entry {
-                         recipient_hash,
-                         family,
-                         created_at,
-                         ..
-                     }: &Entry| match cursor_time {
-        Some(_) => format!("{recipient_hash}.{family}.{created_at}"),
-        None => format!("{recipient_hash}.{family}"),
-    };
+    let cursor_of = |entry: &Entry| format!("{}.{}.{}", entry.recipient_hash, entry.family, entry.created_at);
     Ok(page.respond(&entries, cursor_of, |entry| describe_suppression(entry, now)))
 }
 

@@ -101,7 +101,7 @@ fn render(
     let claimed = request.mails.first_mut().ok_or(Cause::ContentMissing)?;
     let template = claimed.mail.template.as_deref();
     claimed.template_version = template.and_then(|name| config.policy.version_of(name));
-    // A body that an older release stored may have an unsubscribe link that needs a database row to find its recipient.
+    // A stored body may have an unsubscribe link without `for=`, which needs a database row to find its recipient.
     // A link that is rendered now identifies the recipient by itself.
     claimed.link_needs_row = false;
     // Recipients are identified by their positions in the mail. `excluded` are those ruled out so far: suppressed

@@ -28,7 +28,7 @@ use crate::pipeline::quiet_hours::QuietHours;
 use crate::ports::{World, random_number};
 use crate::provider::{self, Provider};
 
-/// The retry limit of a mail whose family is not configured. It matches the families of the first release.
+/// The retry limit of a mail whose family is not configured.
 const RETRY_LIMIT_DEFAULT: u32 = 12;
 
 /// One call to the provider with the mails that it carries; never empty.
@@ -81,8 +81,8 @@ pub(super) struct ClaimedMail {
     pub(super) left_out: Vec<usize>,
     /// The version of the template, if this claim has rendered the mail from one.
     pub(super) template_version: Option<&'static str>,
-    /// Whether its unsubscribe link may need a database row to find the recipient, as those of older releases do. It
-    /// is true until this claim renders the mail, because a frozen request may come from such a release.
+    /// Whether its unsubscribe link may need a database row to find the recipient, as one without `for=` does. It is
+    /// true until this claim renders the mail, because a frozen request may have such a link.
     pub(super) link_needs_row: bool,
     /// The mail's position in its app's daily quota (`per_day`), if that applies.
     pub(super) quota_position: Option<QuotaPosition>,

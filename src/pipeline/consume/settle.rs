@@ -23,11 +23,7 @@ const HALVINGS_MAX: u32 = 7;
 const TRANSACTIONS_MAX: u32 = 16;
 /// A mail that becomes a dead letter (needs an operator) without a provider call is logged as corrupt
 /// (`RowUnreadable`), unless it has one of these causes.
-const READABLE_DEAD_LETTER_CAUSES: [&str; 3] = [
-    Cause::PartlySentAgain.as_str(),
-    Cause::ClaimsExhausted.as_str(),
-    Cause::OutboxIdUnclaimed.as_str(),
-];
+const READABLE_DEAD_LETTER_CAUSES: [&str; 2] = [Cause::ClaimsExhausted.as_str(), Cause::OutboxIdUnclaimed.as_str()];
 
 impl<W: World> Run<'_, W> {
     /// Stores the mails' new states. If the database refuses the list of changes, it is halved until the bad row is

@@ -20,8 +20,8 @@ use super::outline::Outline;
 use super::response::ProviderResponse;
 use super::settings::{BadSetting, Settings};
 use super::summary::{MailSummary, leading_members, one_or_list, summarize_members};
-use super::webhook::{EventChannels, Trust, Verified, Webhook, WebhookRefusal};
-use super::{Call, Provider, ProviderSettings, resend};
+use super::webhook::EventChannels;
+use super::{Call, Provider, ProviderSettings};
 use crate::mail::delivery::{Details, EventKind, ParsedEvent, details_in};
 use crate::mail::message::address::{self, Address};
 use crate::mail::message::attachment::Attachment;
@@ -239,17 +239,6 @@ impl Provider for Cloudflare {
         _now: Millis,
     ) -> Vec<ProviderResponse> {
         vec![responses::classify(response)]
-    }
-
-    /// Cloudflare sends no webhooks. If an event is nevertheless posted to `/v1/receipts/cloudflare`, a route that is
-    /// kept for compatibility, it must be signed like Resend's.
-    fn verify_webhook<'a>(
-        &self,
-        trust: Trust<'_>,
-        webhook: Webhook<'a>,
-        now: Millis,
-    ) -> Result<Verified<'a>, WebhookRefusal> {
-        resend::signature::verify_webhook(trust.secrets, webhook, now)
     }
 
     fn parse_event(&self, body: &[u8], _environment: &str) -> ParsedEvent {

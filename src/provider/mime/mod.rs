@@ -61,8 +61,8 @@ pub(super) struct Frozen {
     #[serde(default)]
     headers: Map<String, Json>,
     parts: Vec<Part>,
-    /// One entry for each file; `Some` if its headers are to be rewritten for sending. Older Worker versions ignore
-    /// this member, and send the headers in `parts`, which are valid too.
+    /// One entry for each file; `Some` if its headers are to be rewritten for sending. A body without this member
+    /// is sent with the headers in `parts`.
     #[serde(rename = "labels", default, skip_serializing_if = "Vec::is_empty")]
     file_metadata: Vec<Option<FileMetadata>>,
 }
@@ -162,7 +162,7 @@ pub(super) fn summarize(body: &str) -> Vec<MailSummary> {
     vec![summary]
 }
 
-/// Reads the custom headers from the MIME text, where they may be encoded. Bodies frozen by 0.4.0 have no `headers`
+/// Reads the custom headers from the MIME text, where they may be encoded. Some frozen bodies have no `headers`
 /// member.
 fn written_headers(members: &Json) -> Option<Vec<(String, String)>> {
     // Custom headers are written between `Subject` and `MIME-Version`. The skipped line is the subject's value.

@@ -119,7 +119,7 @@ async fn a_receipt_has_the_name_as_typed_and_the_digits_of_its_currency() {
     ] {
         assert!(mails[0].contains(words), "{words}: {}", mails[0]);
     }
-    // This format must not change, because a repeated form is compared with the text that an earlier version stored.
+    // This format must not change, because a repeated form is compared with the stored text.
     let stored = world.sql("SELECT fields FROM form_submissions", vec![]).await;
     assert_eq!(
         sealpost_testkit::text(&stored[0][0]),

@@ -125,11 +125,11 @@ async fn a_notice_claimed_by_a_crashed_consumer_is_not_sent_after_its_correction
 }
 
 #[tokio::test]
-async fn a_correction_replaces_the_copy_that_an_earlier_version_made_of_a_dead_letter() {
+async fn a_correction_replaces_the_copy_of_a_dead_letter_that_is_stored_as_open() {
     let world = super::world_with_forms().await;
     let first = submit_notices(&world, &[notice(0, 6)]).await;
     // Make the notice a dead letter (a mail that could not go out), and copy it. Then make the original a dead letter
-    // again, because release 0.3.0 left it in that state after copying.
+    // again, as it may be stored.
     crate::copies::reopen_as_dead_letter(&world).await;
     let copy = crate::send_again::request_copy(&world, first["id"].as_str().unwrap(), json!({})).await;
     assert_eq!(copy.status, 202, "{}", copy.body);

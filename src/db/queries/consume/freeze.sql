@@ -11,7 +11,7 @@ SET
   -- The provider, our account there, and the positions of the recipients who are excluded from the mail.
   provider = mail.value ->> 'provider', provider_scope = :provider_scope, left_out = mail.value ->> 'left_out',
   updated_at = :now,
-  -- An unsubscribe link that an older release rendered needs a database row to find its recipient, and the job that
+  -- An unsubscribe link without `for=` needs a database row to find its recipient, and the job that
   -- deletes old mails must allow for that. This column marks a request without such a link. It holds the start of the
   -- request's hash instead of a flag, so that the mark no longer counts if the request is replaced.
   standalone_request = iif(mail.value ->> 'link_needs_row', NULL, substr(mail.value ->> 'sha256', 1, 8))

@@ -15,8 +15,5 @@ SELECT
   -- The number of mails in that view. {bulk_by_domain} selects the same rows through a fixed index. `> ''` matches
   -- every family, and makes SQLite search that index instead of scanning.
   (SELECT count(*) FROM (SELECT 1 FROM {bulk_by_domain} WHERE family > '' LIMIT 1000)) AS bulk_waiting,
-  -- The pause of all mail ('*'), if one is in force. `strikes` is 0 once an operator has lifted it.
-  (SELECT reason FROM pauses WHERE scope = '*' AND until > :now AND strikes > 0) AS pause_reason,
-  (SELECT until FROM pauses WHERE scope = '*' AND until > :now AND strikes > 0) AS pause_until,
   -- {unresolved_mails} selects the mails that may or may not have been sent, and wait for an operator's decision.
   (SELECT count(*) FROM ({unresolved_mails} LIMIT 1000)) AS unknown

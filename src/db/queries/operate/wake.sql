@@ -11,7 +11,7 @@ freed_lines AS MATERIALIZED (
   SELECT line
   FROM lines
   WHERE :lifted_scope IS NOT NULL
-    -- An earlier release has held these mails.
+    -- These mails name no pause.
     OR coalesce(held_by, json_object()) = json_object()
     OR EXISTS (
       SELECT 1

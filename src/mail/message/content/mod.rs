@@ -240,8 +240,8 @@ impl MailContent {
 
 impl Body {
     /// The member of `data` in which the client lists the values whose content JSON has lost, by paths such as
-    /// `items.0.tags`. It writes a `Set` as `{}`, which a template would take for empty. The list is no field of the
-    /// intent, because an older Worker would refuse that.
+    /// `items.0.tags`. It writes a `Set` as `{}`, which a template would take for empty. The rows of an app's outbox
+    /// store the list there.
     pub(crate) const UNREADABLE: &str = "sealpost:unreadable";
 
     /// The name of the JSON member in which this body is stored.

@@ -95,7 +95,7 @@ pub fn fingerprint(secret: &Secret, intent: &Intent) -> String {
     let body = intent.fingerprint_body.as_ref().unwrap_or(body);
     parts.text(body.kind());
     let mut body = body.to_value(head);
-    // Older clients sent the same data without this list.
+    // A stored fingerprint may be of the same data without this list.
     if let Some(members) = body.as_object_mut() {
         members.remove(Body::UNREADABLE);
     }
@@ -111,7 +111,7 @@ pub fn fingerprint(secret: &Secret, intent: &Intent) -> String {
             None => parts.absent(),
         }
     }
-    // The remaining parts are hashed only if present, so that fingerprints from releases without them stay valid.
+    // The remaining parts are hashed only if present, so that stored fingerprints without them stay valid.
     if !intent.attachments.is_empty() {
         parts.text("attachments");
         parts.count(intent.attachments.len());

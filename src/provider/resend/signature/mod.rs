@@ -95,7 +95,7 @@ impl SignatureError {
 }
 
 /// Finds the three headers of a webhook and checks them against its body.
-pub(in crate::provider) fn verify_webhook<'a>(
+pub(super) fn verify_webhook<'a>(
     secrets: &WebhookSecrets,
     webhook: Webhook<'a>,
     now: Millis,
