@@ -56,7 +56,7 @@ jobs:
           tarball=sealpost-${tag#v}.tgz
           if ! gh release view "$tag"; then
             gh release create "$tag" --draft --verify-tag --title "Sealpost ${tag#v}" \
-              --notes "The [changelog]($GITHUB_SERVER_URL/$GH_REPO/blob/$tag/CHANGELOG.md) has the changes, and links to the upgrade steps."
+              --notes "The [changelog]($GITHUB_SERVER_URL/$GH_REPO/blob/$tag/CHANGELOG.md) has the changes and the upgrade steps."
             # GitHub finds a new draft by its tag only after a moment.
             for _ in {1..10}; do gh release view "$tag" && break; sleep 3; done
           fi

@@ -210,7 +210,7 @@ describe('the command', () => {
     const rows = ['email,reason', 'reply-dead@example.org,550 5.7.1 User unknown', 'reply-ours@example.org,550 DMARC failure', 'reply-soft@example.org,450 Busy'];
     writeFileSync(file, rows.join('\n'));
     assert.match((await asProcess(`suppress --file ${file} --yes`)).out, /^line 3 .*blames the sender.*^line 4 .*soft bounce.*^bounced: 1 suppressed/ms);
-    // An earlier release may have found other entries in the same file.
+    // The file now gives other entries, and so another id.
     writeFileSync(file, [...rows, 'reply-more@example.org,550 No'].join('\n'));
     const { out } = await asProcess(`lift-suppression --file ${file} --yes`);
     const [, undo] = out.match(/ 0 taken back.*has 1 of these addresses.*`npx sealpost (.*?)`/s);
