@@ -1,5 +1,6 @@
 //! Validates and normalises the text fields of forms: names, single lines, messages, ids and links.
 
+use az::SaturatingAs;
 use serde_json::Value;
 
 use super::links::has_link;
@@ -144,7 +145,23 @@ pub(super) fn link(value: &Value) -> Result<String, Fault> {
 
 /// Formats the date of an instant for a mail: `17 December 2026`.
 pub(super) fn day(at: Millis) -> String {
-    at.date().strftime("%-d %B %Y").to_string()
+    const MONTHS: [&str; 12] = [
+        "January",
+        "February",
+        "March",
+        "April",
+        "May",
+        "June",
+        "July",
+        "August",
+        "September",
+        "October",
+        "November",
+        "December",
+    ];
+    let (year, month, day) = at.date();
+    let month = MONTHS.get(month.saturating_as::<usize>() - 1).unwrap_or(&"");
+    format!("{day} {month} {year}")
 }
 
 #[cfg(test)]

@@ -28,14 +28,15 @@ impl PlanLimit {
             Self::CloudflareSpending => today.plus(day.saturating_mul(MONTH_DAYS_MAX)),
             Self::TursoMonth => (1..=MONTH_DAYS_MAX)
                 .map(|days| today.plus(day.saturating_mul(days)))
-                .find(|midnight| midnight.date().day() == 1)
+                .find(|midnight| matches!(midnight.date(), (_, _, 1)))
                 .unwrap_or(today),
         }
     }
 
     /// Says what is used up, until when, and what ends it sooner.
     pub fn explain(self, now: Millis) -> String {
-        let date = self.resets_at(now).date();
+        let (year, month, day) = self.resets_at(now).date();
+        let date = format!("{year}-{month:02}-{day:02}");
         match self {
             Self::CloudflareDay => format!(
                 "A daily limit of Cloudflare's free plan for Durable Objects is used up. No email is accepted or sent until 00:00 UTC on {date}, or until the account changes to Workers Paid."
