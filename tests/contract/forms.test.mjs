@@ -55,23 +55,24 @@ describe('public forms', () => {
     });
   }
 
-  test('letters arrive from pages in any character set', async () => {
+  test('a form in UTF-8 keeps its letters, and one in another character set is refused', async () => {
     const type = 'application/x-www-form-urlencoded';
-    const rows = [
-      ['Zo%C3%AB', type, 'Zoë'],
-      ['Zo%EB', type, 'Zoë'],
-      ['Zo%EB', `${type}; charset=ISO-8859-1`, 'Zoë'],
-      ['%88%C0%93%DE', `${type};charset="Shift_JIS"`, '安奈'],
-      ['%88%C0%93%DE&_charset_=Shift_JIS', type, '安奈'],
-    ];
-    for (const [name, contentType, read] of rows) {
-      const { name: _, ...fields } = form('pledges');
+    const { name: _, ...fields } = form('pledges');
+    const post = (name, contentType) => {
       const headers = { origin: PAGE, ...visitor(), 'content-type': contentType };
-      const { status } = await stack.fetch('/v1/flows/pledges', { method: 'POST', headers, body: `name=${name}&${new URLSearchParams(fields)}` });
-      assert.equal(status, 200, name);
-      const [mail] = await until(async () => ((await received(fields.email)).length > 0 ? received(fields.email) : undefined), { what: 'the receipt' });
-      assert.match((await letter(mail.id)).text, new RegExp(read), contentType);
+      return stack.fetch('/v1/flows/pledges', { method: 'POST', headers, body: `name=${name}&${new URLSearchParams(fields)}` });
+    };
+    for (const [name, contentType] of [
+      ['Zo%EB', type],
+      ['Zo%EB', `${type}; charset=ISO-8859-1`],
+      ['%88%C0%93%DE', `${type};charset="Shift_JIS"`],
+      ['%C3%AB&_charset_=Shift_JIS', type],
+    ]) {
+      assert.deepEqual(refusal(await post(name, contentType)), [415, 'form_expected'], name);
     }
+    assert.equal((await post('Zo%C3%AB', type)).status, 200);
+    const [mail] = await until(async () => ((await received(fields.email)).length > 0 ? received(fields.email) : undefined), { what: 'the receipt' });
+    assert.match((await letter(mail.id)).text, /Zoë/);
   });
 
   test('a page asks before it sends, and is told how long to wait', async () => {
