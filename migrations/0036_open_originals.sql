@@ -52,4 +52,33 @@ WHERE outbox.id = served.mail_id;
 -- Every Worker that this schema serves skips the alarms whose codes it does not know.
 DROP TRIGGER outbox_earlier_release;
 
-ALTER TABLE relay_health DROP COLUMN own_tick_at;
+-- Only that trigger read `own_tick_at`. DROP COLUMN would rewrite the whole schema, and fail for a broken view of an
+-- app that shares the database.
+CREATE TABLE outbox_migrating AS
+SELECT id, last_tick_at, published, settled, remaining, broker_error, counts_after, counts_until, counts_due_at,
+  judged_at, last_sent, last_delivered
+FROM relay_health;
+
+DROP TABLE relay_health;
+
+CREATE TABLE relay_health (
+  id INTEGER NOT NULL PRIMARY KEY CHECK (id = 1),
+  last_tick_at INTEGER NOT NULL,
+  published INTEGER NOT NULL,
+  settled INTEGER NOT NULL,
+  remaining INTEGER NOT NULL,
+  broker_error TEXT,
+  counts_after TEXT,
+  counts_until TEXT,
+  counts_due_at INTEGER,
+  judged_at INTEGER,
+  last_sent TEXT,
+  last_delivered TEXT
+) STRICT;
+
+INSERT INTO relay_health SELECT * FROM outbox_migrating;
+
+DROP TABLE outbox_migrating;
+
+-- No statement reads it.
+DROP INDEX outbox_failing;

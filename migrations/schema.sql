@@ -164,9 +164,6 @@ CREATE INDEX outbox_due_single ON outbox (relay_at, seq)
 
 CREATE INDEX outbox_emails ON outbox (app, seq) WHERE via_emails = 1 AND pruned_at IS NULL;
 
-CREATE INDEX outbox_failing ON outbox (last_error)
-  WHERE relay_at IS NOT NULL AND attempt_count >= 3 AND last_error IS NOT NULL;
-
 CREATE INDEX outbox_held ON outbox (family, seq) WHERE status = 'retry' AND cause = 'held';
 
 CREATE TRIGGER outbox_id_of_copy AFTER UPDATE OF copy_of ON outbox BEGIN
@@ -547,20 +544,6 @@ CREATE INDEX parking_bodies ON parking (last_seen_at, hash) WHERE state = 'parke
 CREATE INDEX parking_closed ON parking (closed_at, hash) WHERE state <> 'parked';
 
 CREATE INDEX parking_open ON parking (first_seen_at, hash) WHERE state = 'parked';
-
-CREATE TABLE relay_health (
-  id INTEGER NOT NULL PRIMARY KEY CHECK (id = 1),
-  last_tick_at INTEGER NOT NULL,
-  published INTEGER NOT NULL,
-  settled INTEGER NOT NULL,
-  remaining INTEGER NOT NULL,
-  broker_error TEXT
-,
-  counts_after TEXT,
-  counts_until TEXT,
-  counts_due_at INTEGER,
-  judged_at INTEGER,
-  last_sent TEXT, last_delivered TEXT) STRICT;
 
 CREATE TABLE guards (
   broken TEXT NOT NULL CONSTRAINT guard CHECK (broken IS NULL)
@@ -1323,3 +1306,18 @@ CREATE INDEX outbox_ends_to_post ON outbox_ended_alarms (until) WHERE is_to_be_p
 
 CREATE VIEW outbox_given_up AS SELECT * FROM outbox
   WHERE status IN ('failed', 'expired', 'dead_letter') AND (dead_class IS 'pipeline' OR (fault GLOB 'address*') IS NOT 1);
+
+CREATE TABLE relay_health (
+  id INTEGER NOT NULL PRIMARY KEY CHECK (id = 1),
+  last_tick_at INTEGER NOT NULL,
+  published INTEGER NOT NULL,
+  settled INTEGER NOT NULL,
+  remaining INTEGER NOT NULL,
+  broker_error TEXT,
+  counts_after TEXT,
+  counts_until TEXT,
+  counts_due_at INTEGER,
+  judged_at INTEGER,
+  last_sent TEXT,
+  last_delivered TEXT
+) STRICT;

@@ -119,7 +119,8 @@ async function readTables(released, read) {
   for (const table of released.column(
     `SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT IN (${metadataTables})`,
   )) {
-    const columns = released.column(`SELECT name FROM pragma_table_info('${table}')`);
+    // Schema 36 has no `own_tick_at`, which only repeated `last_tick_at`.
+    const columns = released.column(`SELECT name FROM pragma_table_info('${table}') WHERE name <> 'own_tick_at'`);
     // `quote` turns each value into an SQL literal, so that both databases return comparable strings.
     const cells = columns.map((name) => `quote(${name})`).join(',');
     tables[table] = await read(`SELECT ${cells} FROM ${table} ORDER BY ${cells}`);
