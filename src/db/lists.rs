@@ -15,8 +15,8 @@ pub const LIST_BYTES_MAX: usize = 1_800_000;
 /// The longest text that travels inside a list, in bytes. There it is escaped once more, and may become twice as long.
 const LISTED_TEXT_BYTES_MAX: usize = 512 * 1024;
 
-/// The parameter names for a [`List`] of mails' contents. They tell the Durable Object to compress the texts, and every
-/// release must agree on them: see `crates/worker/src/object/protocol.ts`.
+/// The parameter names for a [`List`] of mails' contents. They tell the Durable Object to compress the texts, so it
+/// must have the same: see `crates/worker/src/object/protocol.ts`.
 pub(super) const CONTENT_PARAMETERS: &[&str; 2] = &["letters", "long_text"];
 
 /// The arguments of one statement, which reads an item's text as `coalesce(value ->> 'text', :long_text)`.

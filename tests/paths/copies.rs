@@ -188,6 +188,30 @@ async fn no_retry_sends_a_dead_letter_whose_copy_has_gone_out() {
 }
 
 #[tokio::test]
+async fn a_mended_dead_copy_goes_out_unless_its_recipient_has_another() {
+    for (second_to, to_first) in [("eve", vec![false, true]), ("n0", vec![true])] {
+        let mut world = TestWorld::new().await;
+        let failed = world.record_one(notice_with_key("n0")).await;
+        world.mailer.fault_once("refuse");
+        world.deliver_all_due().await;
+        dead_copy(&mut world, &failed, same_recipients()).await;
+        send_copy_and_deliver(&world, &failed, only_to(second_to)).await;
+        run_half_an_hour(&world).await;
+        assert_eq!(sent_mails_contain(&world, "n0@example.com"), to_first, "{second_to}");
+    }
+}
+
+#[tokio::test]
+async fn an_open_original_whose_copy_went_to_somebody_else_still_goes_out() {
+    let (world, id) = world_with_dead_letter().await;
+    send_copy_and_deliver(&world, &id, only_to("eve")).await;
+    reopen_as_dead_letter(&world).await;
+    end_open_originals(&world).await;
+    run_half_an_hour(&world).await;
+    assert_eq!(sent_mails_contain(&world, "n0@example.com"), [false, true]);
+}
+
+#[tokio::test]
 async fn the_migration_leaves_one_of_two_copies_to_the_same_recipient() {
     for (first_waits, is_second_sent) in [(false, false), (false, true), (true, false), (true, true)] {
         let (mut world, id) = world_with_dead_letter().await;

@@ -285,6 +285,25 @@ fn no_migration_supports_a_release_that_an_earlier_one_has_dropped() {
 }
 
 #[tokio::test]
+async fn a_call_that_outlasts_an_upgrade_is_recorded() {
+    let world = TestWorld::new().await;
+    let id = world.record_notice().await;
+    world.mailer.hold_next_response.set(true);
+    let upgrade = async {
+        while world.mailer.call_count() == 0 {
+            tokio::task::yield_now().await;
+        }
+        let migration = "INSERT INTO schema_migrations SELECT ?1, 'next', 'x', ?1, 1";
+        world.sql(migration, vec![(SCHEMA_VERSION + 1).into()]).await;
+        let refused = world.post("/v1/intents", APP, &one_intent()).await;
+        assert_eq!(status_and_code(&refused), (503, "schema_mismatch"));
+        world.mailer.release_held_response.set(true);
+    };
+    tokio::join!(world.consume_all_once(), upgrade);
+    assert_eq!(world.status(&id).await, "sent");
+}
+
+#[tokio::test]
 async fn the_worker_and_the_commands_agree_on_a_newer_schema() {
     for (serves_from, fits) in [(SCHEMA_VERSION, true), (SCHEMA_VERSION + 1, false)] {
         let world = TestWorld::new().await;

@@ -113,9 +113,9 @@ async fn send(world: &TestWorld, prefix: &str, count: usize) {
 #[tokio::test]
 async fn the_backlog_leaves_with_the_first_mail_beyond_the_learnt_size() {
     // A stored guess may have been extended so often that the next turn is up to two days away.
-    let as_of_0_8_0 =
+    let extended_guess =
         "UPDATE outbox_quotas SET known_until = refused_at + 700000000, next_turn_at = refused_at + 170000000";
-    for stored in [None, Some(as_of_0_8_0)] {
+    for stored in [None, Some(extended_guess)] {
         let (world, _) = backlog(None).await;
         if let Some(statement) = stored {
             world.sql(statement, vec![]).await;

@@ -3,23 +3,9 @@
 --
 -- A unary plus keeps SQLite from using an index on that column.
 coalesce({why_not_owed}, CASE
-  -- That rule speaks for the first recipient. A retry would also go to the others, so none of them may have a copy that
-  -- was sent or waits, or a newer one that the same statement could retry.
-  WHEN EXISTS (
-    SELECT 1
-    FROM outbox_recipients own
-    CROSS JOIN outbox copy ON copy.first_id = o.first_id
-    WHERE own.outbox_id = o.id AND own.recipient_hash <> o.recipient_hash
-      AND +copy.seq <> o.seq AND +copy.copy_of IS NOT NULL
-      AND (
-        +copy.recipient_hash = own.recipient_hash
-        OR EXISTS (SELECT 1 FROM outbox_recipients WHERE outbox_id = copy.id AND recipient_hash = own.recipient_hash)
-      )
-      AND (
-        +copy.status = 'sent' OR +copy.relay_at IS NOT NULL
-        OR (+copy.seq > o.seq AND +copy.status = o.status AND +copy.cause NOT GLOB 'canceled_by_*')
-      )
-  ) THEN 'already_sent_again'
+  -- That rule speaks for the first recipient, and a retry would also go to the others.
+  WHEN EXISTS (SELECT 1 FROM ({recipients_with_copy}) WHERE recipient_hash <> o.recipient_hash)
+    THEN 'already_sent_again'
   WHEN o.status = 'dead_letter' THEN NULL
   WHEN o.status <> 'failed' AND o.cause <> 'purged' THEN 'not_dead'
   -- Its content, in `letters`, has been deleted.

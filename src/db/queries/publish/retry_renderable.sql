@@ -22,8 +22,8 @@ WHERE seq IN (
     AND o.dead_class = 'pipeline'
     -- The mail has yet to be rendered into a request to the provider.
     AND o.request_sha256 IS NULL
-    -- Skip mails that kept crashing Workers.
-    AND o.cause <> 'claims_exhausted'
+    -- Skip mails that kept crashing Workers, or that an operator has resent to some of their recipients.
+    AND o.cause NOT IN ('claims_exhausted', 'partly_sent_again')
     AND (o.template_version IS NULL OR o.template_version <> deployed.value ->> 'version')
     -- A mail without a template is retried only for 'outbox_id_unclaimed', which means that the Worker did not know
     -- its `family`. The join shows that this deployment does.
@@ -31,9 +31,8 @@ WHERE seq IN (
     -- :given_up_until is ten minutes ago. Without that wait, two deployments that run side by side would pass the mail
     -- back and forth every minute.
     AND o.updated_at <= :given_up_until
-    -- A copy may have taken its place. Only a mail with a `first_id` has any, and the claim of a needless resend of an
-    -- unknown mail cancels that.
-    AND (o.first_id IS NULL OR o.resend_of IS NOT NULL OR {why_not_retryable} IS NULL)
+    -- A copy may have taken its place. The resend of an unknown mail is judged by its claim instead.
+    AND (o.resend_of IS NOT NULL OR NOT EXISTS ({recipients_with_copy}))
   LIMIT :rows_max
 )
 RETURNING id
