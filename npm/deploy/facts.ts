@@ -228,10 +228,14 @@ async function withAdminReports(
   );
   for (const url of new Set(urls)) {
     if (hostOf(url) === newDomain) continue;
-    const { status, body } = await requestWithTokens<State>(`${url}/v1/backup/state`, tokens, {});
+    const { status, body } = await requestWithTokens<State & { isClosed: boolean }>(
+      `${url}/v1/backup/state`,
+      tokens,
+      {},
+    );
     // A response from the previous version, or from another Worker, could describe another database.
     const isThisVersion = (body.deployment ?? undefined) === running.vars.DEPLOYMENT_ID;
-    const hasDatabaseReport = status === 200 && body.holdsData !== undefined;
+    const hasDatabaseReport = status === 200 && body.isClosed !== undefined;
     if (!hasDatabaseReport || !isThisVersion) continue;
     const listed = (await requestWithTokens<Listing>(`${url}/v1/tokens`, tokens)).body;
     // A list without the tokens' own rules would make them look unrestricted, so it counts as unread.

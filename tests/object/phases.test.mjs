@@ -21,6 +21,7 @@ test('the Worker reports each phase, and refuses mail in those that the command 
     const state = await step('state');
     const { troubles } = (await stack.fetch('/health')).body;
     assert.deepEqual([state.phase, troubles.includes('database_closed')], [expected, isClosed(state)]);
+    assert.equal(state.isClosed, isClosed(state));
   }
 
   await assertPhase('empty');

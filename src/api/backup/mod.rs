@@ -267,6 +267,9 @@ async fn describe(step: &StepContext<'_, impl Database>, has_file_store: bool) -
     let migrations = (0..=state.version).zip(scripts(step.by.now)).map(|(_, script)| script);
     Ok(json!({
         "phase": view.phase(),
+        // Part of the schema guard: without this member, a `deploy` of any release ignores the report, and would upload
+        // a Worker that does not fit the schema.
+        "isClosed": !matches!(view.phase(), Phase::Empty | Phase::InUse),
         "holdsData": state.holds_data,
         "holdsFiles": state.holds_files,
         // The id of the only backup whose restore loses nothing, or `any_…` if the database was lost.
