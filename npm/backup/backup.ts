@@ -65,7 +65,7 @@ export async function backup(options: Record<string, string>): Promise<void> {
   const worker = new Worker(options);
   if (!/[^/\\]$/.test(path)) throw new WrongArguments('--file needs the name of a file, such as mail.db.');
   requireNoFile(path);
-  await worker.requireOwnRelease("To take a backup before you upgrade, use the package of the Worker's release.");
+  await worker.requireOwnRelease();
   const state = await worker.step<State>('state');
   const adviceIfClosed = isClosed(state) ? closedAdvice(state, worker.commands) : undefined;
   const isFormerDatabase = Boolean(state.move);

@@ -23,7 +23,7 @@ import { Worker } from './worker.ts';
 export async function restore(options: Record<string, string>): Promise<void> {
   const { file: path = '' } = options;
   const worker = new Worker(options);
-  await worker.requireOwnRelease();
+  await worker.requireOwnRelease(worker.commands.deploy());
   const state = await worker.step<State>('state');
   refuseIfUnsafeToOpen(worker, state);
   if (options.reopen === 'true') return reopen(worker, state);

@@ -14,18 +14,14 @@ const sortable = (version: string) => (version.includes('-') ? version : `${vers
  *
  * - `workerVersion` is the `version` in its `/health`. A response without one is a fault, such as a wrong URL or an
  *   incomplete configuration, which the caller's other checks or its next request explain better.
- * - `deployCommand` is the user's `deploy` command, in backticks.
- * - `ifOlder` is further advice for a Worker that is older than the package.
+ * - `deployCommand` is the user's `deploy` command, in backticks. A backup passes none: it must precede the upgrade.
  */
-export function versionMismatch(
-  workerVersion: string | undefined,
-  deployCommand: string,
-  ifOlder = '',
-): string | undefined {
+export function versionMismatch(workerVersion: string | undefined, deployCommand?: string): string | undefined {
   if (typeof workerVersion !== 'string' || workerVersion === PACKAGE_VERSION) return undefined;
   const isOlder = sortable(workerVersion).localeCompare(sortable(PACKAGE_VERSION), 'en', { numeric: true }) < 0;
-  const remedy = isOlder
-    ? `Run ${deployCommand} first, with the database in wrangler.toml that had the emails last. ${ifOlder}`
-    : `Install sealpost ${workerVersion}.`;
-  return `The Worker runs Sealpost ${workerVersion}, and this package is ${PACKAGE_VERSION}. ${remedy}`.trimEnd();
+  const remedy =
+    isOlder && deployCommand
+      ? `Run ${deployCommand} first, with the database in wrangler.toml that had the emails last.`
+      : `Install sealpost ${workerVersion}, and run this command again.`;
+  return `The Worker runs Sealpost ${workerVersion}, and this package is ${PACKAGE_VERSION}. ${remedy}`;
 }

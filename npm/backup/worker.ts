@@ -54,10 +54,10 @@ export class Worker {
     this.#token = options.token ?? '';
   }
 
-  /** Refuses a Worker of another release than this package's. `ifOlder` is further advice for an older one. */
-  async requireOwnRelease(ifOlder?: string): Promise<void> {
+  /** Refuses a Worker of another release than this package's. With `deployCommand`, it advises to upgrade an older one. */
+  async requireOwnRelease(deployCommand?: string): Promise<void> {
     const { body } = await requestJson<{ version: string }>(`${this.url}/health`);
-    const mismatch = versionMismatch(body.version, this.commands.deploy(), ifOlder);
+    const mismatch = versionMismatch(body.version, deployCommand);
     if (mismatch) throw new Refusal(`Nothing was changed. ${mismatch}`);
   }
 

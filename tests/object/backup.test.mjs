@@ -121,15 +121,16 @@ test('a Worker of another release is refused before any step, with the remedy', 
   context.after(worker.close);
   const refusalOf = (line) => assertCommand(REFUSED, line, { url: worker.url });
   for (version of ['0.9.0', `${PACKAGE_VERSION}-rc.1`]) {
-    assert.match(
-      await refusalOf('backup --file early.db'),
-      /deploy ENVIRONMENT` first.*package of the Worker's release/,
-    );
+    // To deploy first would migrate the database without a backup.
+    assert.ok((await refusalOf('backup --file early.db')).includes(`${PACKAGE_VERSION}. Install sealpost ${version},`));
     assert.match(await refusalOf('restore --reopen'), /deploy ENVIRONMENT` first/);
   }
   version = '100.0.0';
   for (const line of ['backup --close --file early.db', 'restore --reopen'])
-    assert.match(await refusalOf(line), /Nothing was changed.* Install sealpost 100\.0\.0\.$/m);
+    assert.match(
+      await refusalOf(line),
+      /Nothing was changed.* Install sealpost 100\.0\.0, and run this command again\.$/m,
+    );
   assert.deepEqual([...paths], ['/health']);
 });
 
