@@ -11,11 +11,12 @@ export function isBytes(value: unknown): value is Bytes {
   return ArrayBuffer.isView(value) || Object.prototype.toString.call(value).endsWith('ArrayBuffer]');
 }
 
-/** It uses `btoa`, because Node.js 22 has no `Uint8Array.prototype.toBase64`, and a browser no `Buffer`. */
 export function toBase64(given: Bytes): string {
-  const bytes = ArrayBuffer.isView(given)
+  const bytes: Uint8Array & { toBase64?(): string } = ArrayBuffer.isView(given)
     ? new Uint8Array(given.buffer, given.byteOffset, given.byteLength)
     : new Uint8Array(given);
+  // Node.js 22 lacks this method. In a Worker, the loop below would use up the free plan's CPU time for a file of 2 MB.
+  if (bytes.toBase64) return bytes.toBase64();
   let text = '';
   for (let at = 0; at < bytes.length; at += PIECE_BYTES)
     text += btoa(Reflect.apply(String.fromCharCode, null, bytes.subarray(at, at + PIECE_BYTES)));
