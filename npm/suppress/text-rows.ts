@@ -8,8 +8,8 @@ import { normalise } from './words.ts';
 
 /** A line without any letter, digit or "@" is blank or decoration, such as "-----". */
 const HAS_CONTENT = /[\p{L}\d@]/u;
-/** A line that begins with "#" or "//". */
-const COMMENT = /^\s*(#|\/\/)/;
+/** A line that begins with "#" or "//", or Excel's "sep=;". */
+const COMMENT = /^\s*(#|\/\/|"?sep=)/;
 /** A line that begins with a member of a JSON object. */
 const JSON_MEMBER = /^[\s[{]*"\w+": ?["[{]/;
 const NO_ROW = 'it is a comment, or stands above the header';
@@ -63,14 +63,11 @@ function hasSwallowedRows({ cells }: CsvRecord, ownLines: string[], delimiters: 
   const spanning = cells.filter((cell) => cell.includes('\n'));
   // The parser keeps a cell's opening mark if the closing one does not end the cell.
   if (spanning.some((cell) => cell.startsWith('"')) && !ownLines.some((line) => line.includes('"""'))) return true;
-  // A row of its own has several cells, and one is an address that has no cell in the record.
+  // A row of its own has an address that has no cell in the record.
   const isSwallowed = (part: string) =>
     /^[^\s<]+@\S+$/.test(part) &&
     cells.every((cell) => cell.trim() !== part) &&
     spanning.some((cell) => cell.includes(part));
   const boundary = new RegExp(`[${delimiters.join('')}]`);
-  return ownLines.some((line) => {
-    const parts = line.split(boundary).map((part) => part.replaceAll('"', '').trim());
-    return parts.length > 1 && parts.some(isSwallowed);
-  });
+  return ownLines.some((line) => line.split(boundary).some((part) => isSwallowed(part.replaceAll('"', '').trim())));
 }

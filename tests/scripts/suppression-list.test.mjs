@@ -294,6 +294,28 @@ const READABLE_FILES = [
     expected: 'd:bounced 2 3 4',
   },
   {
+    title: 'no line between two stray quotation marks, if it has only an address',
+    content: `email,note\n${A},"x\n${B}\n${C}"\n${D},y`,
+    expected: 'd:manual 2 3 4',
+  },
+  {
+    title: 'no line between the quotation marks of two comments',
+    content: `${A}\n# he said, "stop\n${B}\n# done"\n${D}`,
+    expected: 'a:manual d:manual 2 3 4',
+    reason: 'manual',
+  },
+  {
+    title: 'a note that spans lines, with its own address and that of a sender',
+    content: `email,note\n${A},"Failed for\n${A}\nFrom: Acme <${B}>"`,
+    expected: 'a:manual',
+  },
+  {
+    title: "Excel's line for the delimiter above a plain list",
+    content: `sep=;\n${A}`,
+    expected: 'a:manual',
+    reason: 'manual',
+  },
+  {
     title: 'a note that begins with a quotation and spans lines',
     content: `email,note\n${A},"""Stop"", she said,\ntwice"`,
     expected: 'a:manual',
