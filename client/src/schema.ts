@@ -368,7 +368,6 @@ export type FieldCode =
   | 'colleagues_expected'
   | 'content_empty'
   | 'content_id_invalid'
-  | 'content_nul'
   | 'content_required'
   | 'content_type_invalid'
   | 'content_unexpected'

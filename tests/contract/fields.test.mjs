@@ -12,7 +12,6 @@ const ERRORS_MAX = 20;
 
 /** No request can bring these about, as `families.toml` is. */
 const OUT_OF_REACH = {
-  content_nul: 'normalisation removes the character',
   header_control_character: 'normalisation puts the value on one line',
   header_twice: 'normalisation joins the values',
   content_id_invalid: 'normalisation replaces the id',

@@ -68,7 +68,9 @@ describe('public forms', () => {
       ['%88%C0%93%DE', `${type};charset="Shift_JIS"`],
       ['%C3%AB&_charset_=Shift_JIS', type],
     ]) {
-      assert.deepEqual(refusal(await post(name, contentType)), [415, 'form_expected'], name);
+      const { status, body } = await post(name, contentType);
+      assert.equal(status, 415, name);
+      assert.match(body, /Nothing was sent.*UTF-8/);
     }
     assert.equal((await post('Zo%C3%AB', type)).status, 200);
     const [mail] = await until(async () => ((await received(fields.email)).length > 0 ? received(fields.email) : undefined), { what: 'the receipt' });

@@ -120,18 +120,18 @@ for (const [way, save] of Object.entries(WAYS_TO_SAVE)) {
   });
 }
 
-test('a file in an unsupported encoding is reported, and UTF-16 files are read', {
-  timeout: 60_000,
-}, async (context) => {
+test('a file that is not in UTF-8 is reported, and read once it is', { timeout: 60_000 }, async (context) => {
   const { pathOf, write, remove, waitForText } = await startWatching(context);
   write(SUBJECT, Buffer.from('Grüße', 'latin1'));
   await waitForText('templates/tea/subject.txt: line 1 is not in the encoding UTF-8');
-  write(SUBJECT, Buffer.from('\ufeffGrüße\r\n', 'utf16le'));
+  write(SUBJECT, '\ufeffGrüße\r\n');
   await waitForText('subject.txt":"Grüße');
   remove('families.toml');
   await waitForText('families.toml cannot be read');
-  // `swap16` turns the text into big-endian UTF-16.
-  write('families.toml', Buffer.from(`\ufeff${familiesToml('tea', 'chai')}`, 'utf16le').swap16());
+  const families = `\ufeff${familiesToml('tea', 'chai')}`;
+  write('families.toml', Buffer.from(families, 'utf16le'));
+  await waitForText('families.toml: line 1 is not in the encoding UTF-8');
+  write('families.toml', families);
   await waitForText('"prefix":"chai"');
   assert.doesNotMatch(readFileSync(pathOf('build/project.js'), 'utf8'), /\ufffd/);
 });

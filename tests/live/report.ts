@@ -20,6 +20,7 @@ export class NotTried extends Error {}
 export const UNTESTABLE_ASSUMPTIONS = Object.entries({
   'A Worker of Workers Builds holds only secrets before its first build': 'it needs a connected repository',
   "An upload after a rollback keeps the newest version's secrets": 'the test makes no rollback',
+  'A class that the Worker still exports can be deleted and declared anew': 'the test goes back to no release',
   'The Durable Object stays in its jurisdiction': 'a Worker cannot see where data is stored',
   'The Durable Object is near the Worker, and confirms a write quickly': 'only whole calls are timed',
   'The Durable Object takes values of 2 MB, and its requests share six connections': 'it needs a load test',

@@ -132,7 +132,7 @@ test("in a monorepo, init binds a framework's app and lists the packages to upgr
 
   await assertChangesNothing(INIT, 1, /the one that sends email:\n {2}apps\/web/);
   await assertCommand(
-    `cd apps/web; ${INIT}`,
+    `cd apps/web; ${INIT} --env local`,
     0,
     /pnpm add -D "wrangler@\^4\.98\.0".*adapter>wrangler.*pnpm run types.*Next: SEALPOST_APP_PORT=8787 SEALPOST_PORT=8788 npx sealpost dev.*pnpm run dev/s,
   );

@@ -32,6 +32,7 @@ async function uploadedPlacement(context, text, environment) {
   });
   // Copy the command's code out of the checkout. Only then does it treat the current folder as the project.
   cpSync(join(root, 'npm'), join(home, 'npm'), { recursive: true, filter: (path) => path !== programDir });
+  cpSync(join(root, 'package.json'), join(home, 'package.json'));
   symlinkSync(join(root, 'node_modules'), join(home, 'node_modules'));
   cpSync(programDir, join(home, 'dist', 'wasm'), { recursive: true });
   mkdirSync(join(home, '.sealpost'));

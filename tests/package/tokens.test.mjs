@@ -179,7 +179,7 @@ suite('sealpost token', { concurrency: 2 }, () => {
     await assertCommand(
       'npx sealpost token add desk --role support',
       0,
-      /can read and redirect: .*receipt.*emails\. Closed to it: welcome\./,
+      /can read and redirect: .*receipt.*emails\. Closed to it: account, welcome\./,
     );
   });
 

@@ -60,7 +60,6 @@ codes! {
         ContentRequired = "content_required",
         ContentUnexpected = "content_unexpected",
         ContentEmpty = "content_empty",
-        ContentNul = "content_nul",
         DataRequired = "data_required",
         DataUnexpected = "data_unexpected",
         TemplateDataIncomplete = "template_data_incomplete",
