@@ -60,8 +60,8 @@ export function checkSecrets(
   const refusal = (advice: string): Failure =>
     new Failure(`The backup was made with other values of ${mismatchedNames.join(' and ')}, so it may be another deployment's. Here, repeated requests would be second emails, and suppressions would not hold.
 ${advice}`);
-  // Replacing the Worker's secrets is safe only if its database is empty and no restore has begun (`isLoading`).
-  if (state.holdsData || state.isLoading)
+  // Replacing the Worker's secrets is safe only if its database is empty and no restore has begun.
+  if (state.holdsData || state.phase === 'restoring')
     throw refusal(
       "Leave the Worker's secrets as they are: its own emails depend on them. Check the file and the deployment that you named.",
     );
