@@ -28,7 +28,10 @@ export function headerOf(line: string): Header | undefined {
   return { names, delimiter: names.length === 1 && has(COLUMNS.address) ? undefined : delimiter, known };
 }
 
-/** The header above the first row, with the index of its line. A title may look like one too, but has fewer names. */
+/**
+ * The header above the first row, with the index of its line. A title may look like one too, but has fewer known names,
+ * unless the header has only one column.
+ */
 export function firstHeader(lines: string[]): (Header & { index: number }) | undefined {
   let first: ReturnType<typeof firstHeader>;
   let isAmongRows = false;
@@ -39,7 +42,8 @@ export function firstHeader(lines: string[]): (Header & { index: number }) | und
       isAmongRows = true;
     }
     const header = headerOf(line);
-    if (!header || header.known < (first?.known ?? 0) || header.names.join() === first?.names.join()) continue;
+    if (!header || header.names.join() === first?.names.join()) continue;
+    if (header.known < (first?.known ?? 0) && header.names.filter(Boolean).length > 1) continue;
     if (!first || !isAmongRows || (header.delimiter && beginsPage(header, first))) first = { ...header, index };
   }
   return first;

@@ -315,6 +315,12 @@ const READABLE_FILES = [
     expected: 'a:manual',
     reason: 'manual',
   },
+  ...['', ';;;'].map((padding) => ({
+    title: `a title with column names above the header "Email${padding}"`,
+    content: `From;01.01.2026;To;01.02.2026\nEmail${padding}\n${A}${padding}`,
+    expected: 'a:manual',
+    reason: 'manual',
+  })),
   {
     title: 'a note that begins with a quotation and spans lines',
     content: `email,note\n${A},"""Stop"", she said,\ntwice"`,
