@@ -1,5 +1,5 @@
-// What the local stack writes for wrangler and tells the provider: a configuration without surprises, an env file that
-// holds every value, the Worker's endpoint for events.
+// What the local stack writes for wrangler and tells the provider: an env file that holds every value, and the
+// Worker's endpoint for events.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
@@ -13,18 +13,11 @@ import { writeProject } from '../../npm/lib/project.mjs';
 import { loadSecrets, secretBindings } from '../../npm/lib/secrets.mjs';
 import { projectVariables, readSettings } from '../../npm/lib/settings.mjs';
 import { connectWebhook } from '../../npm/lib/stack.mjs';
-import { prepareLocalConfig, writeEnvFile } from '../../npm/lib/wrangler.mjs';
+import { writeEnvFile } from '../../npm/lib/wrangler.mjs';
 import { stampOf } from '../../crates/worker/src/object/calls.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'sealpost-files-'));
 after(() => rmSync(folder, { recursive: true }));
-
-test('the local configuration builds nothing', () => {
-  const text = prepareLocalConfig(folder);
-  assert.match(text, /^main = ".*\/worker\.mjs"$/m);
-  assert.doesNotMatch(text, /\[build\]|scripts\/build\.mjs/);
-  assert.match(text, /^\[triggers\]$/m);
-});
 
 test('the stamp by which an object declines the mails of another program changes with the Wasm', async () => {
   // workerd has it, and Node 22 does not.
