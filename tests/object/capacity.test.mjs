@@ -69,6 +69,8 @@ for (const { name, vars, overrides, minMails } of [
       async () =>
         (await stack.sql("SELECT 1 FROM outbox WHERE delivery = 'delivered' AND pruned_at IS NULL")).length ===
         ids.length,
+      // Hundreds of events are posted, which takes a busy machine more than the usual limit for a hang.
+      { timeoutMs: 180_000 },
     );
     await until(async () => !(await isFull()));
     await record(stack, notices('next', 2, { ...BULK, ...overrides }));
