@@ -28,9 +28,22 @@ export function headerOf(line: string): Header | undefined {
   return { names, delimiter: names.length === 1 && has(COLUMNS.address) ? undefined : delimiter, known };
 }
 
+function rowAfter(lines: string[], index: number): string {
+  let at = index + 1;
+  while (at < lines.length && !lines[at]?.includes('@')) at += 1;
+  return lines[at] ?? '';
+}
+
+/** Whether the row has an address in a column that the header names for one. */
+function fits({ names, delimiter }: Header, row: string): boolean {
+  const unquoted = row.replace(/"[^"]*"/g, (cell) => (cell.includes('@') ? '@' : ''));
+  const cells = delimiter ? unquoted.split(delimiter) : [unquoted];
+  return names.some((name, at) => COLUMNS.address.test(name) && cells[at]?.includes('@'));
+}
+
 /**
- * The header above the first row, with the index of its line. A title may look like one too, but has fewer known names,
- * unless the header has only one column.
+ * The header above the first row, with the index of its line. A title or a subheading may look like one too. So a line
+ * that fits that row wins, then the one with more known names, and then the later one.
  */
 export function firstHeader(lines: string[]): (Header & { index: number }) | undefined {
   let first: ReturnType<typeof firstHeader>;
@@ -43,7 +56,8 @@ export function firstHeader(lines: string[]): (Header & { index: number }) | und
     }
     const header = headerOf(line);
     if (!header || header.names.join() === first?.names.join()) continue;
-    if (header.known < (first?.known ?? 0) && header.names.filter(Boolean).length > 1) continue;
+    const row = rowAfter(lines, index);
+    if (first && (Number(fits(header, row)) - Number(fits(first, row)) || header.known - first.known) < 0) continue;
     if (!first || !isAmongRows || (header.delimiter && beginsPage(header, first))) first = { ...header, index };
   }
   return first;

@@ -321,6 +321,18 @@ const READABLE_FILES = [
     expected: 'a:manual',
     reason: 'manual',
   })),
+  ...['From;01.01.2026;To;01.02.2026', 'Status;Bounced;Type;Hard'].map((title) => ({
+    title: `the title "${title}" above a header with fewer known names`,
+    content: `${title}\nCompany;Email\n"Lee; Ann";${A}`,
+    expected: 'a:manual',
+    reason: 'manual',
+  })),
+  ...['', ','].map((padding) => ({
+    title: `the statuses of both pages below the subheading "Bounced emails${padding}"`,
+    content: `Email,Status\nBounced emails${padding}\n${A},bounced\n${B},delivered\nEmail,Status\n${C},bounced`,
+    expected: 'a:bounced c:bounced 2 4',
+    reason: 'manual',
+  })),
   {
     title: 'a note that begins with a quotation and spans lines',
     content: `email,note\n${A},"""Stop"", she said,\ntwice"`,
