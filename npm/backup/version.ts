@@ -21,7 +21,7 @@ export function versionMismatch(workerVersion: string | undefined, deployCommand
   const isOlder = sortable(workerVersion).localeCompare(sortable(PACKAGE_VERSION), 'en', { numeric: true }) < 0;
   const remedy =
     isOlder && deployCommand
-      ? `Run ${deployCommand} first, with the database in wrangler.toml that had the emails last. That is an upgrade, so you need a backup by sealpost ${workerVersion} before it.`
+      ? `Take a backup with sealpost ${workerVersion}, and upgrade with ${deployCommand} first. For that, wrangler.toml must name the database that had the emails last.`
       : `Install sealpost ${workerVersion}, and run this command again.`;
   return `The Worker runs Sealpost ${workerVersion}, and this package is ${PACKAGE_VERSION}. ${remedy}`;
 }
