@@ -28,6 +28,8 @@ export function headerOf(line: string): Header | undefined {
   return { names, delimiter: names.length === 1 && has(COLUMNS.address) ? undefined : delimiter, known };
 }
 
+const nameCount = ({ names }: Header): number => names.filter(Boolean).length;
+
 function rowAfter(lines: string[], index: number): string {
   let at = index + 1;
   while (at < lines.length && !lines[at]?.includes('@')) at += 1;
@@ -42,8 +44,8 @@ function fits({ names, delimiter }: Header, row: string): boolean {
 }
 
 /**
- * The header above the first row, with the index of its line. A title or a subheading may look like one too. So a line
- * that fits that row wins, then the one with more known names, and then the later one.
+ * The header above the first row, with the index of its line. A title or a subheading may look like one too. One name
+ * above several is a title. Otherwise a line that fits that row wins, then more known names, and then the later line.
  */
 export function firstHeader(lines: string[]): (Header & { index: number }) | undefined {
   let first: ReturnType<typeof firstHeader>;
@@ -57,7 +59,13 @@ export function firstHeader(lines: string[]): (Header & { index: number }) | und
     const header = headerOf(line);
     if (!header || header.names.join() === first?.names.join()) continue;
     const row = rowAfter(lines, index);
-    if (first && (Number(fits(header, row)) - Number(fits(first, row)) || header.known - first.known) < 0) continue;
+    const isBelowTitle = first && nameCount(first) === 1 && nameCount(header) > 1;
+    if (
+      first &&
+      !isBelowTitle &&
+      (Number(fits(header, row)) - Number(fits(first, row)) || header.known - first.known) < 0
+    )
+      continue;
     if (!first || !isAmongRows || (header.delimiter && beginsPage(header, first))) first = { ...header, index };
   }
   return first;

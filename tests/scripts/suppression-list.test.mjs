@@ -334,6 +334,18 @@ const READABLE_FILES = [
     reason: 'manual',
   })),
   {
+    title: 'nobody if only the title names a column of addresses',
+    content: `Suppressed emails,\nWork Email,Status\n${A},bounced\n${B},delivered`,
+    expected: '3 4',
+    reason: 'manual',
+  },
+  {
+    title: 'a table below a title, whose first row has its address in its second line',
+    content: `Suppressed emails\nNote,Email\n"ask ${D}\nlater",${A}\nx,${B}`,
+    expected: 'a:manual b:manual',
+    reason: 'manual',
+  },
+  {
     title: 'a note that begins with a quotation and spans lines',
     content: `email,note\n${A},"""Stop"", she said,\ntwice"`,
     expected: 'a:manual',
