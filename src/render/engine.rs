@@ -38,7 +38,8 @@ pub(super) enum Part {
 /// The per-mail options that filters need.
 pub(super) struct FilterContext {
     pub(super) lang: String,
-    pub(super) time_zone: String,
+    /// The zone of the mail or of its family, if either names one.
+    pub(super) time_zone: Option<String>,
     pub(super) link_schemes: &'static [&'static str],
     /// The platform's locale-aware formatting, if it has any.
     pub(super) intl: Option<&'static dyn Intl>,

@@ -35,6 +35,8 @@ string_enum! {
         TagsInvalid = "tags_invalid",
         /// The message exceeds a limit of its provider, or uses a feature that the provider lacks.
         NotCarried = "not_carried",
+        /// The content has a placeholder for an unsubscribe link, and the mail has no link.
+        UnsubscribeLinkMissing = "unsubscribe_link_missing",
     }
 }
 
@@ -47,7 +49,7 @@ pub struct InvalidData {
     pub path: Vec<String>,
     /// The file below `templates/` and the line where rendering stopped, if it did.
     pub source: Option<(String, usize)>,
-    /// What the template says to send instead, in `value|refuse("…")`.
+    /// What to send instead, as a filter says, or the template in `value|refuse("…")`.
     pub advice: Option<String>,
 }
 

@@ -9,7 +9,7 @@ use crate::mail::money::fraction_digits;
 use crate::ports::intl::Formatter;
 use crate::render::engine::FilterContext;
 use crate::render::filters::with_safety_of;
-use crate::render::refusal::{invalid, template_failed};
+use crate::render::refusal::{invalid, invalid_because, template_failed};
 
 /// The engine limits a template's work by charging *fuel* for each step. One call of `Intl` takes about as long as this
 /// many steps.
@@ -27,6 +27,10 @@ const ROUNDING: [&str; 5] = [
     "roundingIncrement",
     "notation",
 ];
+
+/// A computed number of minor units may miss the whole one by this much: `19.99 * 100` is 1998.9999999999998.
+const MINOR_ERROR_MAX: f64 = 1e-4;
+const MINOR_NOT_WHOLE: &str = "Send a whole number of the currency's minor unit, such as cents: 19900 for 199.00. If the template computes this amount, round it there, as in (total * 0.19)|round.";
 
 /// The options of one of `Intl`'s classes.
 pub(super) type Options = Map<String, Json>;
@@ -53,9 +57,9 @@ fn money(state: &State<'_, '_>, value: &Value, currency: &Value, kwargs: Kwargs)
     options.insert("currency".to_owned(), json!(code));
     let mut amount = digits(value)?;
     let decimals = fraction_digits(code);
-    if options.remove("minor").is_some() && kwargs.get::<&Value>("minor")?.is_true() {
+    if options.remove("minor").is_some() && kwargs.get::<&Value>("minor")?.is_true() && decimals > 0 {
         // Convert minor units without rounding errors: 1999 cents become the string `1999e-2`.
-        amount = format!("{amount}e-{decimals}");
+        amount = format!("{}e-{decimals}", whole_units(value, amount)?);
     }
     if !ROUNDING.iter().any(|name| options.contains_key(*name)) {
         let min_decimals = options.get("minimumFractionDigits").and_then(Json::as_u64);
@@ -67,6 +71,19 @@ fn money(state: &State<'_, '_>, value: &Value, currency: &Value, kwargs: Kwargs)
         options.insert("maximumFractionDigits".to_owned(), json!(max_decimals));
     }
     call_intl(state, Formatter::Number, options, amount.into())
+}
+
+/// Refuses an amount with decimals, which is more likely in the main unit: `"199.00"` would be printed as 1.99.
+fn whole_units(value: &Value, digits: String) -> Result<String, Error> {
+    if !digits.contains('.') {
+        return Ok(digits);
+    }
+    let number: f64 = digits.parse().map_err(|_| invalid(value))?;
+    // Nothing is nothing in any unit. Adding 0 takes the sign from it.
+    if number == 0.0 || (value.is_number() && (number - number.round()).abs() < MINOR_ERROR_MAX) {
+        return Ok((number.round() + 0.0).to_string());
+    }
+    Err(invalid_because(value, MINOR_NOT_WHOLE))
 }
 
 /// `count|number`, `weight|number(2)`, or `rate|number(style="percent")`.

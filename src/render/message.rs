@@ -15,14 +15,11 @@ use crate::mail::message::recipients::Recipients;
 use crate::mail::message::tags;
 use crate::mail::time::Millis;
 use crate::render::error::RenderError;
-use crate::render::{Context, plain_text, template};
+use crate::render::{Context, plain_text, template, unsubscribe_placeholder};
 
 /// The maximum size of a provider request, which is stored as one database value of at most 5 MB. Files in R2 do not
 /// count.
 pub const REQUEST_BYTES_MAX: usize = 4_800_000;
-
-/// The placeholders for the unsubscribe link in ready content. The second is Resend's.
-const UNSUBSCRIBE_PLACEHOLDERS: [&str; 2] = ["{{{UNSUBSCRIBE_URL}}}", "{{{RESEND_UNSUBSCRIBE_URL}}}"];
 
 /// Gmail folds a mail under an earlier one with its subject, which hides a new link or code. It does not if they differ
 /// in this header.
@@ -142,7 +139,12 @@ pub fn compose<'a>(sender: &'a Sender, draft: &Draft<'a>) -> Result<Message<'a>,
         Body::Ready(content) => {
             let ReadyContent { subject, html, text } = &**content;
             check_content(subject, html.as_deref(), text.as_deref())?;
-            let [html, text] = [html, text].map(|part| Some(with_link(part.as_ref()?, draft.unsubscribe)));
+            // Its family may have had a link when the mail was recorded.
+            if unsubscribe_placeholder::unfilled(draft.content, draft.unsubscribe.is_some()).is_some() {
+                return Err(RenderError::UnsubscribeLinkMissing);
+            }
+            let link = draft.unsubscribe.unwrap_or_default();
+            let [html, text] = [html, text].map(|part| Some(unsubscribe_placeholder::fill(part.as_ref()?, link)));
             (Cow::from(subject), html, text)
         }
     };
@@ -205,19 +207,6 @@ impl Sender {
         }
         (from.unwrap_or_else(|| self.from.clone()), reply_to)
     }
-}
-
-/// Puts the unsubscribe link into a part of ready content.
-fn with_link<'a>(part: &'a str, link: Option<&str>) -> Cow<'a, str> {
-    let mut part = Cow::Borrowed(part);
-    for placeholder in UNSUBSCRIBE_PLACEHOLDERS {
-        if let Some(link) = link
-            && part.contains(placeholder)
-        {
-            part = part.replace(placeholder, link).into();
-        }
-    }
-    part
 }
 
 /// Validates content that the app supplied instead of template data: its subject, and the presence and size of a body.

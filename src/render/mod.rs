@@ -18,6 +18,8 @@ mod refusal;
 pub mod template;
 mod times;
 mod trace;
+pub(crate) mod unsubscribe_placeholder;
+mod written_time;
 
 pub use context::{Context, Parts};
 pub use message::{Draft, Message, Sender, compose};

@@ -6,6 +6,8 @@
 //! - `DataInvalid`: the value is there, but cannot be used.
 //! - `TemplateFailed`: no value is at fault.
 
+use std::borrow::Cow;
+
 use minijinja::{Error, ErrorKind, Value};
 
 use crate::render::error::RenderError;
@@ -18,8 +20,8 @@ pub(super) struct Refusal {
     pub(super) value: Value,
     /// The value's name and position in the template, as far as they are known. Most filters leave it empty.
     pub(super) site: String,
-    /// The argument of the filter `refuse`.
-    pub(super) advice: Option<String>,
+    /// A filter's own advice, which is borrowed, or the argument of the filter `refuse`.
+    pub(super) advice: Option<Cow<'static, str>>,
 }
 
 impl Refusal {
@@ -64,6 +66,14 @@ pub(super) fn invalid(value: &Value) -> Error {
     refuse(RenderError::DataInvalid, value, "")
 }
 
+/// Builds the error for a value that a filter would print wrongly, with what to send instead.
+pub(super) fn invalid_because(value: &Value, advice: &'static str) -> Error {
+    Error::from(ErrorKind::InvalidOperation).with_source(Refusal {
+        advice: Some(advice.into()),
+        ..Refusal::of_invalid(value)
+    })
+}
+
 /// Builds the error for a failure in which no value is at fault.
 pub(super) fn template_failed() -> Error {
     refuse(RenderError::TemplateFailed, &Value::from(()), "")
@@ -76,7 +86,7 @@ pub(super) fn rejected_by_template(value: &Value, advice: Option<&str>) -> Error
         return invalid(value);
     }
     Error::from(ErrorKind::InvalidOperation).with_source(Refusal {
-        advice: advice.map(str::to_owned),
+        advice: advice.map(|advice| advice.to_owned().into()),
         ..Refusal::of_invalid(value)
     })
 }

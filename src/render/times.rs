@@ -7,21 +7,27 @@
 //! - `at|date` uses the filter's default style.
 //! - `at|date(year="numeric")` prints only the year: a main part replaces the default style.
 //! - `at|date("long", weekday="long")` adds the weekday to the style, which is spelled out as parts for that.
+//!
+//! Nothing is printed that the value does not say:
+//!
+//! | The value | With a chosen zone | Without one |
+//! |---|---|---|
+//! | `2027-01-08T18:30-08:00` | Converted to that zone | As it is written |
+//! | `2027-01-09T02:30Z`, or a number | Converted to that zone | Followed by `UTC` |
+//! | `2027-01-08T18:30` | As it is written, and no zone is named | The same |
+//! | `2027-01-08` | The day, and no time of day | The same |
 
 use minijinja::value::Kwargs;
 use minijinja::{Environment, Error, ErrorKind, State, Value};
 use serde_json::{Value as Json, json};
 
-use crate::mail::time::Millis;
 use crate::ports::intl::Formatter;
 use crate::render::engine::FilterContext;
 use crate::render::formats::{Options, call_intl, options_of};
-use crate::render::refusal::invalid;
+use crate::render::refusal::invalid_because;
+use crate::render::written_time::{Kind, WrittenTime};
 
-/// A Unix time below this is in seconds: as milliseconds it would lie before 1974.
-const SECONDS_MAX: f64 = 1e11;
-/// The limit of a JavaScript `Date`, in Unix ms.
-const TIME_MS_MAX: f64 = 8.64e15;
+const NO_TIME_OF_DAY: &str = "Send a time of day too, as in 2027-03-15T09:00:00+01:00. The template prints it.";
 
 /// The options that name a style for the date, and for the time of day.
 const STYLES: [&str; 2] = ["dateStyle", "timeStyle"];
@@ -29,6 +35,18 @@ const STYLES: [&str; 2] = ["dateStyle", "timeStyle"];
 const MAIN_PARTS: [&str; 6] = ["weekday", "year", "month", "day", "hour", "minute"];
 /// The options that add a part to a format instead of replacing the default format.
 const EXTRA_PARTS: [&str; 5] = ["era", "dayPeriod", "second", "fractionalSecondDigits", "timeZoneName"];
+
+/// The options that print a part of the time of day.
+const TIME_OF_DAY: [&str; 6] = [
+    "timeStyle",
+    "hour",
+    "minute",
+    "second",
+    "fractionalSecondDigits",
+    "dayPeriod",
+];
+/// The options whose output a reader would take for her own zone's. A year or a month alone says too little for that.
+const LOCAL_PARTS: [&str; 5] = ["dateStyle", "timeStyle", "weekday", "day", "hour"];
 
 /// 2033-04-05T06:07:00Z in Unix ms. Formatting this sample shows which parts a style pads with zeros.
 const SAMPLE_MS: i64 = 1_996_294_020_000;
@@ -62,8 +80,7 @@ fn format_time(
     filter: Filter,
     kwargs: &Kwargs,
 ) -> Result<String, Error> {
-    let time = parse_time(value).filter(|time| time.unix_ms.abs() <= TIME_MS_MAX);
-    let ParsedTime { unix_ms, is_instant } = time.ok_or_else(|| invalid(value))?;
+    let WrittenTime { unix_ms, kind } = WrittenTime::of(value)?;
     let mut options = options_of(kwargs)?;
     let has_any = |parts: &[&str]| parts.iter().any(|part| options.contains_key(*part));
     let has_parts = has_any(&MAIN_PARTS) || has_any(&EXTRA_PARTS);
@@ -78,15 +95,43 @@ fn format_time(
             }
         }
     }
-    if has_parts {
+    if kind == Kind::Day {
+        options.retain(|name, _| !TIME_OF_DAY.contains(&name.as_str()));
+        if !MAIN_PARTS.iter().chain(&STYLES).any(|part| options.contains_key(*part)) {
+            return Err(invalid_because(value, NO_TIME_OF_DAY));
+        }
+    }
+    if has_parts || (matches!(kind, Kind::Clock) && names_zone(&options)) {
         spell_out_styles(state, &mut options)?;
     }
-    let zone = options
-        .remove("timeZone")
-        .unwrap_or(json!(FilterContext::of(state)?.time_zone));
-    // A time without an offset was parsed as UTC, so formatting it in UTC prints it as written.
-    options.insert("timeZone".to_owned(), if is_instant { zone } else { json!("UTC") });
-    call_intl(state, Formatter::DateTime, options, json!(unix_ms))
+    let chosen_zone = options.remove("timeZone");
+    let chosen_zone = chosen_zone.or(FilterContext::of(state)?.time_zone.clone().map(Json::from));
+    let mut label = "";
+    let zone = match (kind, chosen_zone) {
+        // Such a value was parsed as UTC, so formatting it in UTC prints it as written.
+        (Kind::Day | Kind::Clock, _) => {
+            options.remove("timeZoneName");
+            json!("UTC")
+        }
+        (Kind::Instant { .. }, Some(zone)) => zone,
+        (Kind::Instant { offset_minutes: 0 }, None) => {
+            if !names_zone(&options) && LOCAL_PARTS.iter().any(|part| options.contains_key(*part)) {
+                label = " UTC";
+            }
+            json!("UTC")
+        }
+        (Kind::Instant { offset_minutes }, None) => {
+            let (sign, minutes) = (if offset_minutes < 0 { '-' } else { '+' }, offset_minutes.abs());
+            json!(format!("{sign}{:02}:{:02}", minutes / 60, minutes % 60))
+        }
+    };
+    options.insert("timeZone".to_owned(), zone);
+    Ok(call_intl(state, Formatter::DateTime, options, json!(unix_ms))? + label)
+}
+
+fn names_zone(options: &Options) -> bool {
+    let style = options.get("timeStyle").and_then(Json::as_str);
+    options.contains_key("timeZoneName") || matches!(style, Some("long" | "full"))
 }
 
 /// Expands `dateStyle` and `timeStyle` into part options, because `Intl` rejects a style combined with parts.
@@ -160,32 +205,4 @@ fn digits_in(sample: &str, padded_number: &str) -> &'static str {
 
 fn set_default(options: &mut Options, name: &str, value: &str) {
     options.entry(name).or_insert(json!(value));
-}
-
-struct ParsedTime {
-    unix_ms: f64,
-    /// False for a date, or a time without an offset. Those are not converted to the recipient's zone.
-    is_instant: bool,
-}
-
-fn parse_time(value: &Value) -> Option<ParsedTime> {
-    if value.is_number() {
-        let number = f64::try_from(value.clone()).ok()?;
-        let ms_per_unit = if number.abs() < SECONDS_MAX { 1_000.0 } else { 1.0 };
-        return Some(ParsedTime {
-            unix_ms: number * ms_per_unit,
-            is_instant: true,
-        });
-    }
-    let text = value.as_str()?;
-    // Try the suffixes that complete RFC 3339: none, or the missing offset, seconds or time of day.
-    for suffix in ["", "Z", ":00Z", "T00:00:00Z"] {
-        if let Ok(time) = Millis::parse_rfc3339(&format!("{text}{suffix}")) {
-            return Some(ParsedTime {
-                unix_ms: time.get() as f64,
-                is_instant: suffix.is_empty(),
-            });
-        }
-    }
-    None
 }

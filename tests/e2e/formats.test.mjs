@@ -32,17 +32,17 @@ function build(files, rules = '') {
 /**
  * Renders each template expression. No-break spaces become plain spaces, because platforms differ in which they use.
  */
-function render(expressions, locale = 'en') {
+function render(expressions, locale = 'en', rules = '') {
   const { previews } = build(
     { 'body.txt': expressions.map((expression) => `{{ ${expression} }}`).join('\n') },
-    `locale = "${locale}"`,
+    `locale = "${locale}"\n${rules}`,
   );
   return previews[0].text.replaceAll(/[\u00a0\u202f]/g, ' ').split('\n');
 }
 
-function assertRenders(cases, locale) {
+function assertRenders(cases, locale, rules) {
   const expressions = Object.keys(cases);
-  const rendered = render(expressions, locale).map((text, index) => [expressions[index], text]);
+  const rendered = render(expressions, locale, rules).map((text, index) => [expressions[index], text]);
   assert.deepEqual(Object.fromEntries(rendered), cases);
 }
 
@@ -80,26 +80,67 @@ test('money uses the minor unit of ISO 4217, and by default does not round it aw
   });
 });
 
+test('an amount in minor units is whole, or refused with advice', () => {
+  assertRenders({
+    '(19.99 * 100)|money("USD", minor=true)': '$19.99',
+    '(1999 * 0.19)|round|money("USD", minor=true)': '$3.80',
+    '"1000.00"|money("JPY", minor=true)': '¥1,000',
+    '"0.00"|money("USD", minor=true)': '$0.00',
+    '(0 - 0.00000001)|money("USD", minor=true)': '$0.00',
+  });
+  for (const amount of ['"199.00"', '19.99', '"-1.5"', '1999.01'])
+    assert.throws(() => render([`${amount}|money("USD", minor=true)`]), /Send a whole number of the currency's minor/);
+});
+
+test('a time says nothing that its value does not, and any birthday prints', () => {
+  assertRenders({
+    '"2027-01-08T18:30:00-08:00"|date': 'January 8, 2027',
+    '"2027-01-08T18:30-08:00"|datetime': 'January 8, 2027 at 6:30 PM',
+    '"2027-01-09 00:15:00+0545"|datetime(timeZoneName="short")': 'January 9, 2027 at 12:15 AM GMT+5:45',
+    '"2027-01-09T02:30:00Z"|datetime': 'January 9, 2027 at 2:30 AM UTC',
+    '"2027-01-09T02:30:00+00:00"|date': 'January 9, 2027 UTC',
+    '1799461800|time': '2:30 AM UTC',
+    '1799461800000|time("long")': '2:30:00 AM UTC',
+    '1799461800|date(year="numeric")': '2027',
+    '1799461800|time(timeZone="UTC")': '2:30 AM',
+    '"2027-01-08T18:30:00-08:00"|time(timeZone="Europe/Berlin")': '3:30 AM',
+    '"2027-03-15T09:00"|time(timeZoneName="short", timeZone="Europe/Berlin")': '9:00 AM',
+    '"2027-03-15T09:00"|time("full")': '9:00:00 AM',
+    '"2027-03-15"|datetime(timeZoneName="short")': 'March 15, 2027',
+    '"1965-03-28"|date': 'March 28, 1965',
+    '"1899-12-31T23:30:00-05:00"|date': 'December 31, 1899',
+    '(-150336000)|date': 'March 28, 1965 UTC',
+    '(-150336000000)|date': 'March 28, 1965 UTC',
+  });
+  for (const number of [70588800000, -70588800000, 5000000000, 1799461800000000])
+    assert.throws(() => render([`(${number})|date`]), /Send this time as text/);
+  assert.throws(() => render(['"2027-03-15"|time']), /Send a time of day too/);
+});
+
 test('date and time options adjust the default format, or replace it if they list the parts to show', () => {
   // Also test the examples in the manual's table, whose rows hold a filter and its output.
   const manual = readFileSync(join(root, 'docs/templates.md'), 'utf8').matchAll(/^\| `(date[^`]*)` \| `(.*)` \|$/gm);
-  assertRenders({
-    ...Object.fromEntries([...manual].map(([, filter, text]) => [`at|${filter}`, text])),
-    'at|datetime(timeZoneName="short", timeZone="America/New_York", hour12=false)': 'January 8, 2027 at 04:30 EST',
-    'at|datetime("short", timeZoneName="short")': '1/8/27, 9:30 AM UTC',
-    'at|datetime(weekday="long")': 'Friday',
-    'at|datetime(year="numeric")': '2027',
-    'at|datetime(hour="2-digit", minute="2-digit")': '09:30 AM',
-    'at|date(hour="numeric", minute="2-digit")': '9:30 AM',
-    'at|datetime(dateStyle="medium")': 'Jan 8, 2027',
-    'at|datetime(timeStyle="medium")': '9:30:00 AM',
-    'at|datetime(calendar="gregory", numberingSystem="latn")': 'January 8, 2027 at 9:30 AM',
-    'at|time(timeZoneName="short")': '9:30 AM UTC',
-    'at|time(second="2-digit")': '9:30:00 AM',
-    'at|time(hour="numeric")': '9 AM',
-    'at|date(era="short")': 'January 8, 2027 AD',
-    'at|date(month="long", year="numeric")': 'January 2027',
-  });
+  assertRenders(
+    {
+      ...Object.fromEntries([...manual].map(([, filter, text]) => [`at|${filter}`, text])),
+      'at|datetime(timeZoneName="short", timeZone="America/New_York", hour12=false)': 'January 8, 2027 at 04:30 EST',
+      'at|datetime("short", timeZoneName="short")': '1/8/27, 9:30 AM UTC',
+      'at|datetime(weekday="long")': 'Friday',
+      'at|datetime(year="numeric")': '2027',
+      'at|datetime(hour="2-digit", minute="2-digit")': '09:30 AM',
+      'at|date(hour="numeric", minute="2-digit")': '9:30 AM',
+      'at|datetime(dateStyle="medium")': 'Jan 8, 2027',
+      'at|datetime(timeStyle="medium")': '9:30:00 AM',
+      'at|datetime(calendar="gregory", numberingSystem="latn")': 'January 8, 2027 at 9:30 AM',
+      'at|time(timeZoneName="short")': '9:30 AM UTC',
+      'at|time(second="2-digit")': '9:30:00 AM',
+      'at|time(hour="numeric")': '9 AM',
+      'at|date(era="short")': 'January 8, 2027 AD',
+      'at|date(month="long", year="numeric")': 'January 2027',
+    },
+    'en',
+    'time_zone = "UTC"',
+  );
   assertRenders(
     {
       'at|datetime(timeZoneName="short")': '8. Januar 2027 um 09:30 UTC',
@@ -140,7 +181,7 @@ test('the build formats dates and whole amounts as workerd does, and warns of lo
   const { dates, amounts } = await inWorkerd(measure, tags, currencies, SAMPLE_TIME);
 
   const { previews, warnings } = build({
-    'body.txt': '{{ at|date }}',
+    'body.txt': '{{ at|date(timeZone="UTC") }}',
     ...Object.fromEntries(tags.map((tag) => [`subject.${tag}.txt`, 'Tea'])),
   });
   const built = dates.map(({ tag }) => ({

@@ -248,7 +248,7 @@ async fn quiet_hours_default_to_the_familys_time_zone() {
     // Where the recipient's zone is not known, the family's counts. It is seven in the evening in New York.
     let config = with_notices(&[], |family| {
         family.quiet_hours = Some(NIGHT);
-        family.time_zone = "America/New_York";
+        family.time_zone = Some("America/New_York");
     });
     let world = TestWorld::with(config).await;
     for (key, members, opens) in [

@@ -4,6 +4,8 @@
 //! Translations are stored under keys. A key is a language tag in lower case (`de-at` for `body.de-AT.html`), or the
 //! empty string for the default files, which have no language in their name (`body.html`).
 
+use std::collections::BTreeMap;
+
 /// The key of the files that have no language in their name.
 pub const DEFAULT_FILES: &str = "";
 
@@ -29,9 +31,14 @@ pub struct IsDefaultLanguage(pub bool);
 
 /// Returns the keys of the translations to look for, best match first.
 ///
-/// For example, Nynorsk (`nn`) prefers `nn`, then the related `nb` and `no`, then the default files. The list may have
+/// For example, Nynorsk (`nn`) prefers `nn`, then the related `nb` and `no`, then the default files. Among the keys
+/// that `exist`, those of the language in another region come before the default files too. The list may have
 /// duplicates, and always contains [`DEFAULT_FILES`]. Keys after it matter only if there are no default files.
-pub fn keys(tag: &str, IsDefaultLanguage(is_default_language): IsDefaultLanguage) -> Vec<String> {
+pub fn keys(
+    tag: &str,
+    IsDefaultLanguage(is_default_language): IsDefaultLanguage,
+    exist: &mut dyn Iterator<Item = String>,
+) -> Vec<String> {
     let mut keys = keys_of_language(tag);
     let row = RELATED_LANGUAGES
         .iter()
@@ -41,7 +48,14 @@ pub fn keys(tag: &str, IsDefaultLanguage(is_default_language): IsDefaultLanguage
     if is_default_language {
         keys.push(DEFAULT_FILES.to_owned());
     }
-    keys.extend(related.map(|key| (*key).to_owned()));
+    let (same, related): (Vec<&str>, Vec<&str>) = related.copied().partition(|key| is_same_language(key, tag));
+    keys.extend(same.into_iter().map(str::to_owned));
+    // The region that is named like the language comes first, as `de-de` does before `de-at`.
+    let other_regions = exist.filter(|key| is_same_language(key, tag) && script_of(key) == script_of(tag));
+    let is_home = |key: &String| key.split_once('-').is_some_and(|(language, region)| language == region);
+    let (home, others): (Vec<_>, Vec<_>) = other_regions.partition(is_home);
+    keys.extend(home.into_iter().chain(others));
+    keys.extend(related.into_iter().map(str::to_owned));
     // The bare language is a last resort, even in the wrong script: a reader of traditional Chinese gets `zh` before
     // default files in another language.
     keys.extend(tag.split('-').next().map(str::to_ascii_lowercase));
@@ -49,11 +63,15 @@ pub fn keys(tag: &str, IsDefaultLanguage(is_default_language): IsDefaultLanguage
     keys
 }
 
-/// Returns the key of the files that serve a template's default language, among the keys for which `has_files` holds.
-pub fn default_key(default_language: &str, has_files: impl Fn(&String) -> bool) -> Option<String> {
-    keys(default_language, IsDefaultLanguage(true))
-        .into_iter()
-        .find(has_files)
+/// Returns the key of the files that serve a template's default language, among those of its `languages`.
+pub fn default_key<Files>(default_language: &str, languages: &BTreeMap<String, Files>) -> Option<String> {
+    keys(
+        default_language,
+        IsDefaultLanguage(true),
+        &mut languages.keys().cloned(),
+    )
+    .into_iter()
+    .find(|key| languages.contains_key(key))
 }
 
 /// Names the compiled table that maps files to their translations, such as `layout.html` to `layout.de.html`.
@@ -96,6 +114,20 @@ fn keys_of_language(tag: &str) -> Vec<String> {
         }
     }
     keys
+}
+
+/// The script that a tag names, or else the usual one of a language that has several.
+fn script_of(tag: &str) -> Option<String> {
+    let tag = tag.to_ascii_lowercase();
+    let subtags = Vec::from_iter(tag.split('-'));
+    let (language, rest) = subtags.split_first()?;
+    let written = rest.first().copied().filter(|subtag| is_script(subtag));
+    // A language with one script may name it, as `de-Latn` does.
+    let likely = likely_script(language, rest);
+    written
+        .filter(|script| likely.is_some() || *script != "latn")
+        .or(likely)
+        .map(str::to_owned)
 }
 
 /// Whether a subtag names a writing system, as `hant` (traditional Chinese) and `latn` do.

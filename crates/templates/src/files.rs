@@ -107,7 +107,8 @@ impl Files {
     /// the untranslated files are written in that language.
     pub(crate) fn in_language(&self, name: &str, language: &str, is_default_language: bool) -> Option<&str> {
         // `keys` lists the languages to try, best first: for example `de-at`, `de`, and "" for the untranslated file.
-        keys(language, IsDefaultLanguage(is_default_language))
+        let mut exist = self.translations(name).map(|(key, _)| key);
+        keys(language, IsDefaultLanguage(is_default_language), &mut exist)
             .iter()
             .find_map(|key| self.exact_translation(name, key))
     }

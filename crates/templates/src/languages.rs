@@ -55,7 +55,7 @@ pub(crate) fn check_translations(
     // The template was analysed once for each `key`: a language in its file names (`de` for `body.de.html`), or
     // `DEFAULT_FILES` for the files without one (`body.html`). Those are in the default language, unless that has files
     // of its own.
-    let key_of_default_language = default_key(default_language, |key| template.languages.contains_key(key));
+    let key_of_default_language = default_key(default_language, &template.languages);
     let mut language_uses = Vec::new();
     for (key, parts) in &template.part_features {
         let language = if key != DEFAULT_FILES {

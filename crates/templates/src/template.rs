@@ -109,7 +109,7 @@ impl<'a> Template<'a> {
         let mut file_errors: Vec<String> = empty
             .map(|file| format!("templates/{file}: this file is empty. Write its text, or remove it."))
             .collect();
-        if default_key(language, |key| self.languages.contains_key(key)).is_none() {
+        if default_key(language, &self.languages).is_none() {
             let has_subject = files
                 .in_language(&format!("{name}/subject.txt"), language, true)
                 .is_some();
@@ -239,7 +239,11 @@ fn choose_parts<'a>(
     let subject = files.in_language(subject, language, is_default_language)?;
     // Both bodies come from one language. A missing text part is made from the HTML, not taken from another language.
     // `keys` lists the translations to try, best first, such as `de-at`, `de` and "".
-    for key in keys(language, IsDefaultLanguage(is_default_language)) {
+    let mut exist = files
+        .translations(html)
+        .chain(files.translations(text))
+        .map(|(key, _)| key);
+    for key in keys(language, IsDefaultLanguage(is_default_language), &mut exist) {
         let [html, text] = [html, text].map(|body| files.exact_translation(body, &key));
         if html.is_some() || text.is_some() {
             return Some([Some(subject), html, text]);

@@ -30,8 +30,10 @@ codes! {
         General => Committed = "committed";
         /// Only in an email's history: it was more than ten minutes late when it came from the app's outbox.
         General => HandedOverLate = "handed_over_late";
-        /// Only in an email's history: its row in the app's outbox had an invalid `replyTo`, which was left out.
-        General => ReplyToLeftOut = "reply_to_left_out";
+        /// Only in an email's history: the app committed it with an invalid address in `cc`, `bcc` or `replyTo`, which was left out.
+        General => CcLeftOut = "cc_left_out", BccLeftOut = "bcc_left_out", ReplyToLeftOut = "reply_to_left_out";
+        /// Only in an email's history: its subject was cut to 998 bytes.
+        General => SubjectCut = "subject_cut";
         /// Only in an email's history: its `locale` or `timeZone` [could not be read](api.md#languages-and-time-zones-from-a-browser), so it got the default.
         General => LocaleLeftOut = "locale_left_out", TimeZoneLeftOut = "time_zone_left_out";
         /// [Sending is paused](runbook.md#pauses); `lastError` may say why.
@@ -146,6 +148,8 @@ codes! {
             TagsInvalid = "tags_invalid";
         /// After the email was recorded, its family got a provider that [cannot carry it](providers.md#what-a-provider-cannot-carry), or got an unsubscribe link although the email has several recipients. Undo that change, and retry the email.
         Unreadable => NotCarried = "not_carried";
+        /// Its content has a placeholder for an unsubscribe link, and its family has none. Deploy the family with `unsubscribe = true`.
+        Unreadable => UnsubscribeLinkMissing = "unsubscribe_link_missing";
         /// Correct the email's `timeZone` in the table `letters`, and retry it.
         Unreadable => TimeZoneUnknown = "time_zone_unknown";
         /// The email needs an unsubscribe link. Set `PUBLIC_URL`.

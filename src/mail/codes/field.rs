@@ -90,6 +90,8 @@ codes! {
         FileNameInvalid = "file_name_invalid",
         FilePathInvalid = "file_path_invalid",
         FileTypeRefused = "file_type_refused";
+        /// The content has a placeholder for [an unsubscribe link](bulk-mail.md#the-unsubscribe-link-and-its-page) that the email does not have.
+        UnsubscribeLinkMissing = "unsubscribe_link_missing";
         /// [One-time codes](sign-in.md#one-time-codes-and-links)
         SecretsCount = "secrets_count",
         SecretInvalid = "secret_invalid",

@@ -87,14 +87,22 @@ impl Millis {
     /// # Errors
     /// [`TimeError`] names what is wrong; a time without an offset is refused, never guessed.
     pub fn parse_rfc3339(text: &str) -> Result<Self, TimeError> {
-        let (local, offset) = split_offset(text).ok_or(TimeError::Invalid)?;
-        let local_ms = calendar::parse(local).ok_or(TimeError::Invalid)?;
-        if offset.is_empty() {
-            return Err(TimeError::WithoutOffset);
-        }
-        let offset_ms = parse_offset(offset).ok_or(TimeError::Invalid)?;
+        let (local_ms, offset_ms) = parse_written(text).ok_or(TimeError::Invalid)?;
+        let offset_ms = offset_ms.ok_or(TimeError::WithoutOffset)?;
         Self(local_ms).shifted(-offset_ms).ok_or(TimeError::OutOfRange)
     }
+}
+
+/// Reads a time like [`Millis::parse_rfc3339`], of any year and with or without an offset. Returns what its clock
+/// shows, as if that were UTC, and its offset, both in ms.
+pub fn parse_written(text: &str) -> Option<(i64, Option<i64>)> {
+    let (local, offset) = split_offset(text)?;
+    let offset_ms = if offset.is_empty() {
+        None
+    } else {
+        Some(parse_offset(offset)?)
+    };
+    Some((calendar::parse(local)?, offset_ms))
 }
 
 /// Returns the UTC offset of an RFC 3339 time in ms; `None` if it has none.

@@ -335,6 +335,10 @@ fn explain_dead_letters(cause: &str) -> Explanation {
             "This version lacks their family or template, or the template is broken. Deploy one that can write them: it sends them by itself.",
             &[Remedy::RetryDead],
         ),
+        "unsubscribe_link_missing" => (
+            "Their content has a placeholder for an unsubscribe link. Deploy their family with unsubscribe = true, or cancel them.",
+            &[Remedy::RetryDead],
+        ),
         "not_carried" => (
             "Since they were recorded, their family has got a provider that cannot carry them, or an unsubscribe link although they have several recipients. Undo that, and retry them.",
             &[Remedy::RetryDead],

@@ -39,9 +39,10 @@ const FIELDS: &[(&str, &str)] = &[
     ("content_unexpected data", "The email has its own text where its family has a template, or the other way round."),
     ("content", "The email has neither text nor HTML, or one of them is empty."),
     ("template", "The email's data lack a value that its template needs, or have one of the wrong kind."),
-    ("subject", "The subject is empty or too long, or has a line break or a control character in it."),
+    ("subject", "The subject is empty."),
     // In codes such as `letter_too_large`, "letter" means the mail's content.
     ("letter", "The email's text is too large. Images that are embedded in the HTML are a common cause."),
+    ("unsubscribe", "The email has a placeholder for an unsubscribe link, and its deployed family lacks unsubscribe = true."),
     ("header", "The email has too many headers, or one that is invalid, repeated, or set by Sealpost itself."),
     ("tag", "The email has too many tags, or one that is invalid, too long or reserved."),
     ("secret", "A one-time code or link is invalid, or does not fit the email's text or template."),

@@ -15,6 +15,8 @@ mod operands;
 
 use std::error::Error as _;
 
+use std::borrow::Cow;
+
 use minijinja::value::ValueKind;
 use minijinja::{Error, ErrorKind, Value};
 
@@ -64,8 +66,12 @@ pub(super) fn blame(trace: &Trace, error: &Error, traced_error: Option<&Error>) 
             .zip(error.line())
             .map(|(file, line)| (file.to_owned(), line)),
         // Errors are logged and stored, so a text that the template has built, perhaps from the mail's data, is dropped.
-        advice: refusal.and_then(|refusal| refusal.advice.clone()).filter(|advice| {
-            !advice.is_empty() && error.template_source().is_some_and(|source| source.contains(advice))
+        advice: refusal.and_then(|refusal| match refusal.advice.as_ref()? {
+            Cow::Borrowed(advice) => Some((*advice).to_owned()),
+            Cow::Owned(advice) => {
+                let is_literal = error.template_source().is_some_and(|source| source.contains(advice));
+                (is_literal && !advice.is_empty()).then(|| advice.clone())
+            }
         }),
     }
 }

@@ -10,6 +10,8 @@
 //! | `en-GB` | `DEFAULT_FILES`  | `en-GB`              |
 //! | `fr`    | `DEFAULT_FILES`  | `en`                 |
 
+use std::collections::BTreeMap;
+
 use sealpost_languages::{DEFAULT_FILES, IsDefaultLanguage, default_key, is_same_language, keys};
 
 use super::{Template, Templates, Texts};
@@ -35,13 +37,12 @@ impl Template {
     ///    taken to be in `wanted`.
     /// 4. Otherwise, or without `wanted`, both text and formats are those of the default language.
     pub(super) fn choose_translation(&self, wanted: Option<&str>, family_language: Option<&str>) -> Translation {
-        let has_key = |key: &String| self.languages.contains_key(key);
         let default_language = family_language.unwrap_or(DEFAULT_LOCALE);
         let mut lang = default_language;
         if let Some(wanted) = wanted {
             let wants_default_language = is_same_language(wanted, default_language);
             let default_files_suit = wants_default_language && self.languages.contains_key(DEFAULT_FILES);
-            if let Some(translation) = best_translation(wanted, default_files_suit, has_key) {
+            if let Some(translation) = best_translation(wanted, default_files_suit, &self.languages) {
                 return translation;
             }
             let is_language_unknown = family_language.is_none() && !self.is_translated();
@@ -51,7 +52,7 @@ impl Template {
         }
         Translation {
             // The default language may have files under its own key, such as `en`, instead of untranslated ones.
-            key: default_key(default_language, has_key).unwrap_or_default(),
+            key: default_key(default_language, &self.languages).unwrap_or_default(),
             lang: lang.to_owned(),
         }
     }
@@ -71,10 +72,12 @@ impl Templates {
             let wants_default_language = is_same_language(tag, default_language);
             // Unless the project has written its own page, the default texts are the built-in English ones, whatever
             // the default language is.
-            let default_files_suit = wants_default_language && self.compiled.has_own_page;
-            if let Some(Translation { key, lang }) =
-                best_translation(tag, default_files_suit, |key| pages.contains_key(key))
-            {
+            let default_files_suit = if self.compiled.has_own_page {
+                wants_default_language
+            } else {
+                is_same_language(tag, DEFAULT_LOCALE)
+            };
+            if let Some(Translation { key, lang }) = best_translation(tag, default_files_suit, pages) {
                 return (pages.get(&key), lang);
             }
             if wants_default_language {
@@ -91,9 +94,18 @@ impl Templates {
 /// A related language can stand in for a missing one, such as Norwegian Bokmål (`nb`) for Nynorsk (`nn`). That would be
 /// wrong if the default files are in Nynorsk themselves. `default_files_suit` says that they exist and are in the
 /// wanted language, which ranks them above related languages.
-fn best_translation(wanted: &str, default_files_suit: bool, has_key: impl Fn(&String) -> bool) -> Option<Translation> {
-    let best_first = keys(wanted, IsDefaultLanguage(default_files_suit)).into_iter();
-    let key = best_first.take_while(|key| key != DEFAULT_FILES).find(has_key)?;
+fn best_translation<Files>(
+    wanted: &str,
+    default_files_suit: bool,
+    languages: &BTreeMap<String, Files>,
+) -> Option<Translation> {
+    let best_first = keys(
+        wanted,
+        IsDefaultLanguage(default_files_suit),
+        &mut languages.keys().cloned(),
+    );
+    let mut translations = best_first.into_iter().take_while(|key| key != DEFAULT_FILES);
+    let key = translations.find(|key| languages.contains_key(key))?;
     // With `de` for `de-AT`, the language stays `de-AT`. It changes only for a related one, such as `nb` for `nn`.
     let is_less_specific = wanted.to_ascii_lowercase().starts_with(&format!("{key}-"));
     let lang = match locale::parse(&key) {

@@ -17,7 +17,7 @@ use serde_json::Value as Json;
 
 use crate::mail::message::content::Body;
 use crate::mail::message::locale;
-use crate::mail::message::normalise::one_line;
+use crate::mail::message::normalise::{is_subject_too_long, subject_line};
 use crate::mail::sorting::StableSort;
 use crate::ports::intl::Intl;
 use crate::render::blame::blame;
@@ -42,6 +42,8 @@ const PARTS: [Part; 3] = [Part::Subject, Part::Html, Part::Text];
 pub struct Rendered {
     /// The subject, on one line.
     pub subject: String,
+    /// Whether the subject was too long, and has been cut.
+    pub is_subject_cut: bool,
     /// A whole HTML document; empty where the template has only text.
     pub html: String,
     /// The same in plain text.
@@ -175,11 +177,13 @@ impl Templates {
             bytes_left: CONTENT_BYTES_MAX,
         };
 
-        let subject = one_line(&renderer.render(Part::Subject, subject_engine, subject_file)?);
+        let subject = renderer.render(Part::Subject, subject_engine, subject_file)?;
+        let (is_subject_cut, subject) = (is_subject_too_long(&subject), subject_line(&subject));
         check_subject(&subject)?;
         if context.parts == Parts::Subject {
             return Ok(Rendered {
                 subject,
+                is_subject_cut,
                 lang,
                 ..Rendered::default()
             });
@@ -202,6 +206,7 @@ impl Templates {
         }
         Ok(Rendered {
             subject,
+            is_subject_cut,
             html,
             text,
             lang,
@@ -233,10 +238,10 @@ impl Templates {
                 variables.insert(name.to_owned(), Value::from(text));
             }
         }
-        let zone = context.time_zone.or(family.map(|family| family.time_zone));
+        let zone = context.time_zone.or_else(|| family?.time_zone);
         let filter_context = FilterContext {
             lang: lang.to_owned(),
-            time_zone: zone.unwrap_or("UTC").to_owned(),
+            time_zone: zone.map(str::to_owned),
             link_schemes: family.map_or(&[], |family| family.link_schemes),
             intl: self.intl,
         };

@@ -47,7 +47,11 @@ fn the_default_style_applies_unless_options_select_components() {
         // Compile a project whose only template is `tea`, with no extra settings.
         let compiled = compile("", &[("tea/body.txt", &body)]).unwrap();
         let templates = Templates::parse(&compiled.templates, Some(&Names)).unwrap();
-        let mail = templates.fill("tea", &json!({ "at": "2027-01-08T09:30:00Z" }), &Context::default());
+        let mail = templates.fill(
+            "tea",
+            &json!({ "at": "2027-01-08T09:30:00+01:00" }),
+            &Context::default(),
+        );
         assert_eq!(mail.unwrap().text, expected_options, "{filter}");
     }
 }

@@ -108,6 +108,16 @@ fn mail_and_unsubscribe_page_take_the_same_nearest_translation() {
 }
 
 #[test]
+fn another_region_of_her_language_and_script_comes_before_default_files_in_another() {
+    Project::translated("en", &["de_DE", "de-AT", "pt-BR", "sr-Latn-RS", "en-GB"])
+        .assert_readers_get(&["de", "de-CH", "de-Latn"], "de_DE")
+        .assert_readers_get(&["de-AT"], "de-AT")
+        .assert_readers_get(&["pt", "pt-PT"], "pt-BR")
+        .assert_readers_get(&["sr-Latn", "sr-ME"], "sr-Latn-RS")
+        .assert_readers_get(&["en", "en-US", "sr", "sr-Cyrl-RS", "fr"], UNTRANSLATED);
+}
+
+#[test]
 fn the_files_of_one_mail_may_spell_their_language_differently() {
     let files = [
         ("tea/subject.zh-TW.txt", "traditional"),

@@ -154,7 +154,6 @@ impl FileFamily {
         for (member, value) in [
             ("name", json!(name)),
             ("priority", json!(if self.urgent { 0 } else { self.priority })),
-            ("time_zone", json!(self.time_zone.as_deref().unwrap_or("UTC"))),
             ("pace_per_minute", json!(self.rate_per_minute.unwrap_or(0))),
             ("reply_to", json!(self.reply_addresses())),
         ] {

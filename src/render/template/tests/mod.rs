@@ -357,10 +357,8 @@ fn a_subject_is_one_line() {
         );
     }
     let long = "a".repeat(SUBJECT_BYTES_MAX);
-    assert_eq!(
-        invitation(json!({"programme": long})).err(),
-        Some(RenderError::SubjectInvalid)
-    );
+    let cut = invitation(json!({"programme": long})).ok().unwrap();
+    assert!(cut.is_subject_cut && cut.subject.len() == SUBJECT_BYTES_MAX && cut.subject.ends_with("a…"));
     assert_eq!(check_subject(""), Err(RenderError::SubjectInvalid));
     assert_eq!(check_subject(" "), Err(RenderError::SubjectInvalid));
     assert_eq!(check_subject(&long), Ok(()));
