@@ -193,12 +193,6 @@ BEGIN
   ON CONFLICT (name, family) DO UPDATE SET value = value + 1, request = excluded.request;
 END;
 
-CREATE TRIGGER outbox_label_readdressed AFTER INSERT ON outbox WHEN NEW.send_id IS NOT NULL BEGIN
-  UPDATE outbox SET called_off_at = NEW.created_at
-  WHERE send_id = NEW.send_id AND (status = 'failed' OR cause = 'purged') AND called_off_at IS NULL AND pruned_at IS NULL
-    AND recipient_hash <> NEW.recipient_hash;
-END;
-
 CREATE INDEX outbox_lines ON outbox (family || coalesce(held_by, ''), last_error IS NOT NULL, updated_at)
   WHERE status = 'retry' AND cause IN ('paused', 'provider_down', 'provider_refuses');
 
@@ -326,9 +320,6 @@ END;
 
 CREATE INDEX outbox_undoable ON outbox (seq) WHERE (status = 'failed' OR cause = 'purged') AND pruned_at IS NULL;
 
-CREATE INDEX outbox_undoable_labels ON outbox (send_id)
-  WHERE send_id IS NOT NULL AND (status = 'failed' OR cause = 'purged') AND called_off_at IS NULL AND pruned_at IS NULL;
-
 CREATE INDEX outbox_unknown ON outbox (seq) WHERE status = 'unknown' AND resolved_at IS NULL;
 
 CREATE INDEX outbox_unknown_ids ON outbox (seq) WHERE id_status = 'unknown';
@@ -376,7 +367,7 @@ CREATE TABLE intent_keys (
   key TEXT NOT NULL PRIMARY KEY,
   secret_id TEXT NOT NULL,
   outbox_id TEXT NOT NULL REFERENCES outbox (id)
-) STRICT, WITHOUT ROWID;
+, fingerprint TEXT) STRICT, WITHOUT ROWID;
 
 CREATE TABLE letters (
   outbox_id TEXT NOT NULL PRIMARY KEY REFERENCES outbox (id),
@@ -1320,4 +1311,6 @@ CREATE TABLE relay_health (
   judged_at INTEGER,
   last_sent TEXT,
   last_delivered TEXT
-) STRICT;
+,
+  next_tick_by INTEGER,
+  missed_at INTEGER, missed_ticks INTEGER) STRICT;

@@ -158,7 +158,7 @@ export async function watchProject({ folder = project, out = buildDir, tell = sa
 
 /** Fails where a family names a zone that no runtime knows: its mails would wait for a person, one by one. */
 export function checkTimeZones(families) {
-  for (const { name, time_zone: zone } of families) {
+  for (const { name, time_zone: zone } of families.filter((family) => family.time_zone !== null)) {
     try {
       new Intl.DateTimeFormat('en', { timeZone: zone });
     } catch {

@@ -6,6 +6,8 @@ import { type LeftOut, refuseTooMany } from './rows.ts';
 
 /** What ends an address. A local part may have a `|`, but far more often that stands between cells. */
 const BOUNDARY = /[\s,;:|"<>()[\]\\‘’“”„«»]+/;
+/** What ends an address within a log line or a URL, as in `email=ann@example.org&id=7`. A local part may have these too. */
+const SEPARATOR = /(?<=[\w/])[=&?/#]/g;
 const INVISIBLE = /[\u00ad\u200b-\u200f\u202a-\u202e\u2060\ufeff]/g;
 /** An escape of JSON, or of a dump such as Postgres's. */
 const ESCAPE = /\\(?:u([\da-f]{4})|([/'])|[nrt])/gi;
@@ -30,7 +32,10 @@ export function readAddresses(bytes: Buffer): Addresses {
     if (!text.includes('@')) continue;
     const words = text.split(BOUNDARY).filter((word) => word.includes('@'));
     if (words.some(isGarbled)) garbled.add(index + 1);
-    const addresses = words.filter((word) => !isGarbled(word)).flatMap(addressesOf);
+    const addresses = words
+      .filter((word) => !isGarbled(word))
+      .flatMap(readingsOf)
+      .flatMap(addressesOf);
     byLine.set(index + 1, addresses);
     for (const address of addresses) distinct.add(address);
     refuseTooMany(distinct.size);
@@ -44,14 +49,23 @@ export function linesWithout({ byLine, garbled }: Addresses, invalid: Set<string
   return lines.map(([at]) => ({ at, why: garbled.has(at) ? GARBLED_ADDRESS : 'it has no valid address' }));
 }
 
-/** Resolves escapes and full-width characters, and removes invisible ones. */
+/** Resolves escapes, also that of a URL, and full-width characters, and removes invisible ones. */
 const plain = (line: string): string =>
   line
     .replace(ESCAPE, (_, code?: string, character = ' ') =>
       code ? String.fromCharCode(Number.parseInt(code, 16)) : character,
     )
+    .replaceAll('%40', '@')
     .replace(INVISIBLE, '')
     .normalize('NFKC');
+
+/** The word up to the end of each domain in it, from each place at which an address may begin. */
+function readingsOf(word: string): string[] {
+  return [...word.matchAll(/([^@]{1,254})(@[^@=&?/#]+)/g)].flatMap(([, before = '', domain = '']) => {
+    const starts = [0, ...[...before.matchAll(SEPARATOR)].map(({ index }) => index + 1)];
+    return starts.map((start) => before.slice(start) + domain);
+  });
+}
 
 function addressesOf(word: string): string[] {
   const [, found, after = ''] = word.match(ADDRESS) ?? [];

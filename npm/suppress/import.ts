@@ -1,17 +1,23 @@
 // `sealpost suppress --file` imports a list of addresses that must not get mail. They go to the Worker in batches. Each
 // batch is one idempotent transaction, so after a crash the user simply runs the command again.
+import { statSync } from 'node:fs';
 import { basename } from 'node:path';
 import type { Worker } from '../backup/worker.ts';
+import { WrongArguments } from '../lib/say.mjs';
 import { shellWord } from '../lib/shell.mjs';
 import { change, importIdOf, type Outcome } from './change.ts';
 import { bytesOf, EXIT, formatCount, hasCode, type Options, postBatch, withResumeAdvice, workerFor } from './job.ts';
-import { ALL_FAMILIES } from './limits.ts';
+import { ALL_FAMILIES, endOfPassingBounce, WITH_UNSUBSCRIBE } from './limits.ts';
 import { type Entry, type List, readList } from './list.ts';
 import type { LeftOut } from './rows.ts';
 import { REASONS, type Reason } from './words.ts';
 
+const BOUNCE_HAS_PASSED = 'its reply does not prove that the address is dead, and its seven days have passed';
+
 interface Job {
   list: List;
+  /** When the file was saved, in Unix ms. */
+  savedAt: number;
   options: Options;
   /** The HTTP client for Sealpost's Worker. Its `commands` formats commands to suggest to the user. */
   worker: Worker;
@@ -62,13 +68,18 @@ interface Report {
 export function suppress(options: Options): Promise<number> {
   const { file = '' } = options;
   const list = readList(bytesOf(file), basename(file), options.reason as Reason | undefined);
-  const job = { list, options, worker: workerFor(options), importId: importIdOf(list, options) };
+  const { mtimeMs: savedAt } = statSync(file);
+  if (list.doubtfulColumn)
+    throw new WrongArguments(
+      `The column "${list.doubtfulColumn}" seems to say who subscribes, and Sealpost does not know how to read it. Nothing was changed.\nRename it to "subscribed" if its yes means that a person wants email, to "unsubscribed" if it means the opposite, or to "status" if it has words such as "unsubscribed". If everybody in the file should be suppressed, delete the column.`,
+    );
+  const job = { list, savedAt, options, worker: workerFor(options), importId: importIdOf(list, options) };
   return change(options, (dryRun) => sendImport({ ...job, dryRun }));
 }
 
-function groupsOf(entries: Entry[]): Group[] {
+function groupsOf(entries: Entry[], savedAt: number): Group[] {
   const byKind = Map.groupBy(
-    entries,
+    entries.map((entry): Entry => ({ ...entry, until: entry.until ?? endOfPassingBounce(entry, savedAt) })),
     (entry) => `${entry.reason} ${entry.family} ${entry.stopsRequested} ${!entry.until}`,
   );
   const groups = [...byKind.values()].map((waiting) => {
@@ -110,7 +121,7 @@ async function sendImport(job: Job): Promise<Outcome> {
   const report: Report = { dryRun, reasons: {}, repeated, unit, lifted: [], leftOut: [...leftOut] };
   const results: string[] = [];
   let done = 0;
-  for (const group of groupsOf(entries)) {
+  for (const group of groupsOf(entries, job.savedAt)) {
     let counts: Counts | undefined;
     try {
       while (group.waiting.length > 0) {
@@ -147,9 +158,10 @@ const sumOf = (before: Counts | undefined, more: Counts): Counts => ({
 
 function addToReport(report: Report, reason: Reason, response: BatchResponse & { sent: Entry[] }): void {
   report.reasons[reason] = sumOf(report.reasons[reason], response);
-  for (const [position, { at }] of response.sent.entries()) {
+  for (const [position, { at, passingSince }] of response.sent.entries()) {
     if (response.invalid.includes(position)) report.leftOut.push({ at, why: 'its address is not valid' });
-    else if (response.ended?.includes(position)) report.leftOut.push({ at, why: 'its end has passed' });
+    else if (response.ended?.includes(position))
+      report.leftOut.push({ at, why: passingSince ? BOUNCE_HAS_PASSED : 'its end has passed' });
     else if (response.lifted.includes(position)) report.lifted.push(at);
   }
 }
@@ -161,7 +173,8 @@ function resultLine(
 ): string {
   // A complaint does not stop mail that the recipient asks for, such as a sign-in code.
   const all = reason === 'complained' && !stopsRequested ? 'all but requested families' : 'all email';
-  const stopped = `${families.includes(ALL_FAMILIES) ? all : families.join(', ')}${hasEnds ? ', each until its end' : ''}`;
+  const named = families.map((name) => (name === WITH_UNSUBSCRIBE ? 'every family with an unsubscribe link' : name));
+  const stopped = `${families.includes(ALL_FAMILIES) ? all : named.join(', ')}${hasEnds ? ', each until its end' : ''}`;
   return `${reason}: ${formatCount(suppressed)} ${dryRun ? 'would be ' : ''}suppressed, ${formatCount(unchanged)} suppressed before; stops ${stopped}`;
 }
 

@@ -2,9 +2,13 @@
 // lines: a family, an end, and whether requested families are spared. A line whose limits are in doubt is left out,
 // because it would stop more mail without them.
 import type { Field } from './reason.ts';
-import { normalise, type Reason } from './words.ts';
+import { normalise, type Reason, TIME_COLUMN } from './words.ts';
 
 export const ALL_FAMILIES = '*';
+/** Stands for every family with an unsubscribe link. */
+export const WITH_UNSUBSCRIBE = 'with-unsubscribe';
+/** As long as the Worker blocks an address after such a bounce. */
+const PASSING_BOUNCE_MS = 7 * 86_400_000;
 /** Saved exports have these names, and are read by them. */
 const HEADER = ['email', 'reason', 'family', 'until', 'suppression_type'];
 const NO_EXCEPTION = 'no_exception';
@@ -72,7 +76,8 @@ export function limitsOf(fields: Field[], reason: Reason): Limits | { why: strin
     limits.until = timeOf(end);
     if (!limits.until) return { why: 'its end cannot be read: write it as 2026-12-24T18:00:00Z' };
   }
-  if (family && family !== ALL_FAMILIES && !FAMILY_NAME.test(family)) return { why: "its family is no family's name" };
+  if (family && ![ALL_FAMILIES, WITH_UNSUBSCRIBE].includes(family) && !FAMILY_NAME.test(family))
+    return { why: "its family is no family's name" };
   // In a hand-written table, `*` leaves the families to the reason, so that an unsubscriber keeps her sign-in codes.
   if (family && (type || family !== ALL_FAMILIES)) limits.family = family;
 
@@ -81,6 +86,19 @@ export function limitsOf(fields: Field[], reason: Reason): Limits | { why: strin
   if (isSparing && !isSparingByDefault) return { why: 'only a complaint about all families can spare requested ones' };
   if (type && !isSparing && isSparingByDefault) limits.stopsRequested = true;
   return limits;
+}
+
+/** When the row's bounce happened, in Unix ms, or infinity if it does not say. */
+export function timeOfBounce(fields: Field[]): number {
+  const text = fields.find(({ name }) => TIME_COLUMN.test(name))?.text ?? '';
+  // SendGrid writes Unix seconds, and Mailgun the date of an email's header. `04/05/2026` could be either month.
+  if (/^\d{10}$/.test(text)) return Number(text) * 1000;
+  return (/^\d{4}-\d\d-\d\d|^[a-z]{3}, \d/i.test(text) && Date.parse(text)) || Number.POSITIVE_INFINITY;
+}
+
+/** No bounce is newer than its file, so importing a file again does not begin the week anew. */
+export function endOfPassingBounce({ passingSince }: { passingSince?: number }, savedAt: number): string | undefined {
+  return passingSince ? new Date(Math.min(passingSince, savedAt) + PASSING_BOUNCE_MS).toISOString() : undefined;
 }
 
 function timeOf(text: string): string | undefined {

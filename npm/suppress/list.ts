@@ -2,8 +2,9 @@
 // be any provider's export or a hand-written list, so columns and values are recognised by the patterns in words.ts. A
 // wrong suppression loses mail, so an ambiguous row is left out and reported.
 import { WrongArguments } from '../lib/say.mjs';
+import { DoubtfulColumns } from './doubtful-column.ts';
 import { decodeFile, GARBLED_ADDRESS, isGarbled, rowsOf } from './file.ts';
-import { isType, type Limits, limitsOf } from './limits.ts';
+import { isType, type Limits, limitsOf, timeOfBounce } from './limits.ts';
 import { isOwnExport, suppressedIn } from './own-export.ts';
 import { type Field, type FileHints, judgeRow, NO_REASON, REACTIVATED } from './reason.ts';
 import { type ReplyReader, replyReader } from './replies.ts';
@@ -23,6 +24,8 @@ export interface Entry extends Limits {
   at: number;
   address: string;
   reason: Reason;
+  /** For a bounce that may pass: the result of `timeOfBounce`. It is no part of the import's id. */
+  passingSince?: number;
 }
 
 export interface List {
@@ -31,6 +34,8 @@ export interface List {
   /** How many addresses came again with the same reason and limits. */
   repeated: number;
   leftOut: LeftOut[];
+  /** An unknown column that seems to say who subscribes. An undo ignores it. */
+  doubtfulColumn?: string;
 }
 
 /**
@@ -48,7 +53,7 @@ export function readList(bytes: Buffer, fileName: string, defaultReason?: Reason
   const mentionsReason = MENTIONED_REASON.test(text);
   const list: List = { unit, entries: [], repeated: 0, leftOut: [] };
   const candidateEntries: Entry[] = [];
-  const reactivated = new Set<string>();
+  const seen: Seen = { reactivated: new Set(), columns: new DoubtfulColumns() };
   let layout = layoutOf([], fileName, mentionsReason, defaultReason);
   for (const row of rows) {
     if ('why' in row) {
@@ -58,7 +63,7 @@ export function readList(bytes: Buffer, fileName: string, defaultReason?: Reason
     // The columns may change within a file.
     if (String(row.names) !== String(layout.names))
       layout = layoutOf(row.names, fileName, mentionsReason, defaultReason);
-    const found = isOwnExport(row) ? suppressedIn(row) : readRow(row, layout, readReply, reactivated);
+    const found = isOwnExport(row) ? suppressedIn(row) : readRow(row, layout, readReply, seen);
     if ('why' in found) list.leftOut.push({ at: row.at, why: found.why });
     else if (found.some(({ address }) => isGarbled(address))) list.leftOut.push({ at: row.at, why: GARBLED_ADDRESS });
     else for (const entry of found) candidateEntries.push({ at: row.at, ...entry });
@@ -68,12 +73,19 @@ export function readList(bytes: Buffer, fileName: string, defaultReason?: Reason
     throw new WrongArguments(
       `The file does not say why its addresses are suppressed; blocks, soft bounces and contacts should not be.\nIf you are sure of them, add --reason with one of: ${REASONS.join(', ')}.`,
     );
-  addEntries(list, candidateEntries, reactivated);
+  addEntries(list, candidateEntries, seen.reactivated);
+  if (seen.columns.first) list.doubtfulColumn = seen.columns.first;
   return list;
 }
 
-/** Reads a row of a provider's export or a hand-written list, and adds to `reactivated` if the row says so. */
-function readRow(row: Row, layout: Layout, readReply: ReplyReader, reactivated: Set<string>) {
+/** What the rows say together. */
+interface Seen {
+  reactivated: Set<string>;
+  columns: DoubtfulColumns;
+}
+
+/** Reads a row of a provider's export or a hand-written list, and adds to what is seen. */
+function readRow(row: Row, layout: Layout, readReply: ReplyReader, { reactivated, columns }: Seen) {
   const addresses = layout.names.length > 0 ? addressesByHeader(row, layout) : addressesWithoutHeader(row, readReply);
   if ('why' in addresses) return addresses;
   const fields = fieldsOf(row, layout, readReply);
@@ -81,13 +93,16 @@ function readRow(row: Row, layout: Layout, readReply: ReplyReader, reactivated: 
   const others = fields.filter((field) => !isType(field));
   const isExported = others.length < fields.length;
   const verdict = judgeRow(others, isExported ? { isPlain: false } : layout, readReply);
+  columns.note(others, 'isOfFile' in verdict);
   if ('why' in verdict) {
     if (isExported && verdict.why === NO_REASON) return { why: `its reason must be one of ${REASONS.join(', ')}` };
     if (verdict.why === REACTIVATED) for (const address of addresses) reactivated.add(address);
     return verdict;
   }
   const limits = limitsOf(fields, verdict.reason);
-  return 'why' in limits ? limits : addresses.map((address) => ({ address, reason: verdict.reason, ...limits }));
+  if ('why' in limits) return limits;
+  const passing = verdict.isPassing && !limits.until && { passingSince: timeOfBounce(fields) };
+  return addresses.map((address) => ({ address, reason: verdict.reason, ...limits, ...passing }));
 }
 
 /** Equal for entries that have the same effect. Imports' ids are made of it, so it must stay as it is. */
@@ -96,14 +111,19 @@ export const keyOf = ({ reason, address, family, until, stopsRequested }: Entry)
 
 /** Adds each entry once, unless any row of the file, even a later one, reactivates its address. */
 function addEntries(list: List, candidateEntries: Entry[], reactivated: Set<string>): void {
-  const seen = new Set<string>();
+  const added = new Map<string, Entry>();
   for (const entry of candidateEntries) {
-    const key = keyOf(entry);
+    const first = added.get(keyOf(entry));
     if (reactivated.has(entry.address)) list.leftOut.push({ at: entry.at, why: REACTIVATED });
-    else if (seen.has(key)) list.repeated += 1;
-    else list.entries.push(entry);
-    seen.add(key);
+    else if (!first) added.set(keyOf(entry), entry);
+    else {
+      list.repeated += 1;
+      // Of two bounces, the one that blocks longer counts.
+      if (first.passingSince && (!entry.passingSince || entry.passingSince > first.passingSince))
+        added.set(keyOf(entry), entry);
+    }
   }
+  list.entries = [...added.values()];
 }
 
 /** The information that the header, the file's name and `--reason` give about all rows. */

@@ -23,7 +23,15 @@ export interface Field {
 }
 
 /** The reason for the suppression, or else `why` the row is left out. */
-type Verdict = { reason: Reason } | { why: string };
+type Verdict =
+  | {
+      reason: Reason;
+      /** Whether only the whole file, and nothing in the row, gives that reason. */
+      isOfFile?: true;
+      /** For a bounce whose reply does not prove that the address is dead. */
+      isPassing?: boolean;
+    }
+  | { why: string };
 
 /** What the command's options, and the file's name and columns, say about all rows. */
 export interface FileHints {
@@ -38,6 +46,7 @@ const OBJECTIONS: Partial<Record<Reply['verdict'], string>> = {
   sender: 'its reply blames the sender or the content, so the address may be good',
   full: SOFT_BOUNCE,
   temporary: SOFT_BOUNCE,
+  listed: "its reply only names the provider's own list, so the address may be good",
 };
 
 const withRole = (fields: Field[], ...roles: (keyof typeof COLUMNS)[]) =>
@@ -63,6 +72,8 @@ const isChosen = (reason?: Reason) => reason === 'unsubscribed' || reason === 'c
  * 5. The whole file has a reason, from `--reason` or from a name such as "bounces.csv". If a remark mentions
  *    unsubscribing, the row is only an unsubscription.
  * 6. The file has only addresses and remarks, as a hand-written list does. The reason is `manual`.
+ *
+ * A bounce blocks as long as an event with its reply does: for good only if the address is dead, or there is no reply.
  */
 export function judgeRow(fields: Field[], file: FileHints, readReply: ReplyReader): Verdict {
   // The cells that may say what has happened: a fixed value such as a "status", or free text.
@@ -72,17 +83,19 @@ export function judgeRow(fields: Field[], file: FileHints, readReply: ReplyReade
   const reply = replyIn(fields, readReply);
   const own = ownReason(fields, statements, reply, file.reason);
   const verdict = isChosen(own) ? 'other' : verdictOf(reply, own ?? file.reason);
-  const why = OBJECTIONS[verdict] ?? objectionTo(fields, statements, own ?? file.reason, own);
+  const isBounce = (own ?? file.reason) === 'bounced';
+  const isPassing = isBounce && (verdict === 'full' || (verdict === 'other' && reply.isReply));
+  const why = (isPassing ? undefined : OBJECTIONS[verdict]) ?? objectionTo(fields, statements, own ?? file.reason, own);
   if (why) return { why };
 
-  if (own) return { reason: own };
+  if (own) return { reason: own, isPassing };
   if (withRole(fields, 'eventFlag').length > 0) return { why: NOT_SUPPRESSED };
   if (verdict === 'dead') return { reason: 'bounced' };
   if (file.reason) {
     const hasUnsubscribed = !isChosen(file.reason) && withRole(fields, 'remark').some(mentionsUnsubscribing);
-    return { reason: hasUnsubscribed ? 'unsubscribed' : file.reason };
+    return hasUnsubscribed ? { reason: 'unsubscribed' } : { reason: file.reason, isOfFile: true, isPassing };
   }
-  return file.isPlain && statements.length === 0 ? { reason: 'manual' } : { why: NO_REASON };
+  return file.isPlain && statements.length === 0 ? { reason: 'manual', isOfFile: true } : { why: NO_REASON };
 }
 
 const isReactivated = (fields: Field[], statements: Field[]): boolean =>
@@ -92,11 +105,15 @@ const isReactivated = (fields: Field[], statements: Field[]): boolean =>
   statements.some(({ word }) => WORDS.reactivated.test(word));
 
 /** Reads the row's free text as one reply, together with a code in a column of its own, such as SendGrid's "status". */
-function replyIn(fields: Field[], readReply: ReplyReader): Reply {
+function replyIn(fields: Field[], readReply: ReplyReader): Reply & { isReply: boolean } {
   const parts = withRole(fields, 'state', 'reason', 'reply').filter(
     ({ role, word }) => (role === 'state' ? /^\d/.test(word) : word !== '') && !reasonNamed(word),
   );
-  return parts.length > 0 ? readReply(parts.map(({ text }) => text).join(' ')) : { verdict: 'other', hasCode: false };
+  if (parts.length === 0) return { verdict: 'other', hasCode: false, isReply: false };
+  const reply = readReply(parts.map(({ text }) => text).join(' '));
+  // Without a header, a text may be a name or a date. Mailgun gives the code 550 to each address that is added by hand.
+  const isReply = parts.some(({ name, word }) => (name !== '' || reply.hasCode) && !/^(\d{0,3}|null|none)$/.test(word));
+  return { ...reply, isReply };
 }
 
 /**
@@ -123,7 +140,8 @@ function objectionTo(fields: Field[], statements: Field[], reason?: Reason, own?
   const unknownState = withRole(fields, 'state').find(
     (field) => field.word && !reasonNamed(field.word) && !WORDS.neutral.test(field.word) && !isAboutThePerson(field),
   );
-  if (unknownState) return `its column "${unknownState.name}" names no hard bounce, complaint or unsubscription`;
+  if (unknownState)
+    return `its column "${unknownState.name}" names no hard bounce, complaint or unsubscription: if it is one, write bounced, complained or unsubscribed there`;
 
   const mayGetMail =
     !withRole(fields, 'suppressedFlag').every(isYes) || withRole(fields, 'subscribedFlag').some(mayBeYes);
@@ -161,10 +179,12 @@ const reasonOfFlag = ({ name }: Field) => reasonNamed(name.replace(/^(is|has)|(a
  * Mailchimp's "UNSUB_TIME" and "UNSUB_REASON".
  */
 function describesUnsubscription(fields: Field[]): boolean {
-  const isFilled = (field: Field) =>
-    field.role !== 'eventFlag' &&
-    UNSUBSCRIBING.test(field.name) &&
-    !/(url|link|token|key|hash|code|id)$/.test(field.name) &&
-    (field.role === 'reason' ? mayBeYes(field) : isYes(field));
-  return withRole(fields, 'state', 'reason').some(mentionsUnsubscribing) || fields.some(isFilled);
+  return withRole(fields, 'state', 'reason').some(mentionsUnsubscribing) || fields.some(isUnsubscriptionColumn);
 }
+
+/** Whether the cell is filled, and its column's name speaks of unsubscribing. */
+export const isUnsubscriptionColumn = (field: Field): boolean =>
+  field.role !== 'eventFlag' &&
+  UNSUBSCRIBING.test(field.name) &&
+  !/(url|link|token|key|hash|code|id)$/.test(field.name) &&
+  (field.role === 'reason' ? mayBeYes(field) : isYes(field));

@@ -9,7 +9,7 @@ const REMEMBERED_TEXTS_MAX = 50_000;
 const ADDRESS = /[\w.+=-]{1,64}@[\w.-]+/g;
 
 export interface Reply {
-  verdict: 'dead' | 'full' | 'sender' | 'temporary' | 'other';
+  verdict: 'dead' | 'full' | 'sender' | 'temporary' | 'listed' | 'unstated' | 'other';
   /** Whether the text has the codes of a reply. One without them may be a person's reason for leaving. */
   hasCode: boolean;
 }

@@ -36,6 +36,13 @@ export const COLUMNS = {
   detail: oneOf('created(at)? lastupdatetime id ip tags? domain'),
 };
 
+/** Columns that say when a bounce happened. */
+export const TIME_COLUMN = oneOf('(created|bounced|blocked)(at|on)? lastupdatetime date datum time(stamp)?');
+
+/** The name of an unknown column that may say who subscribes, unless it names or identifies something. */
+export const SUBSCRIPTION_COLUMN =
+  /^(?!.*(name|id|ip|url|link|token|key|hash|code|source|title|reason)$).*(subscri|unsub|opt(ed)?(in|out)|consent|newsletter|news$|digest|marketing|promo|mail(ing|able|s|ok)|accept|allow|permi|wants|receive|send|notif|donot|noe?mail|gdpr|abled|active|b(la|lo)ck|suppress|abonn|a[bn]gemeldet|einwillig|werbung|suscri|inscri)/;
+
 /** Columns beside which `state` is a part of a postal address. */
 export const POSTAL_COLUMN = oneOf('city town street zip(code)? post(al)?code country region');
 
@@ -57,9 +64,11 @@ export const UNSUBSCRIBING =
 
 export const WORDS = {
   /** MySQL writes a missing date with zeros. */
-  no: oneOf('false no n f 0+ null none'),
+  no: oneOf('false no n f 0+ null none off nein falsch non faux denied revoked'),
   /** Four digits in a row are taken as the year of a date. */
-  yes: oneOf('true yes y t x 1 (?!0+$).*\\d{4}.*'),
+  yes: oneOf('true yes y t x 1 on ja wahr oui vrai s[ií] granted (?!0+$).*\\d{4}.*'),
+  /** Says who subscribes, in whatever column. */
+  subscription: oneOf('(not|never|non|un)?subscribed opt(ed)?(in|out)'),
   /** States that give no reason, but do not contradict a suppression. The digits match error codes such as 550. */
   neutral: oneOf('suppress(ed|ion) inactive subscriptionchange null 0?[56]\\d*'),
   reactivated: oneOf('reactivated resubscribed unsuppressed lifted'),

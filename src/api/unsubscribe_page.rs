@@ -79,7 +79,8 @@ pub(super) fn page(step: Step, family: Option<&Family>, sender: &Sender, request
                     @match button {
                         Button::None => {}
                         Button::Unsubscribe => form method="post" { button type="submit" { (text("_button")) } },
-                        Button::Resubscribe => form method="post" {
+                        // It takes the place of the button that was just pressed, so the style delays it.
+                        Button::Resubscribe => form.undo method="post" {
                             button type="submit" name="again" value="yes" { (text("_button")) }
                         },
                     }

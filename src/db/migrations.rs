@@ -110,6 +110,9 @@ pub static MIGRATIONS: &[Migration] = migrations! {
     serves_from 36 {
         36: "0036_open_originals",
     }
+    serves_from 37 {
+        37: "0037_scopes",
+    }
 };
 
 /// `SCHEMA_VERSION` must be that of the newest migration.

@@ -3,7 +3,7 @@
 use crate::db::operate::suppressions::SuppressionKey;
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError};
+use crate::ports::database::{Database, DatabaseError, Statement};
 
 /// A recipient and a family. One of the two fields is enough.
 #[derive(Clone, Copy)]
@@ -19,6 +19,12 @@ impl<'a> Subscriber<'a> {
     pub(super) fn arguments(self) -> [Option<&'a str>; 3] {
         let (hash, family) = self.subject.map(|named| (named.recipient_hash, named.family)).unzip();
         [self.outbox_id, hash, family]
+    }
+
+    /// Lets a lift that follows free this family from an unsubscription from all families with a link.
+    pub(super) fn split_off(self, now: Millis) -> Statement {
+        let [id, recipient_hash, family] = self.arguments();
+        query!("subscriptions/split_off", id, recipient_hash, family, now)
     }
 }
 
@@ -36,6 +42,7 @@ pub async fn resubscribe(
 ) -> Result<Option<String>, DatabaseError> {
     let [id, recipient_hash, family] = subscriber.arguments();
     let mut transaction = TransactionBuilder::repeatable_write();
+    transaction.add(subscriber.split_off(now));
     transaction.add(query!("subscriptions/resubscribe", id, recipient_hash, family, now));
     let statement = query!("subscriptions/still_suppressed", id, recipient_hash, family, now);
     transaction.query(database, statement).await?.first()

@@ -82,7 +82,7 @@ function insertTheirRows(count: number): string[] {
   const isKept = `${isNew} AND pruned_at IS NULL`;
   const number = 'CAST(substr(id, 4, 8) AS INTEGER)';
   return [
-    `INSERT INTO intent_keys SELECT substr(idempotency_key, 10, 64), 'k1', id FROM outbox o WHERE ${isNew}`,
+    `INSERT INTO intent_keys (key, secret_id, outbox_id) SELECT substr(idempotency_key, 10, 64), 'k1', id FROM outbox o WHERE ${isNew}`,
     `INSERT INTO letters SELECT id, json_object(
         'content', json_object('from', json_object('email', 'shop@example.com'), 'subject', 'Invoice ' || ${number},
           'text', ${hex(600)}),

@@ -13,7 +13,7 @@ const ADD_MAILS = `WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM
   INSERT INTO outbox (id, idempotency_key, status, settled_at, pruned_at, family, cause, fingerprint, fingerprint_version,
     fingerprint_secret_id, recipient_hash, letter_bytes, created_at, updated_at)
   SELECT 'ntc_mail_' || i, i, 'canceled', i, i, 'notice', 'recorded', i, 1, 'k1', i, 1800, i, i FROM n;
-  INSERT INTO intent_keys SELECT lower(hex(randomblob(32))), 'k1', id FROM outbox;`;
+  INSERT INTO intent_keys (key, secret_id, outbox_id) SELECT lower(hex(randomblob(32))), 'k1', id FROM outbox;`;
 const scripts = readdirSync(join(root, 'migrations'))
   .filter((name) => /^\d/.test(name))
   .map((name) => readFileSync(join(root, 'migrations', name), 'utf8'));

@@ -109,7 +109,7 @@ describe('a year-old database on the free plan', async () => {
     assert.equal(await count(`outbox WHERE seq > ${MAILS - 85 * MAILS_A_DAY} AND seq <= ${MAILS}`), 85 * MAILS_A_DAY);
     assert.equal(await count('outbox WHERE id NOT IN (SELECT outbox_id FROM intent_keys)'), 0);
     assert.deepEqual(await stack.sql('PRAGMA foreign_key_check'), []);
-    await assert.rejects(stack.sql("INSERT INTO intent_keys VALUES ('key', 'k1', 'no mail')"), /FOREIGN KEY/);
+    await assert.rejects(stack.sql("INSERT INTO intent_keys VALUES ('key', 'k1', 'no mail', NULL)"), /FOREIGN KEY/);
   });
 
   test("an import's dry run writes nothing, and one that does not fit is refused", async () => {

@@ -111,7 +111,7 @@ async fn somebody_who_has_complained_gets_requested_mail_again_and_nothing_else(
             // The complaint is about a family that she has not asked for.
             let id = send_and_report(&world, ADA, "delivered").await;
             world
-                .sql("UPDATE outbox SET family = 'campaign' WHERE id = ?1", vec![id.into()])
+                .sql("UPDATE outbox SET family = 'invitation' WHERE id = ?1", vec![id.into()])
                 .await;
             report(&world, &message_ids(&world)[0], "complained").await;
         }

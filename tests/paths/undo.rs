@@ -231,6 +231,7 @@ async fn a_mail_that_the_app_has_tried_to_postpone_or_readdress_stays_purged() {
     run_half_an_hour(&world).await;
 
     let reasons = undo(&world, json!({ "scope": "purged" })).await;
-    assert_eq!(reasons[..5], ["called_off"; 5]);
-    assert_eq!(reasons[5], "retried_by_operator");
+    // The same `id` for another person is another mail.
+    assert_eq!(reasons[..4], ["called_off"; 4]);
+    assert_eq!(reasons[4..], ["retried_by_operator"; 2]);
 }

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { linesWithout, readAddresses } from '../../npm/suppress/addresses.ts';
-import { csvOf } from '../../npm/suppress/limits.ts';
+import { csvOf, endOfPassingBounce } from '../../npm/suppress/limits.ts';
 import { keyOf, readList } from '../../npm/suppress/list.ts';
 import { ADDRESSES_MAX } from '../../npm/suppress/rows.ts';
 
@@ -38,7 +38,9 @@ function picker() {
 function parseSummary(content, fileName = 'list.csv', reason = undefined) {
   const { entries, leftOut } = readList(Buffer.from(content), fileName, reason, readReply);
   return [
-    ...entries.map(({ at, address, ...rest }) => [address.replace('@x.example', ''), ...Object.values(rest)].join(':')),
+    ...entries.map(({ at, address, passingSince, ...rest }) =>
+      [address.replace('@x.example', ''), ...Object.values(rest), ...(passingSince ? ['week'] : [])].join(':'),
+    ),
     ...leftOut.map(({ at }) => at),
   ].join(' ');
 }
@@ -93,7 +95,7 @@ const READABLE_FILES = [
   {
     title: "SendGrid's bounces",
     content: SENDGRID,
-    expected: 'a:bounced 4 5',
+    expected: 'a:bounced:week 4 5',
     fileName: 'suppression_bounces (1).csv',
   },
   {
@@ -110,8 +112,8 @@ const READABLE_FILES = [
   },
   {
     title: "Mailgun's bounces and unsubscribes",
-    content: `address,code,error,created_at\n${A},550,no,\naddress,tags,created_at\n${B},*,`,
-    expected: 'a:bounced b:unsubscribed',
+    content: `address,code,error,created_at\n${A},550,no,\n${C},550,,\naddress,tags,created_at\n${B},*,`,
+    expected: 'a:bounced:week c:bounced b:unsubscribed',
   },
   {
     title: "Mailgun's complaints",
@@ -141,12 +143,12 @@ const READABLE_FILES = [
   {
     title: 'hard bounces, unless their reply blames the sender or is soft',
     content: `email,type,details\n${A},HardBounce,550 DMARC failure\n${B},HardBounce,Blocked as spam\n${C},HardBounce,550 No\n${D},HardBounce,Over quota`,
-    expected: 'c:bounced 2 3 5',
+    expected: 'c:bounced:week d:bounced:week 2 3',
   },
   {
     title: 'a reply that mentions unsubscribing',
     content: `email,reason\n${A},550 DMARC: let people unsubscribe\n${B},No List-Unsubscribe header\n${C},550 No`,
-    expected: 'c:bounced 2 3',
+    expected: 'c:bounced:week 2 3',
     reason: 'bounced',
   },
   {
@@ -359,6 +361,72 @@ const READABLE_FILES = [
 ];
 for (const { title, content, expected, fileName, reason } of READABLE_FILES)
   test(`reads ${title}`, () => assert.equal(parseSummary(content, fileName, reason), expected));
+
+test("a bounce that may pass blocks for a week from its date or its file's, and is no part of the import's id", () => {
+  const read = (...rows) =>
+    readList(Buffer.from(`email,reason,created\n${rows.join('\n')}`), 'bounces.csv', undefined, readReply).entries;
+  const denied = (created) => `${A},554 5.7.1 Relay access denied,"${created}"`;
+  for (const created of ['1767268800', '2026-01-01T12:00:00Z', 'Thu, 01 Jan 2026 12:00:00 UTC'])
+    assert.equal(endOfPassingBounce(read(denied(created))[0], Date.parse(END)), '2026-01-08T12:00:00.000Z', created);
+  const [undated] = read(denied('04/05/2026'));
+  assert.equal(endOfPassingBounce(undated, Date.parse(END)), '2026-01-15T10:00:00.000Z');
+  const [dead] = read(denied(''), `${A},550 5.1.1 User unknown,`, denied(''));
+  assert.deepEqual([dead.passingSince, keyOf(dead)], [undefined, keyOf(undated)]);
+  assert.equal(parseSummary(`${A},Ada Lovelace,2026-01-01`, 'bounces.csv'), 'a:bounced');
+});
+
+test('an unknown column that seems to say who subscribes is named, unless each row has its own reason', () => {
+  for (const [columns, first, second, expected] of [
+    ['subscribed_to_emails', 'true', 'false', 'subscribedtoemails'],
+    ['Accepts Email Marketing', 'no', 'no', 'acceptsemailmarketing'],
+    ['Newsletter', 'x', '', 'newsletter'],
+    ['Do not email', '1', '0', 'donotemail'],
+    ['List A', 'SUBSCRIBED', 'NEVER_SUBSCRIBED', 'lista'],
+    ['Unsubscribed from all email', 'true', 'false', 'unsubscribedfromallemail'],
+    ['email_unsubscribed_at', '2026-01-05', '', 'emailunsubscribedat'],
+    ['emailBlacklisted', 'false', 'true', 'emailblacklisted'],
+    ['enabled', 'ja', 'nein', 'enabled'],
+    ['subscribed_at', '2026-01-05', '', 'subscribedat'],
+    ['subscription', 'active', 'cancelled', 'subscription'],
+    ['subscriber_id', '1', '2', undefined],
+    ['is_admin', 'true', 'false', undefined],
+    ['OPTIN_TIME', '2026-01-05', '2026-01-06', undefined],
+    ['subscribed', 'true', 'false', undefined],
+    ['reason,newsletter', 'unsubscribed,yes', 'unsubscribed,no', undefined],
+  ]) {
+    const content = Buffer.from(`email,${columns}\n${A},${first}\n${B},${second}`);
+    assert.equal(readList(content, 'users.csv', 'unsubscribed', readReply).doubtfulColumn, expected, columns);
+  }
+});
+
+test('a renamed column is read in each spelling of yes and no', () => {
+  for (const [yes, no] of [
+    ['ja', 'nein'],
+    ['WAHR', 'FALSCH'],
+    ['on', 'off'],
+    ['granted', 'denied'],
+  ]) {
+    assert.equal(
+      parseSummary(`email,subscribed\n${A},${yes}\n${B},${no}`, 'a.csv', 'unsubscribed'),
+      'b:unsubscribed 2',
+    );
+    assert.equal(parseSummary(`email,unsubscribed\n${A},${yes}\n${B},${no}`), 'a:unsubscribed 3');
+  }
+  assert.equal(parseSummary(`email,status\n${A},SUBSCRIBED\n${B},UNSUBSCRIBED`), 'b:unsubscribed 2');
+});
+
+test('an export finds an address in a log line or a URL', () => {
+  for (const line of [
+    `user=7 email=${A}`,
+    `GET /u?id=7&to=${A}&x=1`,
+    `to=<${A}>`,
+    '?email=a%40x.example',
+    `/users/${A}/edit`,
+    `a=${B}&b=${A}`,
+  ])
+    assert.ok(readAddresses(Buffer.from(line)).distinct.includes(A), line);
+  assert.ok(readAddresses(Buffer.from('email=a=b@x.example')).distinct.includes('a=b@x.example'));
+});
 
 const REFUSED_FILES = [
   { title: 'blocks', content: SENDGRID, expectedError: /--reason/, fileName: 'suppression_blocks.csv' },

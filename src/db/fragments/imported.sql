@@ -7,7 +7,15 @@
 (
   SELECT
     listed.key AS recipient_hash,
-    max(s.lifted_at IS NOT NULL) AS is_lifted,
+    max(
+      s.lifted_at IS NOT NULL
+      -- A single family's lift stays too.
+      OR f.value = 'with-unsubscribe' AND EXISTS (
+        SELECT 1 FROM suppressions own
+        WHERE own.recipient_hash = listed.key AND own.family <> '*' AND own.lifted_at IS NOT NULL
+          AND own.reason = 'unsubscribed'
+      )
+    ) AS is_lifted,
     max(s.lifted_at IS NULL AND (s.reason IS NULL OR {import_stops_more})) AS is_new
   FROM json_each(:ends) listed
   CROSS JOIN json_each(:families) f

@@ -6,6 +6,7 @@
   OR o.status = 'expired' AND (o.not_after > o.settled_at OR o.replay_batch IS NOT NULL AND o.not_after <= o.created_at)
   OR o.cause = 'recipient_suppressed' AND NOT EXISTS (
     SELECT 1 FROM suppressions
-    WHERE recipient_hash = o.recipient_hash AND family IN ('*', o.family) AND reason IN ('bounced', 'complained')
+    WHERE recipient_hash = o.recipient_hash AND family IN ('*', 'with-unsubscribe', o.family)
+      AND reason IN ('bounced', 'complained')
   )
 )

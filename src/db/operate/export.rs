@@ -22,6 +22,7 @@ pub struct InForce {
     pub reason: String,
     pub until: Option<i64>,
     pub spares_from: Option<i64>,
+    pub freed_families: Option<String>,
     pub complained_about: Option<String>,
 }
 

@@ -12,9 +12,11 @@ use std::collections::BTreeMap;
 use super::mails::RecentMail;
 use super::operator_log::Attribution;
 use crate::db::query::json;
+use crate::db::resubscribe::Subscriber;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::facts::Suppression;
+use crate::mail::facts::WITH_UNSUBSCRIBE;
 use crate::mail::row_budget::{Rank, RowCount};
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Statement};
@@ -46,6 +48,8 @@ pub struct Entry {
     pub created_at: i64,
     /// The mail that led to it, if any.
     pub outbox_id: Option<String>,
+    pub spares_from: Option<i64>,
+    pub complained_about: Option<String>,
 }
 
 impl Entry {
@@ -152,6 +156,12 @@ pub async fn suppress(
         overrides_lifts: true,
     };
     transaction.add_all(list.statements(None, by.now));
+    if key.family == WITH_UNSUBSCRIBE {
+        transaction.add(query!(
+            "operate/forget_family_lifts",
+            recipient_hash = key.recipient_hash
+        ));
+    }
     let entry = transaction.fetch(entry_of(key));
     transaction.run(database).await?.one(&entry)
 }
@@ -312,14 +322,20 @@ pub enum Lifted {
 }
 
 /// Lifts a suppression. With `created_at`, only that very suppression is lifted, so the operation can be repeated and
-/// never lifts a newer one.
+/// never lifts a newer one. `has_link` says whether its family has an unsubscribe link.
 pub async fn lift(
     database: &impl Database,
     key: SuppressionKey<'_>,
+    has_link: bool,
     created_at: Option<Millis>,
     by: &Attribution<'_>,
 ) -> Result<Lifted, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
+    let subscriber = Subscriber {
+        outbox_id: None,
+        subject: Some(key),
+    };
+    transaction.add_all(has_link.then(|| subscriber.split_off(by.now)));
     transaction.add(log_query!(
         "operate/log_lift_suppression",
         by,

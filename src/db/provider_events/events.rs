@@ -133,16 +133,17 @@ impl Item for NewProviderEvent {
 pub async fn store_event(
     world: &impl World,
     mut event: NewProviderEvent,
+    with_link: &[&str],
     now: Millis,
 ) -> Result<StoredEvent, DatabaseError> {
     if event.is_ordinary
-        && let Some(stored) = store_batched(world, "ordinary events", &event, now).await?
+        && let Some(stored) = store_batched(world, "ordinary events", &event, with_link, now).await?
     {
         return Ok(stored);
     }
     // Whatever was presumed, the event is not ordinary. Clearing the flag selects the full transaction.
     event.is_ordinary = false;
-    store_batched(world, "events", &event, now)
+    store_batched(world, "events", &event, with_link, now)
         .await?
         .ok_or(DatabaseError::Shape)
 }
@@ -152,9 +153,10 @@ async fn store_batched(
     world: &impl World,
     lane: &str,
     event: &NewProviderEvent,
+    with_link: &[&str],
     now: Millis,
 ) -> Result<Option<StoredEvent>, DatabaseError> {
-    let store = async |list: &[NewProviderEvent], now, _| store_list(world.database(), list, now).await;
+    let store = async |list: &[NewProviderEvent], now, _| store_list(world.database(), list, with_link, now).await;
     let batch = run_batched(world, Some(lane.to_owned()), core::slice::from_ref(event), now, store).await?;
     let own_position = batch.first;
     Ok(batch
@@ -168,6 +170,7 @@ async fn store_batched(
 async fn store_list(
     database: &impl Database,
     events: &[NewProviderEvent],
+    with_link: &[&str],
     now: Millis,
 ) -> Result<Vec<StoredEvent>, DatabaseError> {
     let ids = json(&Vec::from_iter(events.iter().map(|event| &event.event_id)));
@@ -179,7 +182,7 @@ async fn store_list(
         query!("provider_events/ordinary_result", event_ids = ids, now)
     } else {
         transaction.add(query!("provider_events/record_event", listed = json(&events), now));
-        transaction.add_all(apply_all_effects(now));
+        transaction.add_all(apply_all_effects(with_link, now));
         query!("provider_events/event_result", event_ids = ids, now)
     };
     let detailed = events.iter().filter(|event| !event.details.is_empty());
@@ -201,6 +204,7 @@ pub(super) fn recompute_delivery(now: Millis, event_ids: Option<&Value>, id: Opt
 pub(in crate::db) fn match_early_events(settlements: &Value, now: Millis) -> Vec<Statement> {
     with_delivery_effects(
         vec![query!("provider_events/match_early_events", changes = settlements)],
+        &[],
         now,
     )
 }
@@ -208,22 +212,22 @@ pub(in crate::db) fn match_early_events(settlements: &Value, now: Millis) -> Vec
 /// The statements that store and process bounces for recipients whom an SMTP server rejected during a send. Safe to
 /// retry: the event ids are derived from the attempt's id.
 pub(in crate::db) fn record_smtp_bounces(changes: &Value, now: Millis) -> Vec<Statement> {
-    with_delivery_effects(vec![query!("provider_events/record_bounces", changes, now)], now)
+    with_delivery_effects(vec![query!("provider_events/record_bounces", changes, now)], &[], now)
 }
 
 /// The statements with which the relay matches and processes the recent events that still have no mail.
-pub(in crate::db) fn match_late_events(now: Millis) -> Vec<Statement> {
+pub(in crate::db) fn match_late_events(with_link: &[&str], now: Millis) -> Vec<Statement> {
     let mut statements = vec![query!(
         "provider_events/match_late_events",
         since = now.get().saturating_sub(MATCHING_PERIOD_MS),
         rows_max = UNMATCHED_ROWS_MAX
     )];
-    statements.extend(apply_all_effects(now));
+    statements.extend(apply_all_effects(with_link, now));
     statements
 }
 
 /// Corrects the mails' states by what the events prove about acceptance, and then updates deliveries and suppressions.
-fn apply_all_effects(now: Millis) -> Vec<Statement> {
+fn apply_all_effects(with_link: &[&str], now: Millis) -> Vec<Statement> {
     let statements = vec![
         // Undo an operator's "sent" if the message id that they entered turns out to be another mail's.
         query!("provider_events/disprove", now),
@@ -236,14 +240,22 @@ fn apply_all_effects(now: Millis) -> Vec<Statement> {
         // A mail that was sent twice has not failed just because one copy was dropped.
         query!("provider_events/ignore_dropped_copy"),
     ];
-    with_delivery_effects(statements, now)
+    with_delivery_effects(statements, with_link, now)
 }
 
 /// Appends the statements that update delivery and suppressions for sent mails, and mark their events as processed.
-fn with_delivery_effects(mut statements: Vec<Statement>, now: Millis) -> Vec<Statement> {
+///
+/// `with_link` are the families with an unsubscribe link. If they are not given, a complaint's family is looked up
+/// among those that exist when a mail is sent.
+fn with_delivery_effects(mut statements: Vec<Statement>, with_link: &[&str], now: Millis) -> Vec<Statement> {
     statements.extend([
         recompute_delivery(now, None, None),
-        query!("provider_events/suppress", now, week_ends_at = now.plus(BLOCKED_FOR)),
+        query!(
+            "provider_events/suppress",
+            with_link = json(&with_link),
+            now,
+            week_ends_at = now.plus(BLOCKED_FOR)
+        ),
         query!("provider_events/processed", now),
     ]);
     statements

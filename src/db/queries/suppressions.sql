@@ -3,7 +3,8 @@
 --
 -- From the time `spares_from` on, a suppression exempts mail that recipients request themselves, such as password
 -- resets, except for the kinds of mail that they reported as spam (`complained_about`).
-SELECT DISTINCT s.recipient_hash, s.family, s.until, s.lifted_at, s.spares_from, s.complained_about
+SELECT DISTINCT s.recipient_hash, s.family, s.until, s.lifted_at, s.spares_from, s.complained_about,
+  s.reason = 'unsubscribed' AS is_unsubscription
 FROM outbox o
 -- A mail with a single recipient has no row in this table.
 LEFT JOIN outbox_recipients r ON r.outbox_id = o.id

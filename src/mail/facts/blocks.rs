@@ -4,6 +4,10 @@
 use crate::mail::codes::provider::{ProviderCode, is_outage};
 use crate::mail::time::Millis;
 
+/// The scope of a suppression that covers every family with an unsubscribe link, also one that is added later. No
+/// family's name has a hyphen.
+pub const WITH_UNSUBSCRIBE: &str = "with-unsubscribe";
+
 /// The time in `Pause::mail_probes_at` after an operator has lifted the pause.
 const LIFTED: i64 = 0;
 
@@ -80,8 +84,10 @@ impl Pause {
 pub struct Suppression {
     /// The hash of the address.
     pub recipient_hash: String,
-    /// The family that they must not get, or `*` for all.
+    /// The family that they must not get, [`WITH_UNSUBSCRIBE`], or `*` for all.
     pub family: String,
+    /// Whether they have merely unsubscribed, which they can take back for one family.
+    pub is_unsubscription: bool,
     /// When it ends (Unix ms); `None` for never.
     pub until: Option<i64>,
     /// When a person lifted it (Unix ms).
@@ -92,7 +98,8 @@ pub struct Suppression {
     /// - `None` (never) after a bounce, because no mail would arrive.
     /// - A later time if the complaint came during a temporary suppression of all mail, which must run out first.
     pub spares_from: Option<i64>,
-    /// The comma-separated families that the recipient complained about. These are never exempt.
+    /// The comma-separated families that the recipient complained about. These are never exempt. One with an
+    /// unsubscribe link may be written as [`WITH_UNSUBSCRIBE`], and an empty name stands for an unknown family.
     pub complained_about: Option<String>,
 }
 
@@ -102,15 +109,59 @@ impl Suppression {
         lifted_at.is_none() && until.is_none_or(|until| until > now.get())
     }
 
-    /// Whether the suppression blocks this family now. The SQL equivalent is the fragment `suppression_stops_intent`.
-    pub(super) fn stops(&self, family: &str, is_requested: bool, now: Millis) -> bool {
-        let was_complained_about = self
+    /// Whether the suppression blocks this family now. `all` are the suppressions that were read with it, and
+    /// `has_link` says whether a family has an unsubscribe link. The SQL equivalent is the fragment
+    /// `suppression_stops_intent`.
+    pub(super) fn stops(
+        &self,
+        family: &str,
+        is_requested: bool,
+        has_link: &dyn Fn(&str) -> bool,
+        all: &[Self],
+        now: Millis,
+    ) -> bool {
+        let is_lift =
+            |own: &Self| own.recipient_hash == self.recipient_hash && own.family == family && own.lifted_at.is_some();
+        let covers = match self.family.as_str() {
+            "*" => true,
+            WITH_UNSUBSCRIBE => has_link(family) && !(self.is_unsubscription && all.iter().any(is_lift)),
+            own => own == family,
+        };
+        let complaint = Complaint::of(self.complained_about.as_deref(), has_link);
+        let is_named = self
             .complained_about
             .iter()
             .any(|list| list.split(',').any(|name| name == family));
-        let is_exempt = is_requested && !was_complained_about && self.spares_from.is_some_and(|from| from <= now.get());
-        (self.family == "*" || self.family == family)
-            && Self::is_in_force(self.lifted_at, self.until, now)
-            && !is_exempt
+        let is_spared = if has_link(family) {
+            is_requested && complaint == Complaint::AboutOthers
+        } else {
+            is_requested || complaint == Complaint::AboutMailings
+        };
+        let is_exempt = is_spared && !is_named && self.spares_from.is_some_and(|from| from <= now.get());
+        covers && Self::is_in_force(self.lifted_at, self.until, now) && !is_exempt
+    }
+}
+
+/// What a person has complained about. Here a *mailing* is a family with an unsubscribe link.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Complaint {
+    /// Only mailings, so only mailings stop.
+    AboutMailings,
+    /// Mailings and other mail.
+    AboutBoth,
+    /// No mailing, as far as is known.
+    AboutOthers,
+}
+
+impl Complaint {
+    /// Reads [`Suppression::complained_about`].
+    pub fn of(families: Option<&str>, has_link: &dyn Fn(&str) -> bool) -> Self {
+        let names = families.unwrap_or_default().split(',');
+        let is_mailing = |name: &str| name == WITH_UNSUBSCRIBE || has_link(name);
+        match (names.clone().any(is_mailing), names.clone().all(is_mailing)) {
+            (_, true) => Self::AboutMailings,
+            (true, false) => Self::AboutBoth,
+            (false, false) => Self::AboutOthers,
+        }
     }
 }

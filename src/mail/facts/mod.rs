@@ -15,7 +15,7 @@ mod settings;
 
 use super::providers::scopes_of;
 use super::time::Millis;
-pub use blocks::{Pause, PauseState, Suppression};
+pub use blocks::{Complaint, Pause, PauseState, Suppression, WITH_UNSUBSCRIBE};
 pub use row::{Mail, Recipient};
 pub use settings::SendSettings;
 
@@ -87,8 +87,10 @@ impl Conditions<'_> {
     pub fn suppression_of_one(&self, hash: &str, mail: &Mail, now: Millis) -> Option<&Suppression> {
         // Some suppressions let through mail that the person has asked for, such as a password reset.
         let is_requested = || self.settings.family_has(mail, |family| family.requested);
+        let has_link = |name: &str| self.settings.has_unsubscribe_link(name);
         let stopping = self.suppressions.iter().filter(|suppression| {
-            suppression.recipient_hash == hash && suppression.stops(&mail.family, is_requested(), now)
+            suppression.recipient_hash == hash
+                && suppression.stops(&mail.family, is_requested(), &has_link, &self.suppressions, now)
         });
         stopping.max_by_key(|suppression| suppression.family == "*")
     }

@@ -48,6 +48,11 @@ impl SendSettings<'_> {
             .is_some_and(|version| setting(&version.family))
     }
 
+    /// Whether this family is deployed and has an unsubscribe link.
+    pub(super) fn has_unsubscribe_link(&self, family: &str) -> bool {
+        self.deployed(family).is_some_and(|version| version.family.unsubscribe)
+    }
+
     /// Whether the deployed version has the family and the template to render this mail.
     pub(crate) fn can_render(&self, mail: &Mail) -> bool {
         self.deployed(&mail.family)

@@ -8,6 +8,8 @@ use super::addresses::{Addresses, positions};
 use crate::config::Config;
 use crate::db::operate::export::{InForce, suppressions_of};
 use crate::http::responses::{Time, responses};
+use crate::mail::facts::{Complaint, WITH_UNSUBSCRIBE};
+use crate::mail::family::Family;
 use crate::mail::sorting::distinct;
 use crate::mail::time::Millis;
 use crate::operate::handler::{Context, Failure, time};
@@ -51,11 +53,26 @@ fn entries_of(row: &InForce, position: usize, config: &Config, now: Millis) -> V
         until: until.map(time),
         spares_requested,
     };
+    // A file cannot say that she has come back to one family, so it names those that she has not.
+    if let Some(freed) = &row.freed_families {
+        let is_left = |family: &&Family| family.unsubscribe && freed.split(',').all(|name| name != family.name);
+        let left = config.policy.families().filter(is_left);
+        return Vec::from_iter(left.map(|family| entry(&row.reason, family.name, row.until, false)));
+    }
     let Some(spares_from) = row.spares_from else {
         return vec![entry(&row.reason, &row.family, row.until, false)];
     };
     let complained = Reason::Complained.as_str();
-    let mut entries = vec![entry(complained, &row.family, row.until, true)];
+    let complaint = Complaint::of(row.complained_about.as_deref(), &|name| {
+        config.policy.has_unsubscribe_link(name)
+    });
+    let mut entries = Vec::new();
+    if complaint != Complaint::AboutMailings {
+        entries.push(entry(complained, &row.family, row.until, true));
+    }
+    if complaint != Complaint::AboutOthers {
+        entries.push(entry(complained, WITH_UNSUBSCRIBE, row.until, false));
+    }
     if spares_from > now.get() {
         entries.push(entry(&row.reason, &row.family, Some(spares_from), false));
     }
@@ -80,7 +97,7 @@ responses! {
         /// The address's position in `addresses`, from 0.
         position: i64,
         reason: String,
-        /// `*` for all.
+        /// `*` for all, or `with-unsubscribe` for all that have an unsubscribe link.
         family: String,
         until: Option<Time>,
         /// Whether it lets requested families through, as a complaint does.

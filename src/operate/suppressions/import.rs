@@ -4,8 +4,7 @@
 use serde::Deserialize;
 
 use super::addresses::{Addresses, positions};
-use super::{ALL_FAMILIES, Reason, known_family};
-use crate::config::Config;
+use super::{ALL_FAMILIES, Reason, scope_of};
 use crate::db::operate::suppressions::{self, Ends, NewSuppressions};
 use crate::http::responses::responses;
 use crate::mail::codes::RefusalCode;
@@ -59,7 +58,7 @@ pub(crate) async fn import<W: World>(context: Context<'_, W>) -> Result<Imported
             ..ImportedSuppressions::default()
         });
     }
-    let families = families(config, &arguments)?;
+    let families = [scope_of(config, arguments.reason, arguments.family.as_deref())?];
     let (ends, ended) = ends(&addresses, &times(&arguments)?, attribution.now);
     let list = NewSuppressions {
         ends: &ends,
@@ -140,25 +139,6 @@ fn ends<'a>(addresses: &'a Addresses, times: &[Millis], now: Millis) -> (Ends<'a
         }
     }
     (ends, ended)
-}
-
-/// The families to block: the named one, or else all. An unsubscription blocks by default only the families that have
-/// an unsubscribe link.
-fn families<'a>(config: &Config, arguments: &'a Arguments) -> Result<Vec<&'a str>, Failure> {
-    let families: Vec<&str> = match (arguments.reason, arguments.family.as_deref()) {
-        (Reason::Unsubscribed, None) => {
-            let with_link = config.policy.families().filter(|family| family.unsubscribe);
-            with_link.map(|family| family.name).collect()
-        }
-        (_, family) => vec![known_family(config, family)?],
-    };
-    if families.is_empty() {
-        return Err(Failure::refused(
-            RefusalCode::FamilyUnknown,
-            "No family has unsubscribe = true. Name the family that these people have left.",
-        ));
-    }
-    Ok(families)
 }
 
 responses! {

@@ -25,6 +25,7 @@ use crate::http::lists::{Page, is_sha256, note, query_invalid};
 use crate::http::responses::{Paged, Time, responses};
 use crate::mail::codes::RefusalCode;
 use crate::mail::delivery::EventKind;
+use crate::mail::facts::{Complaint, WITH_UNSUBSCRIBE};
 use crate::mail::message::address::{self, Address};
 use crate::mail::proof::keys::recipient_hash;
 use crate::mail::status::Status;
@@ -34,7 +35,9 @@ use crate::ports::World;
 const ALL_FAMILIES: &str = "*";
 
 pub(crate) async fn list<W: World>(
-    Context { world, request, .. }: Context<'_, W>,
+    Context {
+        world, config, request, ..
+    }: Context<'_, W>,
 ) -> Result<Paged<Suppression>, Failure> {
     let page = Page::of(request)?;
     let includes_ended = match request.parameter("all").as_deref() {
@@ -53,7 +56,7 @@ pub(crate) async fn list<W: World>(
     let now = world.now();
     let entries = suppressions::list(world.database(), now, includes_ended, after, page.rows_max()).await?;
     let cursor_of = |entry: &Entry| format!("{}.{}.{}", entry.recipient_hash, entry.family, entry.created_at);
-    Ok(page.respond(&entries, cursor_of, |entry| describe_suppression(entry, now)))
+    Ok(page.respond(&entries, cursor_of, |entry| describe_suppression(entry, config, now)))
 }
 
 /// Names a recipient by exactly one of the two members.
@@ -130,6 +133,21 @@ fn recipient_hash_of(config: &Config, address: Option<String>, hash: Option<Stri
     }
 }
 
+/// What a suppression covers: the family that the argument names, or else what its reason stops. Somebody who has
+/// unsubscribed still gets her receipts.
+fn scope_of<'a>(config: &Config, reason: Reason, family: Option<&'a str>) -> Result<&'a str, Failure> {
+    match (family, reason) {
+        (None, Reason::Unsubscribed) if !config.policy.families().any(|family| family.unsubscribe) => {
+            Err(Failure::refused(
+                RefusalCode::FamilyUnknown,
+                "No family has unsubscribe = true, so this would stop nothing. Name the family that these people have left.",
+            ))
+        }
+        (Some(WITH_UNSUBSCRIBE), _) | (None, Reason::Unsubscribed) => Ok(WITH_UNSUBSCRIBE),
+        _ => known_family(config, family),
+    }
+}
+
 /// Checks that an argument names a configured family or `*`, which is also the default.
 pub(super) fn known_family<'a>(config: &Config, family: Option<&'a str>) -> Result<&'a str, Failure> {
     let family = family.unwrap_or(ALL_FAMILIES);
@@ -146,8 +164,18 @@ pub(crate) async fn suppress<W: World>(context: Context<'_, W>) -> Result<Suppre
     let Context { world, config, .. } = context;
     let now = world.now();
     let arguments: SuppressArguments = context.request.json_body()?;
+    if arguments
+        .address
+        .as_deref()
+        .is_some_and(|text| text.trim_start().starts_with("*@"))
+    {
+        return Err(Failure::refused(
+            RefusalCode::AddressInvalid,
+            "Send one person's address. A whole domain cannot be suppressed, so refuse it in your app.",
+        ));
+    }
     let recipient_hash = recipient_hash_of(config, arguments.address, arguments.recipient_hash)?;
-    let family = known_family(config, arguments.family.as_deref())?;
+    let family = scope_of(config, arguments.reason, arguments.family.as_deref())?;
     let invalid_until = || {
         Failure::refused(
             RefusalCode::UntilInvalid,
@@ -165,7 +193,7 @@ pub(crate) async fn suppress<W: World>(context: Context<'_, W>) -> Result<Suppre
     };
     let attribution = context.operator.attribution(note.as_deref(), now);
     let entry = suppressions::suppress(world.database(), key, arguments.reason.as_str(), until, &attribution).await?;
-    Ok(describe_suppression(&entry, now))
+    Ok(describe_suppression(&entry, config, now))
 }
 
 /// Ends a suppression. With `createdAt`, it fails if a newer suppression has replaced the one that the operator saw.
@@ -186,15 +214,16 @@ pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Suppressio
         family: arguments.family.as_deref().unwrap_or(ALL_FAMILIES),
     };
     let attribution = context.operator.attribution(note.as_deref(), now);
-    match suppressions::lift(context.world.database(), key, created_at, &attribution).await? {
-        Lifted::Done(entry) => Ok(describe_suppression(&entry, now)),
+    let has_link = context.config.policy.has_unsubscribe_link(key.family);
+    match suppressions::lift(context.world.database(), key, has_link, created_at, &attribution).await? {
+        Lifted::Done(entry) => Ok(describe_suppression(&entry, context.config, now)),
         Lifted::Changed => Err(Failure::refused(
             RefusalCode::SuppressionChanged,
             "The suppression does not match createdAt, or a bounce or complaint has arrived meanwhile. Nothing was lifted; look it up and decide anew.",
         )),
         Lifted::NotThere => Err(Failure::refused(
             RefusalCode::NoSuchSuppression,
-            "No suppression of this recipient and family is in force.",
+            "No suppression of this recipient and family is in force. Leave the family out for a bounce or a complaint, and name with-unsubscribe for an imported unsubscriber. `sealpost recipient` shows the command for each suppression.",
         )),
     }
 }
@@ -211,7 +240,10 @@ pub(crate) async fn look_up<W: World>(context: Context<'_, W>) -> Result<Recipie
     )
     .await?;
     Ok(Recipient {
-        entries: entries.iter().map(|entry| describe_suppression(entry, now)).collect(),
+        entries: entries
+            .iter()
+            .map(|entry| describe_suppression(entry, context.config, now))
+            .collect(),
         history: history.into_iter().map(describe_change).collect(),
         mails: mails.into_iter().map(|row| describe_mail(row, &hash)).collect(),
         refused: refused.into_iter().map(RefusedMail::from).collect(),
@@ -219,10 +251,15 @@ pub(crate) async fn look_up<W: World>(context: Context<'_, W>) -> Result<Recipie
     })
 }
 
-fn describe_suppression(entry: &Entry, now: Millis) -> Suppression {
+fn describe_suppression(entry: &Entry, config: &Config, now: Millis) -> Suppression {
+    let complaint = Complaint::of(entry.complained_about.as_deref(), &|name| {
+        config.policy.has_unsubscribe_link(name)
+    });
+    let is_narrow = complaint == Complaint::AboutMailings && entry.spares_from.is_some_and(|from| from <= now.get());
     Suppression {
         recipient_hash: entry.recipient_hash.clone(),
         family: entry.family.clone(),
+        stops: if is_narrow { WITH_UNSUBSCRIBE } else { &entry.family }.to_owned(),
         reason: entry.reason.clone(),
         in_force: entry.in_force(now),
         until: entry.until.map(time),
@@ -269,7 +306,10 @@ responses! {
     /// A recipient to whom mail is blocked.
     struct Suppression {
         recipient_hash: String,
+        /// A family, `with-unsubscribe` for all that have an unsubscribe link, or `*`. A lift names it.
         family: String,
+        /// The same, except that a complaint about mail with an unsubscribe link stops only `with-unsubscribe`.
+        stops: String,
         reason: String,
         in_force: bool,
         until: Option<Time>,

@@ -204,7 +204,7 @@ async fn match_and_store(
         // An ordinary event may be stored by a faster path.
         is_ordinary: !event.event_type.is_failure(),
     };
-    match store_event(world, row, now).await {
+    match store_event(world, row, &config.policy.with_unsubscribe(), now).await {
         Ok(recorded) => {
             log_event(world, &event, fault, &recorded);
             Ok(match (recorded.known, recorded.outbox_id) {

@@ -20,6 +20,10 @@ pub enum Verdict {
     Sender,
     /// The refusal may pass.
     Temporary,
+    /// The provider's own list has stopped the mail, so no server has seen it.
+    Listed,
+    /// The provider only says that the mail has bounced.
+    Unstated,
     /// None of these.
     Other,
 }
@@ -41,10 +45,14 @@ pub fn of_listed(text: &str) -> ListedReply {
     let blame = of_bounce(&Details::from([("message".to_owned(), text.to_owned())]));
     let verdict = if blame.is_set_up() {
         Verdict::Sender
-    } else if blame == Blame::MailboxFull {
-        Verdict::Full
+    } else if blame == Blame::OnProvidersList {
+        Verdict::Listed
     } else if matches!(blame, Blame::NoSuchAddress | Blame::MailboxDisabled) {
         Verdict::Dead
+    } else if blame == Blame::Unstated {
+        Verdict::Unstated
+    } else if blame == Blame::MailboxFull && said.is_final() {
+        Verdict::Full
     } else if said.may_pass() {
         Verdict::Temporary
     } else {

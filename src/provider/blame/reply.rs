@@ -112,7 +112,7 @@ impl<'a> Said<'a> {
     }
 
     /// A temporary refusal shows neither that an address is wrong nor that it is disabled.
-    fn is_final(&self) -> bool {
+    pub(super) fn is_final(&self) -> bool {
         self.code / 100 != 4 && !self.status.is_some_and(|status| status.starts_with('4'))
     }
 

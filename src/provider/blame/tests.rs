@@ -203,7 +203,9 @@ fn a_listed_reply_has_the_blame_of_a_bounce_and_shows_whether_it_is_soft() {
         ("554 5.7.1 Relay access denied", Other, true),
         ("550 Refused, ask <ada@example.com>", Other, true),
         ("2026-01-05 10:00:00 -0400", Other, false),
-        ("", Other, false),
+        ("452 4.2.2 Over quota", Temporary, true),
+        ("This contact's address generated a hard bounce", Unstated, false),
+        ("", Unstated, false),
     ] {
         assert_eq!(of_listed(text), ListedReply { verdict, has_code }, "{text}");
     }

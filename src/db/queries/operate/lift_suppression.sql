@@ -3,4 +3,4 @@
 UPDATE suppressions
 SET lifted_at = :now
 WHERE {suppression_to_lift}
-RETURNING recipient_hash, family, reason, until, lifted_at, created_at, outbox_id
+RETURNING recipient_hash, family, reason, until, lifted_at, created_at, outbox_id, spares_from, complained_about

@@ -2,7 +2,7 @@
 -- expired or were lifted.
 --
 -- {suppression_in_force} is true if the suppression has neither expired nor been lifted.
-SELECT recipient_hash, family, reason, until, lifted_at, created_at, outbox_id
+SELECT recipient_hash, family, reason, until, lifted_at, created_at, outbox_id, spares_from, complained_about
 FROM suppressions
 WHERE (created_at, recipient_hash, family) < (:after_at, :after_hash, :after_family)
   AND (:all = 1 OR {suppression_in_force})

@@ -39,6 +39,9 @@ WHERE CASE
   -- The existing one was lifted. An operator may block the recipient again (:undoes_lift). An import may not, because
   -- its list may be older than the decision to lift.
   WHEN lifted_at IS NOT NULL THEN :undoes_lift
+  -- An unsubscriber can come back by herself, so any other reason outranks hers if it lasts as long.
+  WHEN family = 'with-unsubscribe' AND reason = 'unsubscribed' AND excluded.until IS NULL
+    THEN excluded.reason <> reason OR until IS NOT NULL
   -- Any other is replaced only if it would end sooner.
   WHEN excluded.until IS NULL THEN until IS NOT NULL
   ELSE until < excluded.until
