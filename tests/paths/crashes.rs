@@ -214,3 +214,25 @@ async fn without_idempotency_keys_a_crash_makes_only_the_calls_in_flight_unknown
     );
     assert!(world.mailer.accepted_count() <= 12, "nothing is sent twice");
 }
+
+#[tokio::test]
+async fn crashes_count_only_while_the_ticks_reach_the_database() {
+    for (do_ticks_arrive, status) in [(true, "dead_letter"), (false, "sent")] {
+        let world = TestWorld::new().await;
+        world.tick().await;
+        let id = world.record_notice().await;
+        crash_after(&world, &[&id], 1).await;
+        for round in 0..5 {
+            for minute in 0..CLAIM_EXPIRY.as_secs().div_ceil(60) {
+                world.clock.advance(MINUTE);
+                // A failing database lets a tick through now and then.
+                if do_ticks_arrive || (round % 2 == 0 && minute == 1) {
+                    world.tick().await;
+                }
+            }
+            crash_after(&world, &[&id], 2).await;
+        }
+        world.run_without_redelivery_for(10 * MINUTE, MINUTE).await;
+        assert_eq!(world.status(&id).await, status);
+    }
+}

@@ -493,7 +493,7 @@ async fn refused_rows_are_posted_with_their_field_and_their_future_unless_they_a
             json!({ "family": "refund" }),
             &["refund from the app", "they then go out by themselves"],
         ),
-        (json!({ "bcc": "archive@example" }), &["missing: bcc.", STAY]),
+        (json!({ "from": "archive@example" }), &["missing: from.", STAY]),
         (json!({ "to": "ada@example" }), &[]),
         (json!({ "to": "Ada <ada@example>" }), &[]),
         (json!({ "to": [{ "email": "asdf" }] }), &[]),

@@ -41,6 +41,10 @@ const CHECKS: &[Check] = &[
         "days::two_pauses_are_not_one",
         super::days::results_check::check_two_pauses,
     ),
+    (
+        "days::a_failing_database_is_no_crash",
+        super::days::failing_database::check,
+    ),
     ("days::no_view_is_silent", super::days::self_check::check_views),
     ("days::trouble_has_two_posts", super::days::self_check::check_posts),
     (

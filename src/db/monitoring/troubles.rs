@@ -13,7 +13,7 @@ use crate::mail::app_event::FAILING_FOR;
 use crate::mail::blame::Blame;
 use crate::mail::daily::day_of;
 use crate::mail::rates::first_alarm_day;
-use crate::mail::time::{DAY_MS, HOUR_MS, Millis};
+use crate::mail::time::{DAY_MS, HOUR_MS, Millis, whole_ms};
 use crate::mail::trouble::alarm::Alarm;
 use crate::mail::trouble::stall::SENDER_CODES;
 use crate::mail::trouble::sweeps::Sweep;
@@ -79,6 +79,8 @@ pub enum Reader {
 pub struct Service {
     /// When the relay last ran (Unix ms).
     pub last_tick_at: Option<i64>,
+    /// How many ticks have not reached the database lately.
+    pub missed_ticks: i64,
     /// The code of the queue's last error, if a due mail is still waiting to be queued.
     pub queue_error: Option<String>,
     /// When the oldest row that waits in the letterbox was written (Unix ms).
@@ -208,7 +210,13 @@ impl Measuring {
         let is_whole = news.reader != Reader::Monitor;
         Self {
             news,
-            service: transaction.fetch(query!("troubles/service", now, late_since, rows_max)),
+            service: transaction.fetch(query!(
+                "troubles/service",
+                now,
+                tick_ms = whole_ms(config.timing.tick),
+                late_since,
+                rows_max
+            )),
             pauses: transaction.fetch(query!("troubles/pauses")),
             mails: mails.map(|read| transaction.fetch(read)),
             stalls: transaction.fetch(query!("troubles/stalls", codes = known_codes())),

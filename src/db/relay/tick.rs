@@ -13,7 +13,7 @@ use crate::db::operate::pauses;
 use crate::db::provider_events::{events, reconciliations};
 use crate::db::query::json;
 use crate::db::transaction::TransactionBuilder;
-use crate::mail::time::Millis;
+use crate::mail::time::{Millis, whole_ms};
 use crate::ports::database::{Database, DatabaseError};
 
 /// How long a rate limit's row (*bucket*) must be idle before it is deleted, in ms. It exceeds any clock skew, so a
@@ -31,6 +31,8 @@ pub struct TickRecord {
     pub moved: usize,
     /// The error code, if the queue rejected a message.
     pub queue_error: Option<&'static str>,
+    /// Whether an earlier call of this tick has not reached the database, or got no response.
+    pub has_database_failed: bool,
     /// The number of messages in the queue if the oldest of them is overdue, and otherwise 0.
     pub stuck_messages: i64,
     /// What the housekeeping may use. The tick itself is always recorded.
@@ -79,7 +81,7 @@ pub async fn record_tick(
 ) -> Result<TickFollowUp, DatabaseError> {
     let mut transaction = TransactionBuilder::repeatable_write();
     // Match provider events that arrived before their mail was known, and update the delivery statistics.
-    transaction.add_all(events::match_late_events(now));
+    transaction.add_all(events::match_late_events(&config.policy.with_unsubscribe(), now));
     rates::count(&mut transaction);
     // Pause the families that have `pause_on_bounces` and too many bounces or complaints.
     let guarded = config.policy.families().filter(|family| family.pause_on_bounces);
@@ -97,9 +99,11 @@ pub async fn record_tick(
     let remaining = transaction.fetch(query!(
         "relay/tick",
         now,
+        tick_ms = whole_ms(config.timing.tick),
         published = tick.published,
         moved = tick.moved,
         broker_error = tick.queue_error,
+        has_failed = tick.has_database_failed,
         judged_at = checks_alarms.then_some(now)
     ));
 

@@ -54,13 +54,14 @@ pub(crate) async fn post(
     raised: &[Alarm],
     findings: &[Finding],
     ended: &[EndedAlarm],
+    missed_ticks: i64,
 ) {
     let Some(url) = &config.alarm_url else { return };
     let (alarms, known): (Vec<_>, Vec<_>) = raised.iter().partition(|alarm| alarm.is_to_be_posted());
     if (alarms.is_empty() && ended.is_empty()) || !subrequests.try_take(ALARMS_COST) {
         return;
     }
-    let body = body(url, config, &alarms, findings, ended, &known);
+    let body = body(url, config, &alarms, findings, ended, &known, missed_ticks);
     let posted = if world.alarm_sink().post(url, &body.to_string()).await {
         Posted::Taken
     } else {
@@ -81,6 +82,7 @@ fn body(
     findings: &[Finding],
     ended: &[EndedAlarm],
     known: &[&Alarm],
+    missed_ticks: i64,
 ) -> Value {
     let time = |at| Millis::new(at).to_string();
     let with_link = |text: &str, link: &str| match config.public_url {
@@ -101,7 +103,10 @@ fn body(
         });
         let (mut paragraphs, mut link) = (Vec::new(), None);
         for (kind, main) in kinds.into_iter().filter_map(|kind| Some((kind, main_finding(kind)?))) {
-            let (text, own_link) = (texts::posted_text(main, kind, config), texts::link(main, config));
+            let (text, own_link) = (
+                texts::posted_text(main, kind, missed_ticks, config),
+                texts::link(main, config),
+            );
             parts.push((format!("Alarm {}", alarm.code), with_link(&text, &own_link)));
             paragraphs.push(text);
             link.get_or_insert(own_link);

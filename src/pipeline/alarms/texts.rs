@@ -24,6 +24,8 @@ use crate::provider::{self, lowest_tolerance};
 
 /// A count of an alarm's end that is this high may have met its bound.
 const MANY_MAILS: i64 = 500;
+/// Cloudflare skips a cron trigger now and then, so fewer missed ticks say nothing.
+const MISSED_TICKS_MIN: i64 = 3;
 /// More causes or fields than these are only counted.
 const NAMES_MAX: usize = 8;
 /// The results of so many subjects get sentences of their own.
@@ -221,9 +223,10 @@ pub fn listed_text(findings: &[&Finding], config: &Config) -> String {
 }
 
 /// What a post says about the findings of one trouble: a line with the news, and one with the action.
-pub(super) fn posted_text(main: &Finding, findings: &[&Finding], config: &Config) -> String {
+pub(super) fn posted_text(main: &Finding, findings: &[&Finding], missed_ticks: i64, config: &Config) -> String {
     let since = Millis::new(findings.iter().map(|finding| finding.since).fold(main.since, i64::min)).to_minute();
-    let (news, action) = (news(main, findings, config), action(main, config));
+    let (mut news, action) = (news(main, findings, config), action(main, config));
+    news.extend(failing_database(main.trouble, missed_ticks));
     // Without `deploy`, only the address is known to reach this deployment.
     let by_url = config.public_url.as_ref().map(|url| format!("--url {url}"));
     let flags = config.deploy_target.as_ref().or(by_url.as_ref());
@@ -231,6 +234,20 @@ pub(super) fn posted_text(main: &Finding, findings: &[&Finding], config: &Config
         &format!("{news} Alarm {}, since {since}.\n{action}", main.trouble),
         flags.map(String::as_str),
     )
+}
+
+/// Names the database if it may be behind this trouble.
+fn failing_database(trouble: Trouble, missed_ticks: i64) -> Option<String> {
+    use Trouble::{HandOverLate, LetterboxLate, MailsExpired, OutcomesUnknown, RowsLate, UrgentMailLate};
+    let may_be_its_effect = matches!(
+        trouble,
+        RowsLate | UrgentMailLate | MailsExpired | OutcomesUnknown | HandOverLate | LetterboxLate
+    );
+    (may_be_its_effect && missed_ticks >= MISSED_TICKS_MIN).then(|| {
+        format!(
+            " The database has probably been failing: {missed_ticks} runs of the relay could not use it lately. Check its status first, and then the cron trigger."
+        )
+    })
 }
 
 /// Makes each command in backticks reach the deployment that these flags name.

@@ -124,6 +124,7 @@ struct Relay<'a, W, B> {
     tick: Tick,
     /// The error code, if the queue has refused a page.
     queue_error: Option<&'static str>,
+    has_database_failed: bool,
     /// Whether an adoption has failed or made no progress. The next tick then retries the letterbox rows.
     is_letterbox_stuck: bool,
     /// Whether the next page wakes held mails. Only a tick's first does.
@@ -141,6 +142,7 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
             subrequests: budget::for_publishing(config),
             tick: Tick::default(),
             queue_error: None,
+            has_database_failed: false,
             is_letterbox_stuck: false,
             wakes_held_mails: false,
             pauses_to_test: None,
@@ -189,7 +191,14 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
             match reserve_page(world.database(), config, now, bulk_rows_max, is_first_page, probes).await {
                 Err(DatabaseError::OverBudget) if probes == Some(Probes::All) => probes = Some(Probes::Urgent),
                 Err(DatabaseError::OverBudget) if probes == Some(Probes::Urgent) => probes = Some(Probes::Nobody),
-                page => break page.map_err(|error| error.code())?,
+                Ok(page) => break page,
+                Err(error) => {
+                    self.has_database_failed = matches!(
+                        error,
+                        DatabaseError::Busy | DatabaseError::Ambiguous | DatabaseError::Refused { .. }
+                    );
+                    return Err(error.code());
+                }
             }
         };
         let bulk = admit(
@@ -295,6 +304,7 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
             published: self.tick.published,
             moved: self.tick.moved,
             queue_error: self.queue_error,
+            has_database_failed: self.has_database_failed,
             allowance: maintenance::allowance(world, config),
             stuck_messages: stuck.map_or(0, |backlog| backlog.messages),
         };

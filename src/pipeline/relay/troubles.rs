@@ -56,7 +56,16 @@ pub(super) async fn report(
     }
     alarms::log(world, &plan, &findings);
     let ends = newer_ends.as_deref().unwrap_or(ends);
-    alarms::post(world, config, subrequests, &plan.standing, &findings, ends).await;
+    alarms::post(
+        world,
+        config,
+        subrequests,
+        &plan.standing,
+        &findings,
+        ends,
+        measured.service.missed_ticks,
+    )
+    .await;
 }
 
 /// Makes the health checks that are due, and notes their results in the stalls. Returns whether any has a result.

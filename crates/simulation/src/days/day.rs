@@ -209,6 +209,9 @@ pub struct Day {
     pub mistake: Option<(Mistake, i64)>,
     /// The day lasts until then, even if nothing is left to do.
     pub watched_until: i64,
+    /// While nine in ten calls to the database fail. No promise is judged on such a day, except by
+    /// `failing_database.rs`.
+    pub database_fails: Range<i64>,
     pub week: Option<Week>,
     pub subscription: Subscription,
     pub mishap: Option<TimedMishap>,
@@ -248,6 +251,7 @@ impl Day {
             new_key_at: None,
             mistake: None,
             watched_until: 0,
+            database_fails: 0..0,
             week: None,
             subscription: Subscription::Nothing,
             mishap: None,

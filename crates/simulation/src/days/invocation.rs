@@ -4,8 +4,9 @@ use std::rc::Rc;
 
 use sealpost::db::hrana::{Exchange, Repeating, WireError};
 use sealpost::mail::codes::LogCode;
-use sealpost::ports::database::{Rows, Transaction};
+use sealpost::ports::database::{DatabaseError, Rows, Transaction};
 use sealpost::ports::handover::Handover;
+use sealpost::ports::random_number;
 use sealpost::ports::{AlarmSink, CallResult, Field, Level, Log, LookUp, MailRequest, Mailer, World, line};
 use sealpost::provider::smtp::{Client, Smtp};
 use sealpost::provider::{Call, Provider as _};
@@ -161,9 +162,16 @@ impl Exchange for Connection {
         }
         let kernel = &self.0.clock.kernel;
         kernel.sleep(self.1).await;
+        // Of twenty calls to a failing database, nine are lost on the way there and nine on the way back.
+        let is_failing = self.0.day.database_fails.contains(&kernel.now());
+        let twentieth = is_failing.then(|| random_number(&self.0.random) % 20);
+        let lost = Err(WireError::Database(DatabaseError::Ambiguous));
+        if matches!(twentieth, Some(0..9)) {
+            return lost;
+        }
         let result = self.0.store.execute(transaction);
         self.0.trace_changes();
         kernel.sleep(self.1).await;
-        result
+        if matches!(twentieth, Some(9..18)) { lost } else { result }
     }
 }

@@ -19,6 +19,7 @@ mod event_bodies;
 mod event_weeks;
 mod events;
 mod excuses;
+pub mod failing_database;
 mod fixed;
 mod growth;
 mod guesses;

@@ -135,7 +135,7 @@ impl Outbox {
             });
         }
         let is_due = |interval_minutes: u8| now % (i64::from(interval_minutes) * MINUTE_MS) == 0;
-        if is_due(self.day.monitor_interval_minutes()) {
+        if is_due(self.day.monitor_interval_minutes()) && self.day.database_fails.is_empty() {
             let compares_views = is_due(self.day.views_interval_minutes());
             self.spawn_at(now + MINUTE_MS / 2, async move |outbox| {
                 outbox.ask_health(compares_views).await
@@ -168,7 +168,13 @@ impl Outbox {
         self.clock
             .note(|| format!("app asks for {} from {} on", mails.len(), self.day.label(mails.start)));
         let (path, body) = project::request(&self.day, mails.clone());
-        let body = self.post(path, APP, &body.to_string()).await;
+        // The app's outbox keeps a mail until Sealpost has taken it.
+        let request = body.to_string();
+        let mut body = self.post(path, APP, &request).await;
+        while body["status"] == 503 && !self.day.database_fails.is_empty() {
+            self.clock.kernel.sleep(10 * SECOND_MS).await;
+            body = self.post(path, APP, &request).await;
+        }
         let list = body.get("intents").or_else(|| body.get("data"));
         for (position, mail) in mails.enumerate() {
             let Some(id) = list.map_or(&body, |list| &list[position])["id"].as_str() else {

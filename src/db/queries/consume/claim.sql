@@ -101,7 +101,14 @@ SET
   -- `lone_claim` records that a claim was made with :alone. If the previous one was, and left the mail 'processing',
   -- the Worker has crashed even in isolation. `lone_deaths` counts those crashes, and after too many the mail is given
   -- up.
-  lone_deaths = lone_deaths + (status = 'processing' AND lone_claim = 1),
+  --
+  -- A Worker that the database has failed leaves the same traces. So if the database has failed a tick since that
+  -- claim began (`updated_at`), the mail is not to blame, and its count begins anew.
+  lone_deaths = CASE
+    WHEN status <> 'processing' OR lone_claim = 0 THEN lone_deaths
+    WHEN (SELECT next_tick_by < :now OR missed_at > outbox.updated_at FROM relay_health WHERE id = 1) THEN 0
+    ELSE lone_deaths + 1
+  END,
   lone_claim = :alone, suspect = 0, next_attempt_at = NULL, relay_at = :relay_at, updated_at = :now,
   -- Bulk mail, such as a newsletter, waits on purpose, so monitoring counts it as late only from `kept_until`. That is
   -- normally set when the mail is marked as queued, but a fast Worker can claim it first. A mail that the provider may

@@ -1,6 +1,7 @@
 -- Reads the state of the relay, the queue, the letterbox, the quarantine and the schema, as one row.
 SELECT
   relay.last_tick_at,
+  coalesce({lately_missed_ticks}, 0) AS missed_ticks,
   iif(relay.broker_error IS NOT NULL AND {mail_waits_for_queue}, relay.broker_error, NULL) AS queue_error,
   -- `seq > 0` is always true, and makes SQLite search an index.
   (SELECT created_at FROM letterbox WHERE closed_at IS NULL AND seq > 0 ORDER BY seq LIMIT 1) AS letterbox_since,
