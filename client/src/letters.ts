@@ -1,6 +1,7 @@
 // The letterbox: an app that shares the database owes its mails in its own transaction.
 import type { Intent } from './intent.js';
 import { toJson } from './json.js';
+import { checkTimes } from './times.js';
 
 const PUT = 'INSERT INTO letterbox (id, intent, created_at) VALUES (?, ?, ?) ON CONFLICT (id) DO NOTHING';
 
@@ -16,5 +17,9 @@ export interface Letter {
  */
 export function outboxStatements(intents: Intent[]): Letter[] {
   const now = Date.now();
-  return intents.map((intent) => ({ sql: PUT, args: [crypto.randomUUID(), toJson(intent), now] }));
+  return intents.map((intent) => {
+    const json = toJson(intent);
+    checkTimes(intent);
+    return { sql: PUT, args: [crypto.randomUUID(), json, now] };
+  });
 }

@@ -12,6 +12,7 @@ import { sqliteEngine } from './outbox-sqlite.js';
 import { Sweep } from './outbox-sweep.js';
 import { type Engine, type OutboxRow, OutboxTable, type RefusedRow, type RunSql } from './outbox-table.js';
 import { NO_WATCH, watchOf } from './outbox-watch.js';
+import { checkTimes } from './times.js';
 import { platform, type World } from './world.js';
 
 /** A row of D1 holds 2,000,000 bytes, with the reason of a refusal. A request to Sealpost holds this much when quoted. */
@@ -73,11 +74,13 @@ export interface D1Outbox<Statement = OutboxStatement> extends SqlOutbox {
 
 /**
  * The row of a mail, which the app inserts in its transaction. Without a key, each row is a mail of its own. It throws a
- * `TypeError` for a value outside `data` that JSON would change, and a `RangeError` for a mail that is too large.
+ * `TypeError` for a time that cannot be read and for a value outside `data` that JSON would change, and a `RangeError`
+ * for a mail that is too large.
  */
 export function outboxRow(mail: OutboxMail): OutboxRow {
   const keyed = withKey(mail);
   const intent = toJson(keyed);
+  checkTimes(keyed);
   const bytes = new TextEncoder().encode(intent).length;
   if (bytes > INTENT_BYTES_MAX) {
     throw new RangeError(

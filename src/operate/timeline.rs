@@ -26,7 +26,19 @@ const SHARED_ENDPOINT: &str = "";
 
 const ON_PROVIDERS_LIST: &str = "The provider did not send it, because the recipient is on its own list.";
 
-const FIELD_NOTES: [(Cause, &str); 3] = [
+const FIELD_NOTES: [(Cause, &str); 6] = [
+    (
+        Cause::CcLeftOut,
+        "An entry of its cc was left out, because it was not one valid address. That person gets no copy.",
+    ),
+    (
+        Cause::BccLeftOut,
+        "An entry of its bcc was left out, because it was not one valid address. That person gets no copy.",
+    ),
+    (
+        Cause::SubjectCut,
+        "Its subject was cut, because it had more than 998 bytes.",
+    ),
     (
         Cause::ReplyToLeftOut,
         "Its replyTo was left out, because it was not a valid address. A reply does not reach that person.",
@@ -393,8 +405,9 @@ responses! {
     struct TimelineStep {
         at: Time,
         /// `recorded`, `waiting`, `attempt_failed`, a state that the mail ended in, a type of the provider's events,
-        /// `committed`, `reply_to_left_out`, `locale_left_out`, `time_zone_left_out`, `second_copy`, `left_out`,
-        /// `unsubscribed`, `called_off`, `app_event`, `sent_again` or `pruned`.
+        /// `committed`, `cc_left_out`, `bcc_left_out`, `reply_to_left_out`, `locale_left_out`, `time_zone_left_out`,
+        /// `subject_cut`, `second_copy`, `left_out`, `unsubscribed`, `called_off`, `app_event`, `sent_again` or
+        /// `pruned`.
         step: &'static str,
         /// A readable description.
         text: String,

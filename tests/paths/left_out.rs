@@ -1,4 +1,5 @@
-//! Tests that a language or time zone which cannot be read costs no mail, unless the zone decides a time.
+//! Tests that a language or time zone which cannot be read costs no mail, unless the zone decides a time, and that a
+//! mistyped copy or a long subject costs none after the commit.
 //! `src/mail/intent/tests/` has the values, and `src/render/tests/times.rs` the templates that show a time.
 
 use std::time::Duration;
@@ -24,7 +25,9 @@ async fn notes(world: &TestWorld) -> Vec<String> {
     let timeline = operator_get(world, &format!("/v1/intents/{}/timeline", text(&ids[0][0]))).await;
     let steps = timeline.body["timeline"].as_array().unwrap().iter();
     let names = steps.map(|step| step["step"].as_str().unwrap().to_owned());
-    names.filter(|name| name.ends_with("_left_out")).collect()
+    names
+        .filter(|name| name.ends_with("_left_out") || name == "subject_cut")
+        .collect()
 }
 
 #[tokio::test]
@@ -99,4 +102,52 @@ async fn a_renewal_notice_needs_the_zone_for_the_day_of_the_charge() {
         json!([response.status, error["path"], error["code"]]),
         json!([422, "/notices/0/timeZone", "time_zone_unknown"])
     );
+}
+
+/// Commits the intent in one of the two ways, and returns the mail that the provider gets.
+async fn committed(intent: &Json, is_letterbox: bool) -> (Json, Vec<String>) {
+    let world = TestWorld::new().await;
+    if is_letterbox {
+        world.put_in_letterbox("first-row", &intent.to_string()).await;
+    }
+    // As a row of an outbox it is handed over twice, and is no conflict.
+    for _ in 0..2 {
+        world.run_without_redelivery_for(2 * MINUTE, MINUTE).await;
+        let rows = hand_over(&world, Duration::ZERO, std::slice::from_ref(intent)).await;
+        assert!(rows["rows"][0]["id"].is_string(), "{rows}");
+    }
+    let [mail] = world.mailer.accepted_json().try_into().unwrap();
+    (mail, notes(&world).await)
+}
+
+#[tokio::test]
+async fn after_the_commit_only_the_invalid_copies_are_left_out() {
+    let mut intent = notice_with_key("a");
+    intent["cc"] = json!([
+        "accounts.example.org",
+        " bo@example.com",
+        7,
+        "x@example.com, y@example.com"
+    ]);
+    intent["bcc"] = json!({ "email": "archive@" });
+    for is_letterbox in [false, true] {
+        let (mail, notes) = committed(&intent, is_letterbox).await;
+        assert_eq!((&mail["cc"], &mail["bcc"]), (&json!(["bo@example.com"]), &json!([])));
+        assert_eq!(notes, ["cc_left_out", "bcc_left_out"]);
+    }
+    let refusal = TestWorld::new().await.submit(APP, &[intent]).await;
+    assert_eq!(refusal.body["errors"][0]["path"], "/intents/0/cc/0");
+}
+
+#[tokio::test]
+async fn a_long_subject_is_cut_between_characters() {
+    let mut own = notice_with_key("a");
+    own["content"]["subject"] = json!("é".repeat(600));
+    let from_template = json!({ "family": "invitation", "idempotencyKey": "a", "to": "ada@example.com",
+        "data": { "inviterName": "é".repeat(600), "programme": "Tea", "acceptUrl": "https://example.com/" } });
+    for intent in [own, from_template] {
+        let (mail, notes) = committed(&intent, false).await;
+        assert_eq!(mail["subject"], "é".repeat(497) + "…");
+        assert_eq!(notes, ["subject_cut"]);
+    }
 }

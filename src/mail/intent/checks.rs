@@ -20,14 +20,14 @@ use super::repair::as_sent_or_repaired;
 use super::request::{IntentRequest, check_body};
 use super::undeployed::advise_deployment;
 use super::{Intent, invalid, schedule, send};
-use crate::mail::codes::{FieldCode, RefusalCode};
+use crate::mail::codes::{Cause, FieldCode, RefusalCode};
 use crate::mail::message::attachment::check::Rules;
 use crate::mail::message::attachment::{self, Attachment, SMALL_FILE_BYTES_MAX, Upload, base64_len};
 use crate::mail::message::content::{Body, CONTENT_BYTES_MAX, MailContent, STORED_BYTES_MAX};
 use crate::mail::message::fields::Member;
 use crate::mail::message::ready_content::{self, ContentRequest};
-use crate::mail::message::recipients;
 use crate::mail::message::tags::{self, Spelling};
+use crate::mail::message::{normalise, recipients};
 use crate::mail::problem::{Fault, FieldError, Pointer, Problem, Problems};
 use crate::mail::proof::canonical::canonical;
 
@@ -75,7 +75,15 @@ impl<'a> Checks<'a> {
 
     /// Returns a valid intent, or one with deferred errors. Otherwise adds the errors to `problems`.
     pub(super) fn check(self, sent: &Member<'_, IntentRequest<'_>>, problems: &mut Problems) -> Option<Intent> {
-        as_sent_or_repaired(sent, problems, |intent, problems| self.check_as_it_is(intent, problems))
+        let mut intent = as_sent_or_repaired(sent, problems, |intent, problems| self.check_as_it_is(intent, problems))?;
+        let subject = |pointer| sent.get()?.pointer(pointer)?.as_str();
+        if subject("/subject")
+            .or(subject("/content/subject"))
+            .is_some_and(normalise::is_subject_too_long)
+        {
+            intent.notes.push(Cause::SubjectCut);
+        }
+        Some(intent)
     }
 
     fn check_as_it_is(self, sent: &Member<'_, IntentRequest<'_>>, problems: &mut Problems) -> Option<Intent> {
@@ -198,12 +206,15 @@ impl<'a> Checks<'a> {
         }
 
         // Stage 3: ask the template and the provider.
-        let refusal = families
-            .invalid_data(family, &content, &attachments)
-            // Errors about one-time codes (`secret`) count only for revision 0. A later revision sends the mail again,
-            // and may omit the codes to reuse the earlier ones.
-            .filter(|error| revision == 0 || !error.path.starts_with("/secret"))
-            .or_else(|| zone_error(&left_out, || families.needs_zone(family, &content)))
+        let checked = families.check_content(family, &content, &attachments);
+        let mut notes = left_out;
+        notes.extend(checked.iter().flatten());
+        // A later revision may omit all one-time codes (`secret`), and then repeats the earlier ones.
+        let inherits_codes = revision > 0 && content.secret.is_empty();
+        let refusal = checked
+            .err()
+            .filter(|error| !inherits_codes || !error.path.starts_with("/secret"))
+            .or_else(|| zone_error(&notes, || families.needs_zone(family, &content)))
             .map(|error| refusal_for(error, request, path));
         // A repeated intent is compared with the first by a hash, its fingerprint. Optional fields such as `cc` are
         // captured for it now, before Sealpost adds any. `fingerprint_body: None` means that the real body is hashed.
@@ -223,7 +234,7 @@ impl<'a> Checks<'a> {
             window: schedule.window,
             delay: schedule.delay,
             send_id,
-            left_out,
+            notes,
             refusal,
         })
     }

@@ -4,6 +4,7 @@
 use serde_json::Value;
 
 use super::{IntentRequest, MailKeyRequest};
+use crate::mail::codes::Cause;
 use crate::mail::family;
 use crate::mail::message::attachment::Attachment;
 use crate::mail::message::content::MailContent;
@@ -21,8 +22,8 @@ pub struct FamilyShape {
     pub name: String,
     /// The prefix of its intents' ids.
     pub prefix: String,
-    /// The fields of the key by which duplicates are recognised, such as `orderId`. Their names and order are hashed,
-    /// so after a change of either, a repeated intent is recorded as a new one.
+    /// The fields of the key by which duplicates are recognised, such as `orderId`. Their names are hashed, so after
+    /// one is renamed, a repeated intent is recorded as a new one.
     pub key_fields: Vec<String>,
     /// Whether a template writes the mail from data; otherwise the caller sends ready content.
     pub has_template: bool,
@@ -52,15 +53,18 @@ pub trait FamilyLookup {
     /// Whether the family's template uses the secret (a one-time code or link) of this name.
     fn prints_secret(&self, family: &FamilyShape, name: &str) -> bool;
 
-    /// Returns the field of this mail that the family's template cannot render, or that its provider cannot carry. The
-    /// path starts at the intent. The default finds nothing.
-    fn invalid_data(
+    /// Returns a note for the mail's history if its template's subject is cut. The default finds nothing.
+    ///
+    /// # Errors
+    /// The field that the family's template cannot render, or that its provider cannot carry. The path starts at the
+    /// intent.
+    fn check_content(
         &self,
         _family: &FamilyShape,
         _content: &MailContent,
         _attachments: &[Attachment],
-    ) -> Option<FieldError> {
-        None
+    ) -> Result<Option<Cause>, FieldError> {
+        Ok(None)
     }
 
     /// Whether the recipient's zone decides a time that this mail shows or waits for. By default it does not.

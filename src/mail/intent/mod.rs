@@ -23,6 +23,7 @@ use crate::mail::proof::identity::Identity;
 use crate::mail::time::Millis;
 
 mod checks;
+mod committed;
 mod families;
 mod left_out;
 mod repair;
@@ -107,10 +108,10 @@ pub struct Intent {
     pub window: Window,
     /// The least time between the app's request or commit and its sending. It is not part of the fingerprint.
     pub delay: Option<Duration>,
-    /// The collapse key (`id`). While a mail of the family with this key waits, another intent with it records nothing.
+    /// The collapse key (`id`). While a mail of the family with it waits, another intent to the same people makes none.
     pub send_id: Option<String>,
-    /// The notes for the mail's history about fields that were sent, could not be read, and were left out.
-    pub left_out: Vec<Cause>,
+    /// The notes for the mail's history about fields that were left out or cut.
+    pub notes: Vec<Cause>,
     /// The deferred error, if the current configuration rejects the intent. Such an intent is never recorded.
     pub refusal: Option<Problem>,
 }

@@ -75,13 +75,16 @@ fn repair(fields: &mut Fields, name: &str, change: impl FnOnce(Value) -> Value) 
     }
 }
 
-/// Repairs one address or a list. `may_split` allows several addresses in one string.
+/// The repaired addresses of a list's entry, if all are valid. `may_split` allows several addresses in one string.
+pub(super) fn valid_mailboxes(entry: &Value, may_split: bool) -> Option<Vec<Value>> {
+    let found = normalise::list(normalise::mailboxes(vec![entry.clone()].into()));
+    let are_valid = found.iter().all(|mailbox| normalise::parsed(mailbox).is_some());
+    (are_valid && (may_split || found.len() <= 1)).then_some(found)
+}
+
+/// Repairs one address or a list.
 fn addresses(sent: Value, may_split: bool) -> Value {
-    let valid_mailboxes = |entry: &Value| {
-        let found = normalise::list(normalise::mailboxes(vec![entry.clone()].into()));
-        let are_valid = found.iter().all(|mailbox| normalise::parsed(mailbox).is_some());
-        (are_valid && (may_split || found.len() <= 1)).then_some(found)
-    };
+    let valid_mailboxes = |entry: &Value| valid_mailboxes(entry, may_split);
     let entries = normalise::list(sent.clone());
     if entries.len() > normalise::MAILBOXES_MAX {
         return sent;

@@ -1,6 +1,5 @@
-//! Validates two fields of an intent: `id`, a *collapse key* that drops further requests while a mail with the same
-//! `id` is waiting, and `secret`, which holds one-time codes and links. A repeated request may differ in both and still
-//! counts as a duplicate.
+//! Validates two fields of an intent: `id`, a *collapse key* that merges further requests into a waiting mail with the
+//! same `id` and recipients, and `secret`, which holds one-time codes and links.
 
 use std::collections::BTreeMap;
 
@@ -49,11 +48,12 @@ const SECRET_IN_DATA: Fault = Fault::new(
 // Declares the OpenAPI schema, and a struct of unvalidated fields, each with its JSON path.
 request! {
     struct SendRequest<'a> {
-        /// A collapse key. While a mail of the family with this `id` waits, another intent with it records nothing.
+        /// A collapse key. While a mail of the family with this `id` waits, another intent with it to the same people
+        /// is merged into that mail.
         #[schemars(length(min = 1, max = SEND_ID_BYTES_MAX))]
         id: Option<String>,
         /// One-time codes and links, which no operator sees: values for the template, or values that appear in
-        /// `content`. With a template, a repeated intent may have different ones.
+        /// `content`. A repeated intent must have the same ones. A revision without any repeats the latest.
         #[schemars(extend("minProperties" = 1, "maxProperties" = SECRETS_MAX))]
         secret: Option<BTreeMap<String, String>>,
     }

@@ -1,5 +1,6 @@
 //! The words in a list of mails: states, reasons, recipients, and what an empty list means.
 
+use crate::mail::facts::WITH_UNSUBSCRIBE;
 use crate::mail::message::address::unquote;
 use crate::mail::phrase::phrase;
 
@@ -80,6 +81,7 @@ pub fn reason(status: &str, cause: &str, waits: bool) -> Option<String> {
 pub fn suppressed(family: &str) -> String {
     match family {
         "*" => "This recipient is suppressed.".to_owned(),
+        WITH_UNSUBSCRIBE => "This recipient gets no emails that have an unsubscribe link.".to_owned(),
         family => format!("This recipient gets no emails of the family {family}."),
     }
 }

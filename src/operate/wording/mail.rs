@@ -110,7 +110,6 @@ impl<'a> Standing<'a> {
     pub fn suppression(&self) -> &'static str {
         match self.suppressed_for {
             "" => "",
-            "*" => "The recipient gets no email now.",
             _ => "The recipient gets no email of this family now.",
         }
     }

@@ -11,6 +11,7 @@ pub mod pause;
 mod step;
 pub mod trouble;
 
+use crate::mail::facts::WITH_UNSUBSCRIBE;
 use crate::mail::numbers::duration;
 pub use crate::mail::numbers::{counted, grouped};
 use crate::mail::time::{DAY_MS, Millis, whole_ms};
@@ -42,5 +43,9 @@ pub fn percent(value: f64) -> String {
 
 /// Names what a pause or a suppression covers: one family, or all.
 pub fn scope(family: &str) -> &str {
-    if family == "*" { "All families" } else { family }
+    match family {
+        "*" => "All families",
+        WITH_UNSUBSCRIBE => "Families with an unsubscribe link",
+        family => family,
+    }
 }

@@ -2,6 +2,7 @@
 //! real run.
 
 use super::counted;
+use crate::mail::facts::WITH_UNSUBSCRIBE;
 use crate::mail::phrase::phrase;
 use crate::mail::providers::PAUSE_PREFIX;
 use crate::mail::status::{Phase, Status};
@@ -57,6 +58,7 @@ pub fn scope_text(scope: &str) -> String {
     match scope.strip_prefix(PAUSE_PREFIX) {
         Some(provider) => format!("the provider {provider}"),
         None if scope == "*" => "all emails".to_owned(),
+        None if scope == WITH_UNSUBSCRIBE => "the families with an unsubscribe link".to_owned(),
         None => format!("the family {scope}"),
     }
 }

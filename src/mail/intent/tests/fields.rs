@@ -241,9 +241,9 @@ fn a_language_or_zone_that_cannot_be_read_is_left_out() {
         parse(&[with_fields(invitation(), &fields)]).unwrap().remove(0)
     };
     let plain = with(&Value::Null);
-    assert!(plain.left_out.is_empty());
+    assert!(plain.notes.is_empty());
     let expected = Intent {
-        left_out: vec![Cause::LocaleLeftOut, Cause::TimeZoneLeftOut],
+        notes: vec![Cause::LocaleLeftOut, Cause::TimeZoneLeftOut],
         ..plain
     };
     let values = json!([
@@ -256,5 +256,5 @@ fn a_language_or_zone_that_cannot_be_read_is_left_out() {
     // Each field is judged by itself.
     let mixed = with(&json!("en_US"));
     assert_eq!(mixed.content.locale.as_deref(), Some("en-US"));
-    assert_eq!(mixed.left_out, [Cause::TimeZoneLeftOut]);
+    assert_eq!(mixed.notes, [Cause::TimeZoneLeftOut]);
 }

@@ -62,8 +62,7 @@ pub struct MailContent {
     pub time_zone: Option<String>,
     /// The recipient's language, in its usual spelling. It is not part of the fingerprint.
     pub locale: Option<String>,
-    /// One-time codes and links, which the template sees as `secret`. They are not part of the fingerprint, so a
-    /// repeated request with fresh secrets is still a duplicate.
+    /// One-time codes and links, which the template sees as `secret`.
     pub secret: BTreeMap<String, String>,
     /// How many attachments it has. They are stored apart, and the mail is incomplete unless all of them are there.
     pub attachments: usize,

@@ -41,7 +41,17 @@ pub(crate) fn list(value: Value) -> Vec<Value> {
 
 /// Puts a subject on one line, and truncates it to the maximum length of a header.
 pub(crate) fn subject(value: Value) -> Value {
-    map_text(value, |text| cut(one_line(text), HEADER_VALUE_BYTES_MAX))
+    map_text(value, subject_line)
+}
+
+/// The same for a subject that a template has written.
+pub(crate) fn subject_line(text: &str) -> String {
+    cut(one_line(text), HEADER_VALUE_BYTES_MAX)
+}
+
+/// Whether [`subject_line`] truncates it.
+pub(crate) fn is_subject_too_long(text: &str) -> bool {
+    text.len() > HEADER_VALUE_BYTES_MAX && one_line(text).len() > HEADER_VALUE_BYTES_MAX
 }
 
 /// Like [`named_tags`], for Resend's format, in which `{"name": "a", "value": "b"}` is one tag and not two.
