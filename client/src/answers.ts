@@ -125,6 +125,8 @@ export interface Standing {
   delivery: Delivery | null;
   /** Of a letter whose mail has one-time codes or links: `reused` where it says those of an earlier mail. */
   secret?: 'stored' | 'reused';
+  /** Of a key whose request was merged into another's mail by its `id`. */
+  merged?: boolean;
   updatedAt: string;
 }
 

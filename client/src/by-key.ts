@@ -52,20 +52,20 @@ export function keyJson({ family, key, idempotencyKey, revision }: MailKey): str
 }
 
 export function byKey({ post }: Connection): KeySource {
+  async function find(mail: MailKey, options?: Options): Promise<Standing | undefined> {
+    const holds = { list: 'intents' };
+    return (await post<{ intents: Standing[] }>('/v1/keys/status', holds, keyJson(mail), options)).intents[0];
+  }
+
   async function stateOf(mail: MailKey, options?: Options): Promise<KeyState> {
-    const { intents } = await post<{ intents: Standing[] }>(
-      '/v1/keys/status',
-      { list: 'intents' },
-      keyJson(mail),
-      options,
-    );
-    const { id = null, status, cause = null, delivery = null } = intents[0] ?? {};
+    const { id = null, status, cause = null, delivery = null } = (await find(mail, options)) ?? {};
     return { id, status: status ?? 'not_recorded', cause, delivery };
   }
 
   async function cancel(mail: MailKey, options?: Options): Promise<KeyCanceled> {
-    const { id, status } = await stateOf(mail, options);
-    if (id === null) return { id, canceled: false, status };
+    const { id = null, status, merged } = (await find(mail, options)) ?? {};
+    // The mail of a merged request also stands for others.
+    if (id === null || merged) return { id, canceled: false, status: status ?? 'not_recorded' };
     try {
       return await post<Canceled>(`/v1/intents/${id}/cancel`, { value: 'canceled' }, '{}', options);
     } catch (error) {

@@ -1,6 +1,6 @@
 // An intent as an app writes it. What a family needs comes from `schema.ts`, so a missing field is an error of the compiler.
 import type { Bytes } from './bytes.js';
-import type { Families } from './schema.js';
+import type { Families, KeyPart } from './schema.js';
 
 export type FamilyName = keyof Families;
 
@@ -76,12 +76,12 @@ type Common = Head & {
   timeZone?: string;
   /** The recipient's language, such as `de-AT`. It chooses the template's texts and formats. */
   locale?: string;
-  /** A name of this send: while one waits, another records nothing (`duplicateOf: 'id'`), and may be recorded when it is repeated later. */
+  /** A name of this send: while one waits, another to the same people is merged into it (`duplicateOf: 'id'`). */
   id?: string;
 };
 
 /** What makes a repetition the same fact. Exactly one of them, so that whatever is repeated sends no second mail. */
-type Identity<Key> = { key: Key; idempotencyKey?: never } | { idempotencyKey: string; key?: never };
+type Identity<Key> = { key: Key; idempotencyKey?: never } | { idempotencyKey: KeyPart; key?: never };
 
 /** Nothing has this type. The compiler's message then says what to do. */
 type NoContent = Content & { 'To send content, remove `template` from this family in families.toml': never };
@@ -90,8 +90,8 @@ type NoContent = Content & { 'To send content, remove `template` from this famil
 type Words<F> = F extends { data: infer Data } ? { data: Data; subject?: string; content?: NoContent } : { content: Content; data?: never };
 /** The codes and links that stand in ready content, to be hidden from operators. */
 type InContent<F> = F extends { data: unknown } ? unknown : { secret?: Record<string, string> };
-/** A later revision may reuse the secrets of an earlier one. */
-type Secret<F> = F extends { secret: infer Codes } ? (Partial<Codes> extends Codes ? { secret?: Codes } : { secret: Codes } | { revision: number; secret?: Partial<Codes> }) : InContent<F>;
+/** A later revision without secrets repeats those of an earlier one. */
+type Secret<F> = F extends { secret: infer Codes } ? (Partial<Codes> extends Codes ? { secret?: Codes } : { secret: Codes } | { revision: number; secret?: Codes }) : InContent<F>;
 type Window<F> = F extends { window: true } ? { businessAt: Time } : { businessAt?: Time };
 type Files<F> = F extends { attachments: true } ? { attachments?: Attachments } : unknown;
 

@@ -47,9 +47,9 @@ export function outboxByKey(table: OutboxTable, post: Post, sealpost: KeySource)
         // Sealpost records a refused row as a canceled mail with its key, and without content. An alarm about that row
         // may stay until an admin dismisses it.
         await post(canceled, options);
-        // Sealpost cannot record a refused row's key if it has a value that is not allowed, if the app may not use the
-        // family, or if a key of more than three fields is not deployed yet. Such a row is deleted all the same, and
-        // goes out only if a deployment cures it in the seconds in which a sweep is still posting it.
+        // Sealpost cannot record a refused row's key if it has a value that is not allowed, or if the app may not use
+        // the family. Such a row is deleted all the same, and goes out only if a deployment cures it in the seconds in
+        // which a sweep is still posting it.
         await table.delete(rows);
       }
       const result = await sealpost.cancelByKey(mail, options);

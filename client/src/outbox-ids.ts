@@ -21,7 +21,7 @@ export type KeyRange = [low: string, high: string];
 
 /** The UUID begins with a digit, because a Danish collation sorts "aa" after "z", and so out of its range. */
 export function newRowId(mail: Keyed): string {
-  return `${hashOf(normalisedKey(mail))}:0${crypto.randomUUID().slice(1)}`;
+  return `${hashOf(canonicalKey(mail))}:0${crypto.randomUUID().slice(1)}`;
 }
 
 /** An id that the app has made itself is shared with no other row. */
@@ -29,9 +29,9 @@ export function rangeOfRow({ id }: { id: string }): KeyRange {
   return ROW_ID.test(id) ? rangeOf(id.slice(0, KEY_HASH_DIGITS)) : [id, id];
 }
 
-/** A stored row's id may also begin with the hash of its key as it is spelt, without `normalisedKey`. */
+/** A stored row's id may also begin with the hash of its key with its field's name, normalised or as it is spelt. */
 export function rangesOfKey(mail: Keyed): KeyRange[] {
-  return [normalisedKey(mail), mail.key ?? mail.idempotencyKey ?? ''].map(hashOf).map(rangeOf);
+  return [canonicalKey(mail), normalisedKey(mail), mail.key ?? mail.idempotencyKey ?? ''].map(hashOf).map(rangeOf);
 }
 
 /** The identifying members of a row's mail. Sealpost refuses a row that is no JSON object, with its reason. */
@@ -51,8 +51,18 @@ export function lacksKey({ key, idempotencyKey }: Keyed): boolean {
 
 /** Whether Sealpost takes both for one mail. */
 export function haveSameKey(one: Keyed, other: Keyed): boolean {
-  const text = (mail: Keyed): string => JSON.stringify([mail.family, normalisedKey(mail), mail.revision ?? 0]);
+  // A parsed number beyond 2^53 is not exact, so its text is rounded likewise. The rows' ids tell such keys apart.
+  const asNumber = (_: string, value: unknown): unknown =>
+    typeof value === 'string' && /^(0|-?[1-9]\d{0,18})$/.test(value) ? Number(value) : value;
+  const text = (mail: Keyed): string => JSON.stringify([mail.family, canonicalKey(mail), mail.revision ?? 0], asNumber);
   return text(one) === text(other);
+}
+
+/** A family's only key field is the same as an `idempotencyKey`. */
+function canonicalKey(mail: Keyed): unknown {
+  const key = normalisedKey(mail);
+  const values = typeof key === 'object' && key !== null ? Object.values(key) : [];
+  return values.length === 1 ? values[0] : key;
 }
 
 /** Sealpost ignores the order of a key's fields, the space around their texts, and how accents are encoded. */
@@ -64,7 +74,7 @@ function normalisedKey({ key, idempotencyKey }: Keyed): unknown {
   );
 }
 
-/** FNV-1a. A collision only makes a sweep read another key's rows too. */
+/** FNV-1a, equal for a number and its text. A collision only makes a sweep read another key's rows too. */
 function hashOf(key: unknown): string {
   const parts = toJson(key).replace(/["{}]/g, '').split(',');
   let hash = FNV_OFFSET;

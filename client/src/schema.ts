@@ -99,8 +99,10 @@ export type Cause =
   | 'backfilled'
   | 'bad_request'
   | 'batch_stopped'
+  | 'bcc_left_out'
   | 'canceled_by_operator'
   | 'canceled_by_producer'
+  | 'cc_left_out'
   | 'claimed'
   | 'claims_exhausted'
   | 'clock_behind'
@@ -197,6 +199,7 @@ export type Cause =
   | 'service_unavailable'
   | 'shadow_mode'
   | 'status_unexpected'
+  | 'subject_cut'
   | 'subject_invalid'
   | 'suppressed_by_provider'
   | 'suppressed_recipient_unclear'
@@ -217,6 +220,7 @@ export type Cause =
   | 'unclear_delivery'
   | 'unprocessable'
   | 'unreachable'
+  | 'unsubscribe_link_missing'
   | 'unsubscribed'
   | 'validation_error'
   | 'verdict_disproved'
@@ -444,6 +448,7 @@ export type FieldCode =
   | 'time_zone_unknown'
   | 'too_deep'
   | 'too_many_values'
+  | 'unsubscribe_link_missing'
   | 'window_empty';
 
 /** Failures of the service after which it is known that nothing was written. */

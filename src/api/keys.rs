@@ -16,15 +16,16 @@ pub(super) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
     request.require_json("Send the family and the key as application/json.")?;
     let body = request.require_body("Send only the family, the key and the revision.")?;
     let (key, refusal) = parse_mail_key(body, &Families::of(world, config))?;
-    let mut found = Vec::new();
+    let (mut found, mut is_merged) = (Vec::new(), false);
     if config.caller.as_ref().is_none_or(|app| app.may_use(&key.family))
         && let Some(mail) = known(world.database(), &[lookup_row(config, &key)]).await?.first()
     {
+        is_merged = mail.is_merged;
         found = states(world.database(), &[&mail.id], config.isolated_caller().as_deref()).await?;
     }
     // A mail can outlive its family, and a canceled row can come before it.
     match refusal {
         Some(problem) if found.is_empty() => Err(problem.into()),
-        _ => Ok(states_response(&found)),
+        _ => Ok(states_response(&found, is_merged)),
     }
 }

@@ -49,7 +49,7 @@ pub(crate) async fn wake<W: World>(world: &W, config: &Config, request: &Request
     }
     // `None` applies no filter by app. The router refuses this endpoint to an app that may see only its own mails.
     let rows = states(world.database(), &ids, None).await?;
-    Ok(states_response(&rows).then_publish(to_publish))
+    Ok(states_response(&rows, false).then_publish(to_publish))
 }
 
 /// `GET /v1/intents?ids=...`
@@ -59,6 +59,7 @@ pub(crate) async fn list<W: World>(world: &W, config: &Config, request: &Request
     check_ids(&ids)?;
     Ok(states_response(
         &states(world.database(), &ids, config.isolated_caller().as_deref()).await?,
+        false,
     ))
 }
 
@@ -77,7 +78,7 @@ fn check_ids(ids: &[&str]) -> Result<(), Response> {
 /// `asked` is the requested id, and `id` that of its mail, if there is one. `cause` is the reason for the status, and
 /// `delivery` the provider's report. `secret` is not itself secret: it says whether a letterbox row's mail has the
 /// row's own one-time code (`stored`) or an earlier one (`reused`).
-pub(super) fn states_response(rows: &[KnownStatus]) -> Response {
+pub(super) fn states_response(rows: &[KnownStatus], is_merged: bool) -> Response {
     let intents = rows
         .iter()
         .map(|row| IntentState {
@@ -89,6 +90,7 @@ pub(super) fn states_response(rows: &[KnownStatus]) -> Response {
             delivery: row.delivery.as_deref(),
             updated_at: time(row.updated_at),
             secret: row.secret.as_deref(),
+            merged: is_merged.then_some(true),
         })
         .collect();
     Response::json(200, IntentStates { intents })
@@ -108,6 +110,9 @@ responses! {
         /// Only for a mail with secrets.
         #[serde(skip_serializing_if = "Option::is_none")]
         secret: Option<&'a str>,
+        /// Only for a key whose intent was merged into another's mail by its `id`.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        merged: Option<bool>,
     }
 
     /// The states of the intents and letterbox rows.

@@ -10,6 +10,7 @@ use serde_json::json;
 
 use crate::config::SettingError;
 use crate::config::timing::interval_ms;
+use crate::mail::facts::WITH_UNSUBSCRIBE;
 pub use crate::mail::family::FamilyVersion;
 use crate::mail::family::{Family, Mode, families};
 use crate::mail::message::content::MailContent;
@@ -103,6 +104,17 @@ impl Policy {
     /// The family of this name.
     pub fn family(&self, name: &str) -> Option<&Family> {
         self.families().find(|family| family.name == name)
+    }
+
+    /// Whether there is such a family, and it has an unsubscribe link.
+    pub fn has_unsubscribe_link(&self, name: &str) -> bool {
+        self.family(name).is_some_and(|family| family.unsubscribe)
+    }
+
+    /// The names that stand for mail with an unsubscribe link: [`WITH_UNSUBSCRIBE`], and each family that has one.
+    pub fn with_unsubscribe(&self) -> Vec<&'static str> {
+        let families = self.families().filter(|family| family.unsubscribe);
+        Vec::from_iter(families.map(|family| family.name).chain([WITH_UNSUBSCRIBE]))
     }
 
     /// Fails if one of the `names` that a setting lists is not a family's.

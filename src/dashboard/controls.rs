@@ -70,7 +70,7 @@ pub(super) async fn suppressions(context: &PageContext<'_, impl World>, items: &
                     small { (link(&mail_url(mail), "See the email")) }
                 }
             },
-            plain(scope(&entry.family)),
+            plain(scope(&entry.stops)),
             visit.when(entry.created_at),
             match entry.lifted_at {
                 Some(at) => html! { "Lifted " (visit.when(at)) },
@@ -109,7 +109,7 @@ pub(super) fn suppressions_of(visit: &Visit<'_>, recipient: &Result<Recipient, R
         @for entry in recipient.iter().flat_map(|record| &record.entries).filter(|entry| entry.in_force) {
             p.note.bad.line {
                 span {
-                    b { (suppressed(&entry.family)) }
+                    b { (suppressed(&entry.stops)) }
                     " " (phrase(&entry.reason)) ", " (visit.when(entry.created_at)) "."
                     @if entry.until.is_some() { " It ends by itself: " (visit.when(entry.until)) "." }
                 }
@@ -124,7 +124,7 @@ pub(super) fn suppressions_of(visit: &Visit<'_>, recipient: &Result<Recipient, R
 /// `hash_to_erase` is their hash if a stored mail still contains their address. Otherwise it is empty, and the erasure
 /// form asks for the address.
 pub(super) fn recipient(visit: &Visit<'_>, recipient: Option<&Recipient>, hash_to_erase: &str) -> Markup {
-    let blocks_all_mail = |entry: &Suppression| entry.in_force && entry.family == "*";
+    let blocks_all_mail = |entry: &Suppression| entry.in_force && entry.stops == "*";
     let cells = |change: &SuppressionChange| {
         vec![
             plain(&phrase(&change.change)),

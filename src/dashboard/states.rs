@@ -23,7 +23,8 @@ fn state_tone(state: &str) -> Tone {
 pub(super) fn step_tone(step: &str) -> Tone {
     match step {
         "opened" | "clicked" => Tone::Good,
-        "attempt_failed" | "second_copy" | "reply_to_left_out" | "locale_left_out" | "time_zone_left_out" => Tone::Warn,
+        "attempt_failed" | "second_copy" | "subject_cut" => Tone::Warn,
+        "cc_left_out" | "bcc_left_out" | "reply_to_left_out" | "locale_left_out" | "time_zone_left_out" => Tone::Warn,
         state => state_tone(state),
     }
 }

@@ -66,6 +66,7 @@ parts!(Pause);
 row!(Suppression {
     recipient_hash,
     family,
+    is_unsubscription,
     until,
     lifted_at,
     spares_from,

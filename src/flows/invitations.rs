@@ -23,7 +23,7 @@ use crate::mail::message::address::Address;
 use crate::mail::message::fields::{self, Member};
 use crate::mail::problem::{Fault, FieldError, Problem, Problems};
 use crate::mail::proof::identity::{Identity, KeyValue};
-use crate::mail::proof::keys::{business_keys, invitation_id};
+use crate::mail::proof::keys::{business_key, invitation_id};
 use crate::mail::time::Millis;
 use crate::pipeline::intake::{AcceptedIntent, IntakeError, new_intents, refuse_unless_duplicate};
 use crate::ports::World;
@@ -300,7 +300,7 @@ fn former_invitations(
         for revision in reminder.into_iter().chain([0]) {
             // A deduplication key is hashed with a secret that can be rotated, so compute it with each configured one.
             let secrets = config.keys.accepted();
-            keys.extend(secrets.flat_map(|secret| business_keys(secret, mail_space, &identity, revision)));
+            keys.extend(secrets.map(|secret| business_key(secret, mail_space, &identity, revision)));
         }
         FormerInvitation { id, keys }
     };

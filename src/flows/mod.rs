@@ -93,10 +93,11 @@ fn build_mail_results(
 ///
 /// A key is a hash that depends on the submitter's namespace and on a hashing secret, of which several can be valid.
 fn other_submitters_keys(config: &Config, intent: &Intent) -> Vec<String> {
+    let spellings = intent.identity.spellings(None);
     let mut keys = Vec::new();
     for space in Owners::all_key_spaces(config, &intent.family) {
         for secret in config.keys.accepted() {
-            keys.extend(business_keys(secret, &space, &intent.identity, intent.revision));
+            keys.extend(business_keys(secret, &space, &spellings, intent.revision));
         }
     }
     keys

@@ -96,7 +96,7 @@ pub async fn record_notices<W: World>(world: &W, config: &Config, request: &Valu
         let in_this_notice = |problem| with_paths_in_notice(problem, index);
         for mut intent in parse_drafts(world, config, &[draft(notice)]).map_err(in_this_notice)? {
             // The template gets the day as text, so only this flow knows that the zone decides it.
-            let unknown_zone = zone_error(&intent.left_out, || true).map(|error| invalid(vec![error]));
+            let unknown_zone = zone_error(&intent.notes, || true).map(|error| invalid(vec![error]));
             // `refusal` holds the errors that only the current settings cause. They are reported only if the notice is
             // new, because a duplicate may have been accepted under earlier settings.
             intent.refusal = intent.refusal.or(unknown_zone).map(in_this_notice);

@@ -37,7 +37,7 @@ const REVISIONS_BELOW_MAX: u32 = 16;
 pub(super) fn revision_keys(config: &Config, notices: &[Intent]) -> Vec<RevisionKey> {
     let owners = Owners::of_caller(config);
     let mut keys = Vec::new();
-    let identities: Vec<_> = notices.iter().map(|notice| notice.identity.normalised()).collect();
+    let identities: Vec<_> = notices.iter().map(|notice| notice.identity.canonical()).collect();
     for (notice, identity) in notices.iter().zip(&identities) {
         // All notices belong to one family, so those with equal identities are revisions of each other.
         let key_group = identities.iter().take_while(|other| *other != identity).count();
@@ -49,7 +49,8 @@ pub(super) fn revision_keys(config: &Config, notices: &[Intent]) -> Vec<Revision
     keys
 }
 
-/// Returns a notice's keys in `space`, which is one of the app's `spaces`. For revision 20, each secret gives:
+/// Returns a notice's keys in `space`, which is one of the app's `spaces`. For revision 20, each secret and
+/// each spelling of the key gives:
 ///
 /// - the notice key;
 /// - the business key of revision 0, the original;
@@ -71,18 +72,18 @@ fn keys_in_space(
         // A confined app must not cancel other apps' notices, so the database ignores those in the `shared` space.
         is_shared: spaces.shared.as_deref() == Some(space),
     };
+    let (spellings, stored) = (notice.identity.spellings(None), notice.identity.stored());
     let mut keys = Vec::new();
     for secret in config.keys.accepted() {
-        // The spellings of the fields are the normalised one, and the app's if it differs.
-        for spelling in notice.identity.spellings() {
-            keys.push(to_look_up(business_key(secret, space, &spelling, 0)));
-            let notice_key = revisionless_key(secret, space, &spelling);
+        for spelling in &spellings {
+            keys.push(to_look_up(business_key(secret, space, spelling, 0)));
+            let notice_key = revisionless_key(secret, space, spelling);
             keys.push(RevisionKey {
-                secret_id: stores_notice_keys.then(|| secret.id().to_owned()),
+                secret_id: (stores_notice_keys && *spelling == stored).then(|| secret.id().to_owned()),
                 ..to_look_up(notice_key)
             });
         }
-        let keys_of_revision = |revision| business_keys(secret, space, &notice.identity, revision);
+        let keys_of_revision = |revision| business_keys(secret, space, &spellings, revision);
         let recent_revisions = notice.revision.saturating_sub(REVISIONS_BELOW_MAX).max(1)..=notice.revision;
         keys.extend(recent_revisions.flat_map(keys_of_revision).map(to_look_up));
     }

@@ -63,8 +63,8 @@ pub struct Family {
     /// recipient's time zone. A start after the end spans midnight. The two are never equal.
     pub quiet_hours: Option<(u16, u16)>,
     /// The IANA name of the zone for recipients whose own is unknown.
-    #[serde(deserialize_with = "static_text")]
-    pub time_zone: &'static str,
+    #[serde(default, deserialize_with = "static_optional_text")]
+    pub time_zone: Option<&'static str>,
     /// The start and end of the period in which a mail may be sent, in hours relative to the request's `businessAt`
     /// (the time of the event that the mail is about).
     pub window_hours: Option<(i32, i32)>,
@@ -148,7 +148,7 @@ pub const EMAILS: Family = Family {
     mode: Mode::Live,
     unsubscribe: false,
     quiet_hours: None,
-    time_zone: "UTC",
+    time_zone: None,
     window_hours: None,
     expires_after_s: None,
     rate_per_minute: 0,

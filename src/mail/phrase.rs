@@ -60,6 +60,7 @@ pub fn phrase(code: &str) -> String {
         "letter_unreadable" | "seal_corrupt" => "Its stored content is damaged",
         "letter_empty" => "It has no text",
         "letter_too_large" => "It is too large",
+        "unsubscribe_link_missing" => "It has a placeholder for an unsubscribe link, and its family has no link",
         "not_carried" => "Its provider cannot send such an email",
         "payload_conflict" => "The provider knows its key with other content",
         "provider_day_quota" => "The provider's daily quota is used up",

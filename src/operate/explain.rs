@@ -50,7 +50,9 @@ pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Explaine
     let invalid_data = stored.content.and_then(|text| {
         let families = Families::of(world, config);
         let content = MailContent::from_json(&text).ok()?;
-        families.invalid_data(families.shape(&mail.family)?, &content, &[])
+        families
+            .check_content(families.shape(&mail.family)?, &content, &[])
+            .err()
     });
     let explanation = explain(&mail, &conditions, now);
     // If an operator has sent the mail again as a new one, `state_of` is the id of that replacement. Status, cause and

@@ -14,15 +14,12 @@ use serde_json::{Map, Value};
 
 use crate::config::Config;
 use crate::mail::proof::identity::{Identity, KeyValue};
-use crate::mail::proof::keys::business_keys;
+use crate::mail::proof::keys::business_key;
 
 /// How many revision numbers are tried, starting from 0.
 const REVISIONS: u32 = 10;
 /// The limit on the hashes computed for one text. Low revisions are tried first.
 const HASHES_MAX: usize = 1_000;
-/// The limit on interpretations of a text as one family's key. Each numeric field doubles them, because the app may
-/// have sent a string or a number.
-const INTERPRETATIONS_MAX: usize = 16;
 
 /// Computes the key hashes that a text may stand for, for every app, and for every family unless `only_family` is set.
 pub(super) fn key_hashes(config: &Config, text: &str, only_family: Option<&str>) -> Vec<String> {
@@ -47,7 +44,7 @@ pub(super) fn key_hashes(config: &Config, text: &str, only_family: Option<&str>)
             }
             // The hash is keyed with a secret that can be rotated, so try each secret that is still accepted.
             for secret in config.keys.accepted() {
-                hashes.extend(business_keys(secret, namespace, key, revision));
+                hashes.push(business_key(secret, namespace, key, revision));
             }
         }
     }
@@ -61,8 +58,11 @@ fn family_keys(config: &Config, text: &str, only_family: Option<&str>) -> Vec<(S
         if only_family.is_some_and(|name| name != family.name) {
             continue;
         }
-        let mut identities = field_keys(family.key_fields, text);
-        identities.push(Identity::Caller(text.to_owned()));
+        let caller = Identity::Caller(text.to_owned());
+        let mut identities = field_key(family.key_fields, text).map_or_else(Vec::new, |key| key.spellings(None));
+        if !identities.contains(&caller) {
+            identities.push(caller);
+        }
         // An app that is restricted to its own mails has a namespace of its own in each family.
         let app_namespaces = config
             .isolated_app_names()
@@ -75,26 +75,16 @@ fn family_keys(config: &Config, text: &str, only_family: Option<&str>) -> Vec<(S
     keys
 }
 
-/// Builds a key from the text for every combination of string and number values of these key fields. For example,
-/// `7 ada` gives `("7", "ada")` and `(7, "ada")`.
-fn field_keys(fields: &[&str], text: &str) -> Vec<Identity> {
+/// Reads the text as a value for each of these key fields.
+fn field_key(fields: &[&str], text: &str) -> Option<Identity> {
     let values = field_values(fields, text);
-    if fields.is_empty() || values.len() != fields.len() {
-        return Vec::new();
-    }
-    let mut tuples = vec![Vec::new()];
-    for (field, value) in fields.iter().zip(values) {
-        // Only a number's canonical spelling counts: `007` can only have been a string.
-        let number = value.parse().ok().filter(|number: &i64| number.to_string() == value);
-        let mut extended_tuples = Vec::new();
-        for interpretation in [KeyValue::Text(value)].into_iter().chain(number.map(KeyValue::Integer)) {
-            let member = [((*field).to_owned(), interpretation)];
-            extended_tuples.extend(tuples.iter().map(|tuple| [tuple.as_slice(), &member].concat()));
-        }
-        extended_tuples.truncate(INTERPRETATIONS_MAX);
-        tuples = extended_tuples;
-    }
-    tuples.into_iter().map(Identity::Tuple).collect()
+    let is_whole = !fields.is_empty() && values.len() == fields.len();
+    let members = fields.iter().zip(values);
+    is_whole.then(|| {
+        Identity::Tuple(Vec::from_iter(
+            members.map(|(name, text)| ((*name).to_owned(), KeyValue::Text(text))),
+        ))
+    })
 }
 
 /// Reads the values of the key fields from a JSON object, or from plain values in the fields' order.

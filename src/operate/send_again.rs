@@ -311,7 +311,7 @@ pub(super) fn copy_intent(
         identity,
         revision: 0,
         content,
-        left_out: Vec::new(),
+        notes: Vec::new(),
         // The next three fields serve to compare an app's repeated request with its first, so a copy needs none.
         fingerprint_body: None,
         optional_members_json: None,

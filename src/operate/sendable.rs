@@ -63,7 +63,7 @@ pub(super) fn check_sendable<'a>(
     let is_valid = shape.has_template == source_mail.stored.template.is_some()
         && !shape.is_forbidden
         && families.allows_sender(shape, &content.head)
-        && families.invalid_data(shape, &content, &[]).is_none();
+        && families.check_content(shape, &content, &[]).is_ok();
     if is_valid {
         Ok((family, content))
     } else {

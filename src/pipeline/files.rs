@@ -78,8 +78,8 @@ pub(crate) async fn write(world: &impl World, intents: &[NewIntent]) -> Result<(
 /// for the sweep.
 pub(crate) async fn delete_duplicates(world: &impl World, intents: &[NewIntent], recorded: &[RecordedIntent]) {
     // An intent is a duplicate if its idempotency key led to a mail with another id.
-    let matched_by_key = recorded.iter().filter(|row| row.found_by_key);
-    let duplicates = matched_by_key.filter_map(|row| intents.get(row.position).filter(|intent| intent.id != row.id));
+    let duplicates = recorded.iter();
+    let duplicates = duplicates.filter_map(|row| intents.get(row.position).filter(|intent| intent.id != row.id));
     let keys: Vec<String> = duplicates.flat_map(objects).map(|(key, _)| key.clone()).collect();
     delete(world, &keys).await;
 }

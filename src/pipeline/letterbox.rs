@@ -19,7 +19,7 @@ use crate::db::intake::record::NewIntent;
 use crate::db::letterbox::{LetterboxRow, Refused, ValidRow, adopt, named, waiting};
 use crate::db::publish::MailToPublish;
 use crate::mail::codes::{FieldCode, LogCode};
-use crate::mail::intent::{FamilyLookup, Intent, parse_intent};
+use crate::mail::intent::{Checks, FamilyLookup, Intent};
 use crate::mail::json;
 use crate::mail::problem::Problem;
 use crate::mail::time::Millis;
@@ -175,11 +175,11 @@ async fn check_rows<'a>(
 
 /// Returns the intent's position in `distinct`, and adds it unless an exact copy is there.
 ///
-/// Returns `None` if an intent with its key differs in content or one-time codes. Its row is then left for the next
+/// Returns `None` if an intent with its key differs in content or spelling. Its row is then left for the next
 /// page, which can compare it with the recorded mail.
 fn find_or_add(distinct: &mut Vec<NewIntent>, intent: NewIntent) -> Option<usize> {
     for (position, earlier) in distinct.iter().enumerate() {
-        if earlier.idempotency_key == intent.idempotency_key {
+        if earlier.canonical_key == intent.canonical_key {
             return is_exact_copy(earlier, &intent).then_some(position);
         }
     }
@@ -197,7 +197,9 @@ fn parse_row(row: &LetterboxRow, families: &dyn FamilyLookup) -> Result<Intent, 
     {
         members.insert("idempotencyKey".to_owned(), row.id.as_str().into());
     }
-    parse_intent(&value, families).map_err(|problem| first_code(&problem))
+    Checks::new(families, &[])
+        .committed(&value)
+        .map_err(|problem| first_code(&problem))
 }
 
 fn first_code(problem: &Problem) -> &'static str {

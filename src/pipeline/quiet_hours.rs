@@ -23,7 +23,7 @@ impl QuietHours {
     pub(crate) fn of(family: &Family, time_zone: Option<&str>) -> Option<Self> {
         family.quiet_hours.map(|quiet| Self {
             quiet,
-            zone: time_zone.unwrap_or(family.time_zone).to_owned(),
+            zone: time_zone.or(family.time_zone).unwrap_or("UTC").to_owned(),
         })
     }
 

@@ -138,3 +138,32 @@ test('a report that fails or hangs is logged, changes no result, and takes five 
     assert.match(console.warn.mock.calls[0].arguments[0], /could not report/);
   }
 });
+
+test('a time that Sealpost would refuse throws before the commit, and one that it reads does not', () => {
+  const mail = { family: 'notice', to: 'ada@example.com' };
+  const businessAt = new Date(0);
+  for (const times of [
+    { notBefore: new Date(), notAfter: '2028-02-29 23:59:60.5+0530', delay: 0 },
+    { businessAt, notBefore: '-PT72H', notAfter: 'P1DT12H', delay: 5n },
+    { notBefore: '2027-01-08t18:30:00 -08', notAfter: null, delay: undefined },
+  ])
+    client.outboxRow({ ...mail, ...times });
+  const unreadable = ['in 3 days', '2027-01-08', '2027-01-08T18:30:00', '2027-02-29T00:00:00Z', '', 1799461800000];
+  for (const times of [
+    ...unreadable.flatMap((time) => [{ notBefore: time }, { notAfter: time }, { businessAt: time }]),
+    ...['P1M', 'PT', 'P9999D'].map((notBefore) => ({ notBefore, businessAt })),
+    ...[-1, 1.5, '5', 4e10].map((delay) => ({ delay })),
+    { notBefore: '-PT72H' },
+  ]) {
+    const error = { name: 'TypeError', message: new RegExp(`because ${Object.keys(times)[0]} is `) };
+    assert.throws(() => client.outboxRow({ ...mail, ...times }), error, JSON.stringify(times));
+    assert.throws(() => client.outboxStatements([{ ...mail, ...times }]), error);
+  }
+});
+
+test('the key of a merged request finds its mail, and does not cancel it', async () => {
+  const fetch = async () => Response.json({ intents: [{ id: 'ntc_1', status: 'pending', merged: true }] });
+  const sealpost = client.createClient({ token: 'token', fetcher: { fetch } });
+  const result = await sealpost.cancelByKey({ family: 'notice', idempotencyKey: 42 });
+  assert.deepEqual(result, { id: 'ntc_1', canceled: false, status: 'pending' });
+});

@@ -129,7 +129,7 @@ export function testSweepRules({ settings, run, insert, timeOf }) {
   test('a row is found by the key that Sealpost would see, and by no other', async () => {
     const outbox = setUp();
     const mail = { family: 'reminder', key: { shop: ' Cafe\u0301', order: 7 } };
-    const others = [{ family: 'receipt' }, { revision: 1 }, { key: { ...mail.key, order: '7' } }].map((other) => ({
+    const others = [{ family: 'receipt' }, { revision: 1 }, { key: { ...mail.key, order: '07' } }].map((other) => ({
       ...mail,
       ...other,
     }));
@@ -142,6 +142,21 @@ export function testSweepRules({ settings, run, insert, timeOf }) {
       states.map(({ status }) => status),
       ['absent', 'in_outbox', 'in_outbox', 'in_outbox'],
     );
+  });
+
+  test('a row is found by each spelling of its key', async () => {
+    for (const value of [7n, 9007199254740993n]) {
+      const keys = [value, String(value)].flatMap((id) => [{ key: { id } }, { idempotencyKey: id }]);
+      const mails = keys.map((key) => ({ family: 'reminder', ...key }));
+      for (const mail of mails) {
+        const outbox = setUp();
+        await store(mails);
+        const neighbour = { family: 'reminder', idempotencyKey: value - 1n };
+        assert.equal((await client.statusByKey(outbox, neighbour)).status, 'absent');
+        await client.cancelByKey(outbox, mail);
+        assert.deepEqual(await outbox.sweep(), { handedOver: 0, refused: 0 });
+      }
+    }
   });
 
   test('the newest rows go first, in a small request, and the others in their order', async () => {

@@ -11,8 +11,8 @@
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    APP, DatabaseFault, HOUR, MINUTE, Mode, TestWorld, config_with, config_without_family, lift_suppression,
-    notice_with_key, operator_get, operator_post, policy_with, state, unknown_mail,
+    APP, DatabaseFault, HOUR, MINUTE, Mode, TestWorld, config_with, notice_to, notice_with_key, operator_get,
+    operator_post, policy_with, state, unknown_mail,
 };
 
 fn link(number: u32) -> String {
@@ -56,62 +56,61 @@ fn set_notice_mode(world: &mut TestWorld, mode: Mode) {
 }
 
 #[tokio::test]
-async fn a_revision_reuses_the_secret_that_its_recipient_may_already_have() {
-    // Columns: the state of the first mail, and the revision whose secret link the second mail must contain. The first
-    // link (0) is reused if its mail has gone out or still may; an operator can retry a `dead_letter`.
-    for (first_mail, link_revision) in [
-        ("sent", 0),
-        ("retry", 0),
-        ("dead_letter", 0),
-        ("failed", 1),
-        ("canceled", 1),
-        ("suppressed", 1),
-    ] {
-        let mut world = TestWorld::new().await;
-        let original_config = world.config.clone();
+async fn a_revision_carries_its_own_secret_or_else_the_latest_of_its_recipient() {
+    let without_link = |revision, to| {
+        let mut intent = renewal(revision, to);
+        intent["secret"].take();
+        intent
+    };
+    for first_mail in ["sent", "failed", "canceled"] {
+        let world = TestWorld::new().await;
         let first = send(&world, &renewal(0, "ada@example.com")).await;
         let id = first["id"].as_str().expect("an id");
         match first_mail {
-            "retry" => world.mailer.fault_once("accept_then_drop"),
             "failed" => world.mailer.fault_once("refuse"),
             "canceled" => assert_eq!(world.cancel(id).await.status, 200),
-            "suppressed" => world.suppress("ada@example.com").await,
-            "dead_letter" => world.config = config_without_family("renewal_notice", &original_config),
             _ => {}
         }
         world.deliver_ids(&[id]).await;
         assert_eq!(world.status(id).await, first_mail);
-        // Undo the set-up, so that the revisions can go out.
-        world.config = original_config;
-        lift_suppression(&world, "ada@example.com").await;
-        // The transaction is retried after a lost response, which must not change the result.
-        world.transport.fault_next(DatabaseFault::LoseResponse);
-        let second = send(&world, &renewal(1, "ada@example.com")).await;
-        let other = send(&world, &renewal(2, "bob@example.com")).await;
-        for mail in [&second, &other] {
+        // Columns: the revision, whose secret the response says that it has, and the link in its mail.
+        for (intent, origin, link_revision) in [
+            (without_link(1, "ada@example.com"), json!("reused"), Some(0)),
+            (renewal(2, "ada@example.com"), json!("stored"), Some(2)),
+            (without_link(3, "ada@example.com"), json!("reused"), Some(2)),
+            (without_link(4, "bob@example.com"), Json::Null, None),
+        ] {
+            // The transaction is retried after a lost response, which must not change the result.
+            world.transport.fault_next(DatabaseFault::LoseResponse);
+            let mail = send(&world, &intent).await;
+            assert_eq!(mail["secret"], origin, "{first_mail} {intent}");
             world.deliver_ids(&[mail["id"].as_str().expect("an id")]).await;
+            let text = world.mailer.accepted_texts().pop().unwrap();
+            assert_eq!(
+                (0..5).find(|number| text.contains(&link(*number))),
+                link_revision,
+                "{first_mail} {intent}"
+            );
         }
-        let expected_secret = if link_revision == 0 { "reused" } else { "stored" };
-        assert_eq!(
-            (&second["secret"], &other["secret"]),
-            (&json!(expected_secret), &json!("stored")),
-            "{first_mail}"
-        );
-        let mails = world.mailer.accepted_texts();
-        let [.., to_ada, to_bob] = mails.as_slice() else {
-            panic!("{mails:?}")
-        };
-        assert!(to_ada.contains(&link(link_revision)), "{first_mail}: {to_ada}");
-        assert!(to_bob.contains(&link(2)), "another recipient gets a link of their own");
     }
 }
 
-/// Two intents have different keys but the same `id`. The second is a duplicate only while the first is waiting.
+#[tokio::test]
+async fn a_revision_finds_the_secret_under_another_spelling_of_its_key_and_in_its_own_request() {
+    let world = TestWorld::new().await;
+    let (mut first, mut second) = (renewal(0, "ada@example.com"), renewal(1, "ada@example.com"));
+    (first["key"]["subscriptionId"], second["key"]["subscriptionId"]) = (json!(7), json!("7"));
+    second["secret"].take();
+    let response = world.submit(APP, &[second, first]).await;
+    assert_eq!(response.body["intents"][0]["secret"], "reused");
+}
+
+/// Two intents have different keys but the same `id`. The second is merged into the first, for good.
 #[tokio::test]
 async fn a_response_reports_whether_the_key_or_the_id_made_an_intent_a_duplicate() {
     let world = TestWorld::new().await;
     let intents = ["n0", "n1"].map(|key| {
-        let mut intent = notice_with_key(key);
+        let mut intent = notice_to(key, "ada@example.com");
         intent["id"] = json!("welcome");
         intent
     });
@@ -129,15 +128,13 @@ async fn a_response_reports_whether_the_key_or_the_id_made_an_intent_a_duplicate
     assert_eq!(submit_both().await, ["new", "id"]);
     assert_eq!(submit_both().await, ["key", "id"]);
     world.consume_all_once().await;
+    assert_eq!(submit_both().await, ["key", "id"]);
+    let mut later = intents[0].clone();
+    later["idempotencyKey"] = json!("n2");
     assert_eq!(
-        submit_both().await,
-        ["key", "new"],
+        send(&world, &later).await["duplicate"],
+        false,
         "the first email is sent, so its id blocks nothing"
-    );
-    world.consume_all_once().await;
-    assert_eq!(
-        (submit_both().await, world.mailer.accepted_count()),
-        (["key".to_owned(), "key".to_owned()], 2)
     );
 }
 

@@ -372,7 +372,7 @@ async fn a_tick_with_the_default_budget_prunes_21000_mails_or_deletes_11000() {
     world.sql(insert_mails, vec![]).await;
     world
         .sql(
-            "INSERT INTO intent_keys SELECT 'k' || seq, 'k1', id FROM outbox",
+            "INSERT INTO intent_keys (key, secret_id, outbox_id) SELECT 'k' || seq, 'k1', id FROM outbox",
             vec![],
         )
         .await;

@@ -172,9 +172,12 @@ async fn a_repetition_gets_the_first_ids_whatever_name_and_rule_its_token_has() 
 #[tokio::test]
 async fn a_correction_replaces_the_notice_and_repeats_its_secret_under_any_owner() {
     for_each_change_of_name_or_isolation(async |mut world, after, case| {
-        // Each notice has a secret cancellation link. Revision 0 is sent, so a correction must reuse its link.
+        // Revision 0 has a secret cancellation link, which a correction without one must repeat.
         let submit_notice = async |world: &TestWorld, revision, day| {
-            let body = json!({ "notices": [renewal_notice(revision, day)] });
+            let mut body = json!({ "notices": [renewal_notice(revision, day)] });
+            if revision > 0 {
+                body["notices"][0]["cancelUrl"].take();
+            }
             world.post("/v1/flows/renewal-notices", SHOP, &body).await.body["notices"][0].take()
         };
         submit_notice(&world, 0, 3).await;

@@ -6,6 +6,8 @@
 
 use serde_json::{Value as Json, json};
 
+use sealpost::mail::proof::identity::{Identity, KeyValue};
+use sealpost::mail::proof::keys::business_key;
 use sealpost_testkit::{
     APP, DatabaseFault, Response, SECOND, TestWorld, config_with, file, notice_with_key, report_intent,
 };
@@ -69,12 +71,13 @@ async fn keys_that_differ_only_in_whitespace_or_unicode_form_are_duplicates() {
     // In one request, too.
     let both = world.submit(APP, &[intent_with("C-1"), intent_with("C-1 ")]).await;
     assert_eq!(both.body["intents"][0]["id"], both.body["intents"][1]["id"]);
-    // Leave only the caller's spelling, as a mail may be stored, by deleting the normalised key. Of the mail's
-    // hashes in `intent_keys`, that is the one inside its idempotency key for the provider.
+    // A mail may be stored under the caller's spelling alone.
     let old = world.submit(APP, &[intent_with("D-1 ")]).await;
     let id = old.body["intents"][0]["id"].as_str().unwrap();
-    let delete_normalised_key = "DELETE FROM intent_keys WHERE outbox_id = ?1 AND 'sealpost-' || key || '-0' = (SELECT idempotency_key FROM outbox WHERE id = ?1)";
-    world.sql(delete_normalised_key, vec![id.into()]).await;
+    let as_spelt = Identity::Tuple(vec![("invitationId".to_owned(), KeyValue::Text("D-1 ".to_owned()))]);
+    let key = business_key(world.config.keys.primary(), "invitation", &as_spelt, 0);
+    let rekey = "UPDATE intent_keys SET key = ?1 WHERE outbox_id = ?2";
+    world.sql(rekey, vec![key.into(), id.into()]).await;
     let again = world.submit(APP, &[intent_with("D-1 ")]).await;
     assert_eq!(
         (outcome(&again), &again.body["intents"][0]["id"]),
@@ -102,11 +105,6 @@ async fn invalid_template_data_is_refused_with_the_path_of_the_value() {
             json!({ "reference": ["r"] }),
             "/intents/1/data/reference",
             "template_data_invalid",
-        ),
-        (
-            json!({ "amount": "5".repeat(999) }),
-            "/intents/1/data",
-            "subject_invalid",
         ),
     ] {
         let response = world.submit(APP, &[notice_with_key("good"), intent_with(data)]).await;
@@ -275,7 +273,7 @@ async fn a_changed_intent_is_a_duplicate_a_conflict_or_a_new_mail() {
                 intent.as_object_mut().unwrap().remove("idempotencyKey");
                 intent["key"] = json!({ "reference": "n0" });
             },
-            NEW_MAIL,
+            DUPLICATE,
         ),
     ];
     let with_files: &[Variation] = &[
@@ -313,7 +311,7 @@ async fn a_changed_intent_is_a_duplicate_a_conflict_or_a_new_mail() {
         (
             "its digits as text",
             |intent| intent["key"]["period"] = json!("7"),
-            NEW_MAIL,
+            DUPLICATE,
         ),
     ];
     let files = json!([file("week.pdf", 100), file("notes.pdf", 10)]);

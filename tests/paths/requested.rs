@@ -253,21 +253,6 @@ async fn an_import_skips_lifted_addresses_and_is_logged_only_if_it_changes_somet
 }
 
 #[tokio::test]
-async fn an_imported_unsubscription_stops_only_families_with_a_link() {
-    let mut person = Person::new().await;
-    person.world.config.policy = policy_with(|family| family.unsubscribe = false);
-    let list = json!({ "addresses": ["ada@example.com"], "reason": "unsubscribed" });
-    let refusal = operator_post(&person.world, "/v1/suppressions/import", &list).await;
-    assert_eq!(refusal.body["code"], "family_unknown");
-    person.world.config.policy = policy_with(|family| {
-        family.unsubscribe = family.name == "notice";
-        family.priority = 5;
-    });
-    assert_eq!(person.import_twice("unsubscribed").await, 1);
-    assert_eq!(person.receives().await, BOTH_REQUESTED);
-}
-
-#[tokio::test]
 async fn an_undo_takes_back_its_import_and_nothing_else() {
     // Each row has steps, and the families that the person gets afterwards:
     // - `a+manual` imports list `a` with the reason `manual`, and `a-` undoes that import.
@@ -337,7 +322,6 @@ async fn an_export_and_its_import_stop_the_same_mail_for_as_long_and_can_be_take
         "email.complained email.bounced",
         "full email.complained:2",
         "unsubscribed:0",
-        "unsubscribed",
         "manual:1 for-an-hour",
     ] {
         let (old, new) = (Person::new().await, Person::new().await);

@@ -93,12 +93,16 @@ async fn correct_renewals(program: &Program, record: &Json) -> Vec<String> {
     let mut faults = Vec::new();
     // `bare` is the app whose token has no name.
     for app in ["bare", "shop", "blog"] {
-        for (name, secret, status) in [("renewal", "reused", "sent"), ("renewal_waiting", "stored", "canceled")] {
+        let own_link = Json::from("https://www.example.org/cancel/corrected");
+        for (name, link, secret, status) in [
+            ("renewal", Json::Null, "reused", "sent"),
+            ("renewal_waiting", own_link, "stored", "canceled"),
+        ] {
             let stage = format!("{app}_{name}");
             let mail = &record["mails"][&stage];
             let mut request = mail["request"].clone();
             request["body"]["notices"][0]["revision"] = 1.into();
-            request["body"]["notices"][0]["cancelUrl"] = "https://www.example.org/cancel/corrected".into();
+            request["body"]["notices"][0]["cancelUrl"] = link;
             let (_, response) = program.request(&request).await;
             let original = program.get(&format!("/v1/explain/{}", text(&mail["id"]))).await;
             let found = json!({ "secret": response["notices"][0]["secret"], "status": original["status"] });

@@ -231,10 +231,9 @@ fn spawn_handler(sim: &Rc<Sim>, request: &[Submission]) -> (u64, Rc<ResponseSlot
     let (_, instance) = sim.any_instance();
     let worker = Worker::new(sim, Role::Intake, instance);
     let invocation = worker.who.invocation;
-    // An intent that needs a secret link gets one that is unique to this invocation.
     let intents: Vec<_> = request
         .iter()
-        .map(|one| deduplication::with_secret_link(one.intent(), invocation))
+        .map(|one| deduplication::respelt(one.intent(), invocation))
         .collect();
     let names: Vec<_> = request.iter().take(3).map(|one| one.fact.name.clone()).collect();
     sim.note(|| {

@@ -1,7 +1,8 @@
 //! Adds features to a simulated run that stress duplicate detection.
 //!
 //! - App-chosen `id`s that several intents share.
-//! - Revisions: corrected versions of one mail, each with a secret link.
+//! - Revisions: further versions of one mail, with a secret link or without.
+//! - Other spellings of a key.
 //! - Replays: intents that are submitted through the bulk replay API.
 //! - Backfills, which record a mail as sent by another system, while apps submit the same mail.
 //!
@@ -26,7 +27,7 @@ use super::times::Times;
 
 const DAY: i64 = 86_400_000;
 
-/// The family whose mails carry a secret link, which is different in every request.
+/// The family whose mails carry a secret link.
 pub const SECRET_FAMILY: &str = "renewal_notice";
 /// The prefix of that link.
 pub const LINK: &str = "https://example.org/cancel?t=";
@@ -67,10 +68,14 @@ impl DeduplicationOptions {
     /// Appends the revisions to the facts of a run that begins at `start`.
     pub fn add_revisions(&self, facts: &mut Vec<Fact>, start: i64) {
         let number = facts.len();
-        facts.extend((0..self.revisions).map(|revision| revision_fact(number, revision, start)));
+        // Of two revisions, each has its own link. Of three, only the first has one.
+        let has_link = |revision| revision == 0 || self.revisions == 2;
+        facts.extend((0..self.revisions).map(|revision| revision_fact(number, revision, has_link(revision), start)));
     }
 
-    pub fn assign_shared_ids(&self, facts: &mut [Fact]) {
+    /// Gives the facts their `id`s. Only mails to the same person merge, so the first fact gets a twin with another
+    /// key.
+    pub fn assign_shared_ids(&self, facts: &mut Vec<Fact>) {
         if self.shared_ids == 0 {
             return;
         }
@@ -80,11 +85,21 @@ impl DeduplicationOptions {
                 intent["id"] = json!(name);
             }
         }
+        let mut twin = facts[0].clone();
+        // The spelling differs so that the oracle can distinguish the mails.
+        (twin.name, twin.to) = (
+            format!("{} revision 1", twin.name),
+            twin.to.replacen(MARKER, &MARKER.to_uppercase(), 1),
+        );
+        for intent in [&mut twin.intent, &mut twin.conflicting_intent] {
+            (intent["revision"], intent["to"]["email"]) = (json!(1), json!(twin.to));
+        }
+        facts.push(twin);
     }
 }
 
 /// Builds one revision of the mail with the secret link. All its revisions share the fact number `number`.
-fn revision_fact(number: usize, revision: u32, start: i64) -> Fact {
+fn revision_fact(number: usize, revision: u32, has_link: bool, start: i64) -> Fact {
     let name = format!("fact {} revision {revision}", number);
     // The first two revisions go to the same person. The spelling differs so that the oracle can distinguish the mails.
     let to = format!(
@@ -94,16 +109,21 @@ fn revision_fact(number: usize, revision: u32, start: i64) -> Fact {
     // A renewal notice may be sent from three days to one day before the charge. So this window runs from a day before
     // the start of the run until a day after it.
     let charge = start + 2 * DAY;
-    let intent = json!({
+    let mut intent = json!({
         "family": SECRET_FAMILY, "to": to, "revision": revision,
         "businessAt": Millis::new(charge).to_string(),
         "key": { "subscriptionId": "s1", "periodStart": "p1", "kind": "t72" },
         "data": { "company": "Example", "customerName": "Ada", "plan": "Tea", "renewsOn": "soon", "amount": "EUR 1",
             "manageUrl": "https://example.org/manage" }
     });
-    // The conflicting variant: the same key with different data.
+    // The conflicting variant: the same key with another link, or else with different data.
     let mut conflicting_intent = intent.clone();
-    conflicting_intent["data"]["plan"] = json!("Coffee");
+    if has_link {
+        intent["secret"] = json!({ "cancelUrl": format!("{LINK}{MARKER}.first.{revision}.") });
+        conflicting_intent["secret"] = json!({ "cancelUrl": format!("{LINK}{MARKER}.other.{revision}.") });
+    } else {
+        conflicting_intent["data"]["plan"] = json!("Coffee");
+    }
     Fact {
         name,
         to,
@@ -119,13 +139,23 @@ fn revision_fact(number: usize, revision: u32, start: i64) -> Fact {
     }
 }
 
-/// Returns the intent with a secret link that is unique to this caller and revision. Other families are unchanged.
-pub fn with_secret_link(intent: &Json, caller: u64) -> Json {
+/// Returns the intent with its key in one of its spellings, which the number of the `caller` chooses.
+pub fn respelt(intent: &Json, caller: u64) -> Json {
     let mut intent = intent.clone();
-    if intent["family"] == SECRET_FAMILY && !intent["revision"].is_null() {
-        let revision = &intent["revision"];
-        let link = format!("{LINK}{MARKER}.{caller}.{revision}.");
-        intent["secret"] = json!({ "cancelUrl": link });
+    let (swaps_kind, has_numbers) = (caller % 2 == 1, caller % 4 >= 2);
+    let fields = intent.as_object_mut().expect("an intent");
+    if swaps_kind && fields["family"] == "notice" && fields.contains_key("idempotencyKey") {
+        let reference = fields.remove("idempotencyKey");
+        fields.insert("key".to_owned(), json!({ "reference": reference }));
+    } else if swaps_kind && fields["family"] == "invitation" && fields.contains_key("key") {
+        let id = fields.remove("key").expect("a key")["invitationId"].take();
+        fields.insert("idempotencyKey".to_owned(), id);
+    } else if has_numbers && let Some(Json::Object(key)) = fields.get_mut("key") {
+        for value in key.values_mut() {
+            if let Some(number) = value.as_str().and_then(|text| text.parse::<i64>().ok()) {
+                *value = json!(number);
+            }
+        }
     }
     intent
 }

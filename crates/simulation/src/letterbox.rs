@@ -58,7 +58,7 @@ pub async fn put(sim: &Rc<Sim>, fact: &Fact, id: &str, is_conflicting: bool) {
     } else {
         &fact.intent
     };
-    let intent = deduplication::with_secret_link(intent, caller_number(id));
+    let intent = deduplication::respelt(intent, caller_number(id));
     sim.store.put_in_letterbox(id, &intent.to_string(), sim.now());
     sim.letterbox_rows.borrow_mut().insert(id.to_owned(), fact.name.clone());
     sim.note(|| format!("an app puts {} into the letterbox as {id}", fact.name));
@@ -84,7 +84,7 @@ pub async fn put(sim: &Rc<Sim>, fact: &Fact, id: &str, is_conflicting: bool) {
     }
 }
 
-/// Hashes a row's id into a caller number, so that each row has its own secret link.
+/// Hashes a row's id into a caller number, which chooses the spelling of its key.
 fn caller_number(id: &str) -> u64 {
     let hash = id
         .bytes()

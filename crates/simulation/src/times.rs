@@ -203,7 +203,7 @@ pub fn races_quiet_hours(fact: &Fact) -> bool {
 /// Gives `SHORT_FAMILY` its quiet hours, and leaves other families unchanged.
 pub fn set_quiet_hours(family: &mut Family) {
     if family.name == SHORT_FAMILY.name {
-        (family.quiet_hours, family.time_zone) = (Some(SHORT_FAMILY.hours), SHORT_FAMILY.default_zone);
+        (family.quiet_hours, family.time_zone) = (Some(SHORT_FAMILY.hours), Some(SHORT_FAMILY.default_zone));
     }
 }
 

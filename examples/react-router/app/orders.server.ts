@@ -10,7 +10,7 @@ export async function storeOrder(order: Order): Promise<Order> {
   const { id, email, product } = order;
   const receipt = outbox.statement({
     family: 'notice',
-    key: { reference: `order-${id}` },
+    idempotencyKey: `order-${id}`,
     to: email,
     content: { subject: 'Your receipt', text: `Thank you for your order.\n\n${product}\nOrder ${id}` },
   });

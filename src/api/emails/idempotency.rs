@@ -129,15 +129,14 @@ impl KeyedRequest {
         if !self.has_callers_key {
             return Ok(Vec::new());
         }
-        // Keys are stored as hashes, in a namespace for each app. Only those hashes are needed from `of_key`, so it
-        // gets an empty fingerprint. The revision is part of a key, and is always 0 for `/emails`.
+        // Keys are stored as hashes, in a namespace for each app. The revision is part of a key, and is always 0 for
+        // `/emails`.
         let owners = Arc::new(Owners::of_caller(config));
         let spaces = owners.emails_key_spaces();
         let revision = 0;
-        let no_fingerprint = |_: &_| String::new();
         let keys_of = |number| {
             let key = self.numbered_key(number);
-            Hashes::of_key(config, &owners, &spaces, &key, revision, &no_fingerprint).keys
+            Hashes::of_key(config, &owners, &spaces, &key, core::slice::from_ref(&key), revision).keys
         };
         let keys: Vec<_> = (0..self.mail_count).map(keys_of).collect();
         let rows = keyed_emails(world.database(), &keys, world.now()).await?;

@@ -1,15 +1,23 @@
--- Condition: the `requested` mail differs from the stored mail `existing`. They are compared by fingerprint, a keyed
--- hash of recipient, content, attachments and sending window.
+-- Condition: the `requested` mail differs from the request for which the mail `existing` is stored. They are compared
+-- by fingerprint, a keyed hash of recipient, content, one-time codes, attachments and sending window.
 --
 -- Hashing secrets can be rotated, so `keys` in `requested` has an item `hashed` with a fingerprint for each secret.
--- Only fingerprints with the same secret and format version are comparable. If there is no such pair, the condition is
--- false, and the mails count as equal.
+-- Only fingerprints with the same secret are comparable. If there is no such pair, the condition is false, and the
+-- mails count as equal.
 (
-  existing.fingerprint_version = requested.value ->> 'fingerprint_version'
+  -- A backfilled mail has no fingerprint, and the version 0.
+  existing.fingerprint_version > 0 AND requested.value ->> 'fingerprint_version' > 0
   AND EXISTS (
     SELECT 1
     FROM json_each(requested.value, '$.keys') hashed
     WHERE hashed.value ->> 'secret_id' = existing.fingerprint_secret_id
-      AND hashed.value ->> 'fingerprint' <> existing.fingerprint
+      AND existing.fingerprint <> iif(
+        existing.fingerprint_version = 1, hashed.value ->> 'fingerprint_without_codes', hashed.value ->> 'fingerprint'
+      )
+  )
+  -- A request that was merged into `existing` has its own fingerprint, which is {merged_fingerprint}.
+  AND NOT EXISTS (
+    SELECT 1 FROM json_each(requested.value, '$.keys') hashed
+    WHERE hashed.value ->> 'fingerprint' = {merged_fingerprint}
   )
 )

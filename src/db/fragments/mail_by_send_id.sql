@@ -1,6 +1,6 @@
 -- Expression: the id of the oldest unfinished mail with the same `send_id` as the `requested` mail, or NULL.
--- `send_id` is the hash of an optional label from the app: ten requests labelled "digest" result in one mail while the
--- first still waits.
+-- `send_id` is the hash of an optional label from the app, and of the recipients: ten requests to Ann labelled "digest"
+-- result in one mail while the first still waits.
 --
 -- `relay_at` is set only while a mail is unfinished (waiting or being sent).
 (

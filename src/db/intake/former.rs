@@ -36,6 +36,8 @@ pub struct Former {
     /// The earlier values of [`NewIntent::send_id`], the hash of a label such as `digest`. While a mail with that label
     /// waits, another intent with it creates no second mail.
     pub former_send_ids: Vec<String>,
+    /// With a label: the hashes of the intent's recipients, each once.
+    pub people: Vec<String>,
     /// The keys of the intent's lower revisions.
     #[serde(skip)]
     pub lower_revision_keys: Vec<String>,
@@ -46,6 +48,7 @@ pub struct Former {
 struct LookupFields<'a> {
     /// The hashes of the intent's idempotency key.
     keys: &'a [NewKey],
+    spellings: &'a [String],
     /// A hash of recipient and content, which reveals a key that is reused for a different mail.
     fingerprint: &'a str,
     fingerprint_version: u32,
@@ -58,6 +61,7 @@ struct LookupFields<'a> {
     family: &'a str,
     /// Whether recipients request this family's mails themselves, as with a password reset.
     requested: bool,
+    with_link: &'a [&'static str],
     #[serde(flatten)]
     former: &'a Former,
 }
@@ -66,6 +70,7 @@ struct LookupFields<'a> {
 pub(in crate::db) fn lookup_json(intents: &[NewIntent]) -> Value {
     let list = intents.iter().map(|intent| LookupFields {
         keys: &intent.keys,
+        spellings: &intent.spellings,
         fingerprint: &intent.fingerprint,
         fingerprint_version: intent.fingerprint_version,
         recipient_hash: &intent.recipient_hash,
@@ -75,6 +80,7 @@ pub(in crate::db) fn lookup_json(intents: &[NewIntent]) -> Value {
         to_hashes: &intent.to_hashes,
         family: &intent.family,
         requested: intent.requested,
+        with_link: &intent.with_link,
         former: &intent.former,
     });
     json(&list.collect::<Vec<_>>())

@@ -18,6 +18,7 @@ struct IntentSummary<'a> {
     id: &'a str,
     /// The hashes of the app's idempotency key. If one is already stored, the mail exists.
     keys: &'a [NewKey],
+    spellings: &'a [String],
     /// Its family.
     family: &'a str,
     app: Option<&'a str>,
@@ -43,6 +44,7 @@ struct SuppressionInputs<'a> {
     to_hashes: &'a [String],
     /// Whether recipients request this kind of mail themselves, as with a password reset. Some blocks let that through.
     requested: bool,
+    with_link: &'a [&'static str],
 }
 
 /// Present if the app gave the intent an `id` of its own. While a mail with that `id` waits, no second one is created.
@@ -52,6 +54,9 @@ struct WithSendId<'a> {
     send_id: &'a str,
     /// When the job that runs every minute will queue the mail, should it still be waiting then (Unix ms).
     relay_at: Option<i64>,
+    /// It is stored with the key if the intent is merged.
+    fingerprint: &'a str,
+    skips_insert: bool,
 }
 
 /// Present if the mail can contain a one-time code or link.
@@ -59,6 +64,8 @@ struct WithSendId<'a> {
 struct WithSecret<'a> {
     /// The hashes by which a corrected version of the mail finds this code or link, in order to repeat it.
     secret_lookup_keys: &'a [String],
+    /// The hashes by which this mail finds an earlier version's, if it has none of its own.
+    inherits_from: &'a [String],
     recipient_hash: &'a str,
     /// The mail's one-time codes and links, as JSON.
     secret: Option<&'a str>,
@@ -69,6 +76,7 @@ pub(super) fn identities(intents: &[NewIntent]) -> Value {
     let list = intents.iter().map(|intent| IntentSummary {
         id: &intent.id,
         keys: &intent.keys,
+        spellings: &intent.spellings,
         family: &intent.family,
         app: intent.app.as_deref(),
         status: intent.status,
@@ -78,15 +86,19 @@ pub(super) fn identities(intents: &[NewIntent]) -> Value {
         send: intent.send_id.as_deref().map(|send_id| WithSendId {
             send_id,
             relay_at: intent.relay_at,
+            fingerprint: &intent.fingerprint,
+            skips_insert: intent.skips_insert,
         }),
         secret: (!intent.secret_lookup_keys.is_empty()).then(|| WithSecret {
             secret_lookup_keys: &intent.secret_lookup_keys,
+            inherits_from: &intent.inherits_from,
             recipient_hash: &intent.recipient_hash,
             secret: intent.secret_content.as_deref(),
         }),
         shadowed: (intent.status == Status::Shadowed).then(|| SuppressionInputs {
             to_hashes: &intent.to_hashes,
             requested: intent.requested,
+            with_link: &intent.with_link,
         }),
     });
     json(&list.collect::<Vec<_>>())

@@ -19,10 +19,10 @@ use crate::ports::database::{Database, DatabaseError};
 pub struct Conflicting {
     /// Its position in the request.
     pub position: usize,
-    /// The first recipient of that other mail.
-    pub recipient_hash: String,
-    /// The cause of that mail's state.
-    pub cause: String,
+    /// The first recipient of that other mail. `None` if it is an earlier intent of the request.
+    pub recipient_hash: Option<String>,
+    /// The cause of that mail's state, likewise.
+    pub cause: Option<String>,
 }
 
 /// Returns the positions of the intents that reuse a key for a different mail. It is called after recording has failed
@@ -51,6 +51,8 @@ pub struct Known {
     pub id: String,
     /// Whether the caller recorded the mail, or is requesting an identical one.
     pub is_own: bool,
+    /// Whether it was merged into another intent's mail.
+    pub is_merged: bool,
 }
 
 /// Returns the intents that are recorded already. The intake asks only if the current settings refuse some.
@@ -81,8 +83,10 @@ pub async fn keyed_emails(
     #[derive(Serialize)]
     struct Keys<'a> {
         keys: &'a [NewKey],
+        /// Such a key has no other.
+        spellings: [String; 0],
     }
-    let list: Vec<_> = keys.iter().map(|keys| Keys { keys }).collect();
+    let list: Vec<_> = keys.iter().map(|keys| Keys { keys, spellings: [] }).collect();
     // Idempotency keys of Resend's API expire after a day, so mails recorded at or before `recorded_until` are ignored.
     let recorded_until = now.minus(EMAILS_KEY_LIFETIME);
     let statement = query!("intake/keyed_emails", intents = json(&list), recorded_until);

@@ -63,6 +63,9 @@ pub struct NewIntent {
     pub to_hashes: Vec<String>,
     /// Whether recipients request this family's mails themselves, as with a password reset.
     pub requested: bool,
+    /// The result of `Policy::with_unsubscribe`, by which SQL tells whether a suppression stops it.
+    #[serde(skip)]
+    pub with_link: Vec<&'static str>,
     /// Its family's limit on mails to one person (`max_per_recipient`), if that applies to it.
     #[serde(skip)]
     pub limit: Option<Limit>,
@@ -115,12 +118,22 @@ pub struct NewIntent {
     /// The key's hashes: one for each secret and each namespace that the app has used. The first that is already stored
     /// identifies the existing mail.
     pub keys: Vec<NewKey>,
-    /// The hash of the `id` that the app gave the intent. If a waiting mail has the same one, no second mail is
-    /// created.
+    /// The hashes of the key's other spellings, which are looked up if none of `keys` is stored.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub spellings: Vec<String>,
+    /// A hash that all spellings of the key share, to compare intents with each other.
+    #[serde(skip)]
+    pub canonical_key: String,
+    /// The hash of the `id` that the app gave the intent, and of its recipients. If a waiting mail has the same one, no
+    /// second mail is created.
     pub send_id: Option<String>,
     /// Hashes of the key without the revision, by which later revisions reuse this mail's one-time codes and links.
     /// Empty if the mail can have none.
+    #[serde(skip)]
     pub secret_lookup_keys: Vec<String>,
+    /// For a revision without codes and links: the `secret_lookup_keys` of all spellings of its key.
+    #[serde(skip)]
+    pub inherits_from: Vec<String>,
     /// The confidential part of its content (one-time codes and links), as canonical JSON. It is unrelated to the
     /// hashing secrets.
     #[serde(rename = "secret")]
@@ -153,9 +166,12 @@ pub struct NewKey {
     pub key: String,
     /// The id of the hashing secret that `key` was made with.
     pub secret_id: String,
-    /// The fingerprint, hashed with the same secret. Only the keys of the app's current namespace have it.
+    /// The fingerprint, hashed with the same secret. One key for each secret has it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub fingerprint: Option<String>,
+    /// Beside it, the fingerprint of version 1, which leaves one-time codes and links out.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub fingerprint_without_codes: Option<String>,
     /// True if the key is only used to look up earlier mails, and is not stored for a new one.
     #[serde(skip_serializing_if = "core::ops::Not::not")]
     pub is_lookup_only: bool,
@@ -194,8 +210,8 @@ pub struct RecordedIntent {
     pub canceled_mail_asked_at: Option<i64>,
     /// The cause, if `max_per_recipient` has stopped the mail or `per_day` holds it.
     pub limit_cause: Option<String>,
-    /// Whether the mail was found by the intent's key. Otherwise the intent was merged into it by `send_id`.
-    pub found_by_key: bool,
+    /// Whether the intent was merged into another's mail by `send_id`, now or when it first came.
+    pub is_merged: bool,
     /// Whether the key is already stored with a different fingerprint. Only a replay (a backlog that an app submits)
     /// reports this; other requests are refused.
     pub changed: bool,
@@ -294,6 +310,9 @@ impl<'a> Recording<'a> {
             replay = self.options.replay_batch
         ));
         transaction.add(query!("intake/record_keys", intents = &self.identities));
+        if intents.iter().any(|intent| intent.send_id.is_some()) {
+            transaction.add(query!("intake/record_merged_keys", intents = &self.identities));
+        }
         if !recipients.is_empty() {
             transaction.add(query!("intake/record_recipients", recipients = json(&recipients)));
         }
@@ -312,8 +331,6 @@ impl<'a> Recording<'a> {
         transaction.add_all(limit::statement(intents, self.options.revisions, now));
         // Hold back the mails that exceed their app's daily quota.
         daily::hold_new(transaction, intents, now);
-        // Cancel replaced revisions before reusing one-time codes and links: a correction need not repeat the link of a
-        // mail that never goes out.
         transaction.add_all(revisions::statements(self.options.revisions, intents, now));
         transaction.add_all(mark_readdressed(intents, now));
         transaction.add_all(send_secrets::statements(intents, &self.identities));

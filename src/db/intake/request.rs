@@ -71,12 +71,13 @@ impl Item for NewIntent {
         let former = &self.former;
         let lists = [
             &self.secret_lookup_keys,
+            &self.inherits_from,
             &former.shared_keys,
             &former.former_secret_lookup_keys,
-            &former.former_send_ids,
         ];
         keys.chain(lists.into_iter().flatten())
             .chain(&self.send_id)
+            .chain([&self.canonical_key])
             .cloned()
             .collect()
     }

@@ -1,8 +1,8 @@
-//! Keeps one-time codes and links (*secrets*) stable across the revisions (corrected versions) of a mail.
+//! Lets a revision (a further version of a mail) that has no one-time codes or links (*secrets*) repeat the latest.
 //!
-//! For example, if an app corrects an invitation that the recipient may already have, the correction repeats the first
-//! link, even if the app supplies a new one. This holds for mails with the same deduplication key and recipient, for as
-//! long as content with the secret is stored. No other recipient ever gets it.
+//! For example, if an app sends an invitation again, the recipient gets the link that she already has. This holds for
+//! mails with the same deduplication key and recipient, for as long as content with the secret is stored. No other
+//! recipient ever gets it.
 
 use libsql::Value;
 
@@ -12,19 +12,14 @@ use crate::ports::database::Statement;
 /// Returns the statements to run after the contents are stored. `intents` are the requested mails, and `identities` is
 /// their JSON form.
 ///
-/// Safe to repeat: a second run finds the rows of the first, and the same earliest content.
+/// Safe to repeat: a second run finds the rows of the first, and changes no content that has a secret.
 pub(in crate::db) fn statements(intents: &[NewIntent], identities: &Value) -> Vec<Statement> {
-    // A mail without such keys cannot contain a secret.
-    if intents.iter().all(|intent| intent.secret_lookup_keys.is_empty()) {
-        return Vec::new();
-    }
-    // This indexes a new mail under its `secret_lookup_keys` if it has a secret, or if an earlier revision is indexed.
-    let index_mails = query!("intake/link_secrets", intents = &identities);
+    let has_own = |intent: &NewIntent| intent.secret_content.is_some() && !intent.secret_lookup_keys.is_empty();
+    let index_mails = || query!("intake/link_secrets", intents = &identities);
+    let mut statements = Vec::from_iter(intents.iter().any(has_own).then(index_mails));
     // One request may bring both revisions, and only a second run sees the first one's entry.
-    let index_their_revisions = (intents.len() > 1).then(|| index_mails.clone());
-    let copy_earlier_secrets = query!("intake/reuse_secrets", intents = &identities);
-    [Some(index_mails), index_their_revisions, Some(copy_earlier_secrets)]
-        .into_iter()
-        .flatten()
-        .collect()
+    if intents.iter().any(|intent| !intent.inherits_from.is_empty()) {
+        statements.extend([index_mails(), query!("intake/reuse_secrets", intents = &identities)]);
+    }
+    statements
 }

@@ -6,8 +6,8 @@
 
 use super::message::{CopyRow, Original};
 use super::operator_log::{Attribution, log_entry};
+use crate::db::intake::former::lookup_json;
 use crate::db::intake::record::{NewIntent, Options, RecordedIntent, Recording};
-use crate::db::query::json;
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::recipient_results::RecipientResults;
 use crate::mail::status::Status;
@@ -81,7 +81,11 @@ pub async fn record_copy(
     transaction.guard(CONTENT_EXISTS, query!("provider_events/refuse_without_content", id));
     transaction.guard(
         NOT_SUPPRESSED,
-        query!("operate/not_suppressed", intents = json(&[new]), now = by.now),
+        query!(
+            "operate/not_suppressed",
+            intents = lookup_json(core::slice::from_ref(new)),
+            now = by.now
+        ),
     );
     if occasion == Occasion::Bounce {
         transaction.guard(FIRST_COPY, query!("operate/refuse_second_copy", id));

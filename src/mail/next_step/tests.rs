@@ -101,6 +101,7 @@ pub(crate) fn suppression(recipient: &str, family: &str) -> Suppression {
         until: None,
         lifted_at: None,
         spares_from: None,
+        is_unsubscription: false,
         complained_about: None,
     }
 }

@@ -202,7 +202,7 @@ operations! {
         "Allows email to a suppressed recipient again.",
         [
             ADDRESS, RECIPIENT,
-            optional("family", Text, "The one for this family"),
+            optional("family", Text, "The one for this family, or with-unsubscribe for all with a link"),
             optional("createdAt", Time, "The suppression's creation time, so that no newer one is lifted"),
             NOTE,
         ]),

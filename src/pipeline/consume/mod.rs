@@ -30,7 +30,8 @@
 //! (`inline.rs`).
 //!
 //! A *poison message* is that of a mail whose last claim ended without a settle, so the mail may be what crashed the
-//! Worker. Each goes through steps 1 to 4 in isolation, after all other mails.
+//! Worker. Each goes through steps 1 to 4 in isolation, after all other mails. It is given up after several such runs,
+//! unless the database was failing meanwhile (`claim.sql`).
 
 mod ack_or_retry;
 mod batch_requests;

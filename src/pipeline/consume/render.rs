@@ -209,6 +209,7 @@ const fn cause_of(error: RenderError) -> Cause {
         RenderError::HeaderInvalid => Cause::HeaderInvalid,
         RenderError::TagsInvalid => Cause::TagsInvalid,
         RenderError::NotCarried => Cause::NotCarried,
+        RenderError::UnsubscribeLinkMissing => Cause::UnsubscribeLinkMissing,
     }
 }
 

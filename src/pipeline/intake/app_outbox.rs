@@ -21,7 +21,6 @@ use crate::db::publish::MailToPublish;
 use crate::mail::codes::{Cause, FieldCode, RefusalCode};
 use crate::mail::intent::{BODY_BYTES_MAX, Checks, FamilyLookup, Intent, read_document};
 use crate::mail::message::attachment::{Extractor, Upload};
-use crate::mail::message::fields::Member;
 use crate::mail::problem::{Fault, Pointer, Problem};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
@@ -29,8 +28,7 @@ use crate::mail::trouble::LATE_MAX;
 use crate::ports::World;
 use crate::ports::database::DatabaseError;
 
-/// The most tries to record a request's rows: one that finds conflicts among them, one that finds those with recorded
-/// mails, and one for the rest.
+/// The most tries to record a request's rows. One finds the conflicts, and another request may cause a further one.
 const ROUNDS_MAX: usize = 3;
 /// A shorter wait in the app's table is usual, and not worth the rows that its place in the timeline takes.
 const NOTED_WAIT_MIN: Duration = Duration::from_secs(5);
@@ -62,17 +60,8 @@ impl Row {
     }
 
     fn check(&self, families: &dyn FamilyLookup, config: &Config) -> Result<(Intent, Form), Problem> {
-        let (mut document, uploads) = self.read()?;
-        let check = |document: &Value| Checks::new(families, &uploads).alone(&Member::root(document));
-        let mut checked = check(&document);
-        if let Err(problem) = &checked
-            && remove_invalid_reply_to(&mut document, problem)
-        {
-            checked = check(&document);
-            if let Ok(intent) = &mut checked {
-                intent.left_out.push(Cause::ReplyToLeftOut);
-            }
-        }
+        let (document, uploads) = self.read()?;
+        let checked = Checks::new(families, &uploads).committed(&document);
         if self.is_canceled
             && !checked.as_ref().is_ok_and(|intent| intent.refusal.is_none())
             && let Some(intent) = placeholder(&document, families, config)
@@ -102,24 +91,6 @@ enum Form {
     Mail,
     /// See [`placeholder`].
     Placeholder,
-}
-
-/// Returns whether it has removed one. A form's visitor often types the reply address, and sees no refusal after the
-/// commit. The team would rather have the mail without it.
-fn remove_invalid_reply_to(mail: &mut Value, problem: &Problem) -> bool {
-    let mut is_removed = false;
-    for error in problem
-        .errors
-        .iter()
-        .filter(|error| error.code != FieldCode::FieldUnknown)
-    {
-        if let Some((parent @ ("" | "/content"), _)) = error.path.split_once("/replyTo")
-            && let Some(Value::Object(fields)) = mail.pointer_mut(parent)
-        {
-            is_removed |= fields.remove("replyTo").is_some();
-        }
-    }
-    is_removed
 }
 
 /// What has become of a row.
@@ -161,12 +132,12 @@ pub(crate) async fn record(
     let committed_at = Vec::from_iter(valid_rows.iter().map(|(row, _)| row.committed_at));
     // The ids are drawn once, so that each row gets the same one if the Worker repeats the Durable Object's work.
     let mut new_rows = new_intents_without_store(world, config, &intents, &committed_at, now);
-    for ((new, (row, form)), intent) in new_rows.iter_mut().zip(valid_rows).zip(&intents) {
+    for (new, (row, form)) in new_rows.iter_mut().zip(valid_rows) {
         if row.is_canceled {
             mark_as_canceled(new);
         }
         if form == Form::Placeholder {
-            keep_only_key(new, intent, config);
+            keep_only_key(new);
         }
         new.notes = row.notes(new, now);
     }

@@ -3,13 +3,10 @@
 
 use serde_json::{Value, json};
 
-use super::keys::has_undeclared_fields;
-use super::lookup_row;
 use crate::config::Config;
-use crate::db::intake::record::{NewIntent, NewKey};
+use crate::db::intake::record::NewIntent;
 use crate::mail::codes::Cause;
-use crate::mail::intent::{FamilyLookup, Intent, MailKey, parse_intent};
-use crate::mail::proof::identity::Identity;
+use crate::mail::intent::{FamilyLookup, Intent, parse_intent};
 use crate::mail::status::Status;
 
 /// Stands for a refused row's recipient if that is not valid either.
@@ -33,7 +30,7 @@ pub(super) fn placeholder(row: &Value, families: &dyn FamilyLookup, config: &Con
     intent.prefix = family.map_or(NO_FAMILY_PREFIX, |family| family.prefix).into();
     intent.refusal = None;
     let is_allowed = config.caller.as_ref().is_none_or(|app| app.may_use(&intent.family));
-    (is_allowed && !key_orders(&intent, config).is_empty()).then_some(intent)
+    is_allowed.then_some(intent)
 }
 
 /// Lets a new mail begin as canceled. It merges with no other, so its key is stored in any case.
@@ -45,31 +42,9 @@ pub(super) fn mark_as_canceled(row: &mut NewIntent) {
 
 /// Completes the row of a [`placeholder`]. It has no content that an operator could send, and no codes for a later
 /// revision to repeat.
-pub(super) fn keep_only_key(row: &mut NewIntent, intent: &Intent, config: &Config) {
+pub(super) fn keep_only_key(row: &mut NewIntent) {
     (row.content, row.search_text) = ("".into(), None);
     row.secret_lookup_keys.clear();
+    row.inherits_from.clear();
     row.former.former_secret_lookup_keys.clear();
-    for identity in key_orders(intent, config) {
-        if identity != intent.identity {
-            let key = MailKey {
-                family: intent.family.clone(),
-                identity,
-                revision: intent.revision,
-            };
-            let keys = lookup_row(config, &key).keys.into_iter();
-            row.keys.extend(keys.map(|key| NewKey {
-                fingerprint: None,
-                ..key
-            }));
-        }
-    }
-}
-
-/// The key in each order in which a deployment may declare its fields. It is empty if there are too many orders.
-fn key_orders(intent: &Intent, config: &Config) -> Vec<Identity> {
-    if has_undeclared_fields(&intent.identity, config.policy.family(&intent.family)) {
-        intent.identity.permutations()
-    } else {
-        vec![intent.identity.clone()]
-    }
 }

@@ -1,14 +1,13 @@
 //! Finds duplicates among the intents of one API request.
 //!
-//! Only the first intent with an idempotency key can create a mail. A later one with that key is compared by its
-//! fingerprint (a hash of recipient and content) and its secret (one-time codes and links):
+//! Only the first intent with a key, in whatever spelling, can create a mail. A later one is compared by its
+//! fingerprint, a hash of recipient and content:
 //!
-//! - If both equal those of an earlier intent, it is an *exact copy*, and is only counted in that one's `copies`.
-//! - If its fingerprint differs from the first intent's, as when order 7 is addressed to Ann and then to Bob, it
-//!   `contradicts` that one. The database must be told, because no stored mail would reveal the conflict yet.
-//! - If only its secret differs, it contradicts nothing.
-//!
-//! In the last two cases it stays a *distinct* intent, which the database looks up but does not insert.
+//! - If that and the spelling equal an earlier intent's, it is an *exact copy*, and is only counted in that one's
+//!   `copies`.
+//! - Otherwise it stays a *distinct* intent, which the database looks up but does not insert. If its fingerprint
+//!   differs from the first intent's, as when order 7 is addressed to Ann and then to Bob, it `contradicts` that one.
+//!   The database must be told, because no stored mail may reveal the conflict yet.
 
 use crate::db::intake::record::NewIntent;
 
@@ -56,17 +55,15 @@ pub(crate) fn deduplicate(intents: &[NewIntent]) -> Deduplicated {
     merged
 }
 
-/// Whether both have the same key, fingerprint and secret.
+/// Whether both have the same key, spelling and fingerprint.
 pub(crate) fn is_exact_copy(one: &NewIntent, other: &NewIntent) -> bool {
-    one.idempotency_key == other.idempotency_key
-        && one.fingerprint == other.fingerprint
-        && one.secret_content == other.secret_content
+    one.idempotency_key == other.idempotency_key && one.fingerprint == other.fingerprint
 }
 
-/// The first intent of the request with the same idempotency key, whatever its content.
+/// The first intent of the request with the same key, whatever its spelling and content.
 pub(crate) fn first_with_same_key<'a>(intents: &'a [NewIntent], intent: &'a NewIntent) -> &'a NewIntent {
     intents
         .iter()
-        .find(|other| other.idempotency_key == intent.idempotency_key)
+        .find(|other| other.canonical_key == intent.canonical_key)
         .unwrap_or(intent)
 }

@@ -2,8 +2,7 @@
 //! rules. The parser in `mail::intent` has no access to the settings, and uses this module through `FamilyLookup`.
 
 use crate::config::Config;
-use crate::mail::codes::FieldCode;
-use crate::mail::family::Family;
+use crate::mail::codes::{Cause, FieldCode};
 use crate::mail::intent::{FamilyLookup, FamilyShape};
 use crate::mail::message::attachment::Attachment;
 use crate::mail::message::content::{Body, MailContent, SECRET};
@@ -13,8 +12,8 @@ use crate::pipeline::quiet_hours::is_zone;
 use crate::ports::{World, Zones};
 use crate::provider;
 use crate::provider::outline::Outline;
-use crate::render::template::{fill, prints_secret, templates};
-use crate::render::{Context, Parts, RenderError};
+use crate::render::template::{InvalidData, fill, prints_secret, templates};
+use crate::render::{Context, Parts, RenderError, unsubscribe_placeholder};
 
 /// The configured families, as the calling app may use them.
 pub(crate) struct Families<'a, Z> {
@@ -100,13 +99,15 @@ impl<Z: Zones> FamilyLookup for Families<'_, Z> {
         self.has_file_store
     }
 
-    /// Returns an error if the family's provider does not support the mail, or its template rejects the data.
-    fn invalid_data(
+    fn check_content(
         &self,
         family: &FamilyShape,
         content: &MailContent,
         attachments: &[Attachment],
-    ) -> Option<FieldError> {
+    ) -> Result<Option<Cause>, FieldError> {
+        if let Some(path) = unsubscribe_placeholder::unfilled(content, family.has_unsubscribe_link) {
+            return Err(NO_UNSUBSCRIBE_LINK.at(&path));
+        }
         let family_settings = self.config.policy.family(&family.name);
         let (_, reply_to) = self.config.sender.mailboxes(family_settings, &content.head);
         let outline = Outline {
@@ -119,22 +120,28 @@ impl<Z: Zones> FamilyLookup for Families<'_, Z> {
             },
             attachments,
         };
-        let provider = provider::named(self.config.providers.of_family(&family.name))?;
-        provider
-            .cannot_carry(&outline)
-            .or_else(|| template_error(self.config, family_settings?, content))
+        let provider = provider::named(self.config.providers.of_family(&family.name));
+        if let Some(error) = provider.and_then(|provider| provider.cannot_carry(&outline)) {
+            return Err(error);
+        }
+        // The template is rendered once, so that missing or invalid data is reported before the mail is recorded.
+        let template = family_settings.and_then(|family| family.template);
+        let (Body::Data(data), Some(template)) = (&content.body, template) else {
+            return Ok(None);
+        };
+        let context = Context {
+            parts: Parts::Fallible,
+            ..Context::of(content, family_settings, &self.config.sender.company)
+        };
+        match fill(template, &content.template_data(data), &context) {
+            Ok(mail) => Ok((mail.is_subject_cut && content.subject.is_none()).then_some(Cause::SubjectCut)),
+            Err(failure) => error_for_caller(failure).map_or(Ok(None), Err),
+        }
     }
 }
 
-/// Renders the template once, so that missing or invalid data is reported before the mail is recorded. Returns `None`
-/// if there is no template, or nothing for the caller to fix.
-fn template_error(config: &Config, family: &Family, content: &MailContent) -> Option<FieldError> {
-    let Body::Data(data) = &content.body else { return None };
-    let context = Context {
-        parts: Parts::Fallible,
-        ..Context::of(content, Some(family), &config.sender.company)
-    };
-    let failure = fill(family.template?, &content.template_data(data), &context).err()?;
+/// Returns `None` if there is nothing for the caller to fix.
+fn error_for_caller(failure: InvalidData) -> Option<FieldError> {
     // In the request, `secret` is at the top level, and all other template values are under `data`.
     let mut pointer = Pointer::default();
     if failure.path.first().is_none_or(|first| first != SECRET) {
@@ -158,9 +165,13 @@ const DATA_INVALID: Fault = Fault::new(
     FieldCode::TemplateDataInvalid,
     "Send a value that the template can print here: text, a number, a list for a loop, an ISO 8601 time, or a full URL for a link.",
 );
+const NO_UNSUBSCRIBE_LINK: Fault = Fault::new(
+    FieldCode::UnsubscribeLinkMissing,
+    "Remove the placeholder UNSUBSCRIBE_URL, or use a family with unsubscribe = true, such as mailing. The link is filled in only there, in html and text.",
+);
 const SUBJECT_INVALID: Fault = Fault::new(
     FieldCode::SubjectInvalid,
-    "Send data with which the template's subject is not blank, and has at most 998 bytes.",
+    "Send data with which the template's subject is not blank.",
 );
 const CONTENT_TOO_LARGE: Fault = Fault::new(
     FieldCode::ContentTooLarge,
@@ -179,6 +190,7 @@ const fn fault_of(error: RenderError) -> Option<Fault> {
         | RenderError::TemplateFailed
         | RenderError::HeaderInvalid
         | RenderError::NotCarried
+        | RenderError::UnsubscribeLinkMissing
         | RenderError::TagsInvalid => None,
     }
 }

@@ -21,16 +21,20 @@
 //! | `shared`      | none                           | `receipt`      | only looked up       |
 //!
 //! All spaces but `current` are called *former*, because the app may have used them under earlier settings.
+//!
+//! In each space, the key's other [spellings](crate::mail::proof::identity) are looked up too, and never stored.
 
 use std::sync::Arc;
 
 use crate::config::{Config, KeySpaces, Owners};
 use crate::db::intake::former::Former;
 use crate::db::intake::record::NewKey;
-use crate::mail::family::Family;
 use crate::mail::intent::Intent;
 use crate::mail::proof::identity::Identity;
-use crate::mail::proof::keys::{Secret, business_keys, fingerprint, revisionless_keys, send_id_hash};
+use crate::mail::proof::keys::{
+    business_key, business_keys, fingerprint_without_codes, recipient_hash, revisionless_keys, send_id_hash, with_codes,
+};
+use crate::mail::sorting::StableSort;
 
 /// How many revisions below a new one are searched for a mail that it readdresses, besides revision 0.
 const LOWER_REVISIONS_MAX: u32 = 16;
@@ -38,12 +42,19 @@ const LOWER_REVISIONS_MAX: u32 = 16;
 /// The hashes by which an intent finds earlier mails, and by which later intents find its mail.
 #[derive(Default)]
 pub(crate) struct Hashes {
-    /// Hashes of the key and revision. All are looked up, and those without `is_lookup_only` are also stored.
+    /// Hashes of the key and revision, as the app has spelt it. All are looked up, and those without `is_lookup_only`
+    /// are also stored.
     pub(crate) keys: Vec<NewKey>,
-    /// Hashes of the key without its revision. By these a corrected mail finds the one-time codes and links of an
-    /// earlier revision, in order to repeat them.
+    /// Hashes of the key's other spellings.
+    pub(crate) spellings: Vec<String>,
+    /// A hash that is the same for all spellings.
+    pub(crate) canonical_key: String,
+    /// Hashes of the key without its revision, under which a mail's one-time codes and links are stored.
     pub(crate) revisionless_keys: Vec<String>,
-    /// The hash of the app's optional label for the mail. While it waits, intents with that label create no other mail.
+    /// For a revision without codes and links: the hashes by which it finds those of an earlier one.
+    pub(crate) inherits_from: Vec<String>,
+    /// The hash of the app's optional label for the mail and of its recipients. While the mail waits, intents with that
+    /// hash create no other.
     pub(crate) send_id: Option<String>,
     /// Hashes that find mails in former spaces: the key in the `shared` space, and the revisionless key and the label
     /// in every former space.
@@ -53,102 +64,135 @@ pub(crate) struct Hashes {
 impl Hashes {
     /// Computes all hashes of an intent. `owners` supplies the calling app's key spaces.
     pub(super) fn of_intent(config: &Config, owners: &Arc<Owners>, intent: &Intent) -> Self {
-        let family = config.policy.family(&intent.family);
         let spaces = key_spaces(owners, intent);
-        // The fingerprint is a hash of the mail's content. It reveals a key that is reused for a different mail.
-        let hash_content = |secret: &Secret| fingerprint(secret, intent);
         let (identity, revision) = (&intent.identity, intent.revision);
-        let mut hashes = Self::of_key(config, owners, &spaces, identity, revision, &hash_content);
+        // The keys of Resend's API belong to no family.
+        let family = Some(intent.family.as_str()).filter(|_| intent.emails_request_hash.is_none());
+        let family = family.and_then(|name| config.policy.family(name));
+        let spellings = identity.spellings(family.map(|family| family.key_fields));
+        let mut hashes = Self::of_key(config, owners, &spaces, identity, &spellings, revision);
+        hashes.add_fingerprints(config, intent);
         let nearest = revision.saturating_sub(LOWER_REVISIONS_MAX)..revision;
         for lower in (nearest.start > 0).then_some(0).into_iter().chain(nearest) {
-            let hash = |secret| business_keys(secret, &spaces.current, identity, lower);
+            let hash = |secret| business_keys(secret, &spaces.current, &spellings, lower);
             hashes
                 .former
                 .lower_revision_keys
                 .extend(config.keys.accepted().flat_map(hash));
         }
-        // A key can have several fields, whose order affects the hash. If a deployment has changed the family's fields
-        // since the first request, the order used then is unknown, so every order is looked up.
-        for order in possible_field_orders(identity, family) {
-            // The keys above already carry the fingerprint, so it is not computed again.
-            let no_fingerprint = |_: &Secret| String::new();
-            let reordered = Self::of_key(config, owners, &spaces, &order, revision, &no_fingerprint);
-            hashes.also_look_up(reordered);
-        }
         // Only mails from templates can share one-time codes and links among their revisions.
-        let is_from_emails_api = intent.emails_request_hash.is_some();
-        if family.is_some_and(|family| family.template.is_some()) && !is_from_emails_api {
-            hashes.add_revisionless_keys(config, &spaces, intent);
+        if family.is_some_and(|family| family.template.is_some()) {
+            hashes.add_revisionless_keys(config, &spaces, intent, &spellings);
         }
         if let Some(label) = &intent.send_id {
-            let hash = |space| send_id_hash(&config.recipient_secret, space, label);
-            hashes.send_id = Some(hash(spaces.current.as_str()));
-            hashes.former.former_send_ids = spaces.former().map(hash).collect();
+            hashes.add_label(config, &spaces, intent, label);
         }
         hashes
     }
 
-    /// Computes only the hashes of the key and revision. `fingerprint` hashes the mail's content with a secret.
+    /// Computes only the hashes of the key of a family's mail.
+    pub(crate) fn of_family_key(
+        config: &Config,
+        owners: &Arc<Owners>,
+        family: &str,
+        identity: &Identity,
+        revision: u32,
+    ) -> Self {
+        let spellings = identity.spellings(config.policy.family(family).map(|family| family.key_fields));
+        Self::of_key(
+            config,
+            owners,
+            &owners.key_spaces(family),
+            identity,
+            &spellings,
+            revision,
+        )
+    }
+
+    /// Computes only the hashes of a key, which has these `spellings`.
     pub(crate) fn of_key(
         config: &Config,
         owners: &Arc<Owners>,
         spaces: &KeySpaces,
         identity: &Identity,
+        spellings: &[Identity],
         revision: u32,
-        fingerprint: &dyn Fn(&Secret) -> String,
     ) -> Self {
-        let mut hashes = Self::default();
+        let mut hashes = Self {
+            canonical_key: business_key(config.keys.primary(), &spaces.current, &identity.canonical(), revision),
+            ..Self::default()
+        };
         hashes.former.owners = Arc::clone(owners);
-        let mut add_keys_in = |space: &str, is_lookup_only| {
+        let (exact, stored) = (identity.exact_spellings(), identity.stored());
+        // The spaces that are only searched come first, because a match there takes precedence.
+        let searched = spaces.lookup_only.iter().map(|space| (space.as_str(), false));
+        let own_spaces = Vec::from_iter(searched.chain(spaces_to_store_in(spaces).map(|space| (space, true))));
+        for spelling in spellings {
             for secret in config.keys.accepted() {
-                // A fingerprint does not depend on the space, so one for each secret is enough.
-                let fingerprint = (space == spaces.current).then(|| fingerprint(secret));
-                // One hash of the normalised key, and a second if the app spelled it differently.
-                for key in business_keys(secret, space, identity, revision) {
+                // These are kept apart, because a match in the shared space may be another app's mail. The database
+                // checks whose it is.
+                let shared = spaces.shared.iter();
+                let shared = shared.map(|space| business_key(secret, space, spelling, revision));
+                hashes.former.shared_keys.extend(shared);
+            }
+            for &(space, is_stored_in) in &own_spaces {
+                for secret in config.keys.accepted() {
+                    let key = business_key(secret, space, spelling, revision);
+                    if !exact.contains(spelling) {
+                        hashes.spellings.push(key);
+                        continue;
+                    }
                     hashes.keys.push(NewKey {
                         key,
                         secret_id: secret.id().to_owned(),
-                        fingerprint: fingerprint.clone(),
-                        is_lookup_only,
+                        is_lookup_only: !is_stored_in || *spelling != stored,
+                        ..NewKey::default()
                     });
                 }
             }
-        };
-        // The spaces that are only searched come first, because a match there takes precedence.
-        for space in &spaces.lookup_only {
-            add_keys_in(space, true);
-        }
-        for space in spaces_to_store_in(spaces) {
-            add_keys_in(space, false);
-        }
-        // These are kept apart from `keys`, because a match in the shared space may be another app's mail. The database
-        // checks whose it is.
-        if let Some(space) = &spaces.shared {
-            let hash = |secret| business_keys(secret, space, identity, revision);
-            hashes.former.shared_keys = config.keys.accepted().flat_map(hash).collect();
         }
         hashes
     }
 
-    fn add_revisionless_keys(&mut self, config: &Config, spaces: &KeySpaces, intent: &Intent) {
-        let hash_in = |space| revisionless_keys(&config.keys, space, &intent.identity);
-        self.revisionless_keys = spaces_to_store_in(spaces).flat_map(hash_in).collect();
-        // A mail has codes or links only if it inherits them from an earlier revision, or brings its own. In the fields
-        // `secret` and `former_secret_lookup_keys`, "secret" means those codes and links, and not a hashing secret.
-        let may_have_codes = intent.revision > 0 || !intent.content.secret.is_empty();
-        if may_have_codes {
-            self.former.former_secret_lookup_keys = spaces.former().flat_map(hash_in).collect();
+    /// The fingerprint is a hash of the mail's content. It reveals a key that is reused for a different mail, and does
+    /// not depend on the space, so one for each secret is enough.
+    fn add_fingerprints(&mut self, config: &Config, intent: &Intent) {
+        let stored_keys = self.keys.iter_mut().filter(|key| !key.is_lookup_only);
+        for (key, secret) in stored_keys.zip(config.keys.accepted()) {
+            let without_codes = fingerprint_without_codes(secret, intent);
+            key.fingerprint = Some(with_codes(secret, intent, &without_codes));
+            key.fingerprint_without_codes = Some(without_codes);
         }
     }
 
-    /// Adds the keys of `other`, which are then looked up but not stored.
-    fn also_look_up(&mut self, other: Self) {
-        self.keys.extend(other.keys.into_iter().map(|key| NewKey {
-            fingerprint: None,
-            is_lookup_only: true,
-            ..key
-        }));
-        self.former.shared_keys.extend(other.former.shared_keys);
+    /// In the field `former_secret_lookup_keys`, "secret" means one-time codes and links, and not a hashing secret.
+    fn add_revisionless_keys(&mut self, config: &Config, spaces: &KeySpaces, intent: &Intent, spellings: &[Identity]) {
+        let stored = [intent.identity.stored()];
+        let hash_stored = |space| revisionless_keys(&config.keys, space, &stored);
+        self.revisionless_keys = spaces_to_store_in(spaces).flat_map(hash_stored).collect();
+        if intent.revision > 0 && intent.content.secret.is_empty() {
+            let hash_all = |space| revisionless_keys(&config.keys, space, spellings);
+            self.inherits_from = spaces_to_store_in(spaces).flat_map(hash_all).collect();
+            self.former.former_secret_lookup_keys = spaces.former().flat_map(hash_all).collect();
+        }
+    }
+
+    fn add_label(&mut self, config: &Config, spaces: &KeySpaces, intent: &Intent, label: &str) {
+        let recipients = intent.content.recipients.iter();
+        let mut people =
+            Vec::from_iter(recipients.map(|(_, address)| recipient_hash(&config.recipient_secret, address)));
+        people.order_by_key(String::clone);
+        people.dedup();
+        let hash = |space, people| send_id_hash(&config.recipient_secret, space, label, people);
+        self.send_id = Some(hash(&spaces.current, &people));
+        let former = spaces.former().map(|space| hash(space, &people));
+        // A waiting mail's hash may cover only its label.
+        let of_label = [spaces.current.as_str()]
+            .into_iter()
+            .chain(spaces.former())
+            .map(|space| hash(space, &[]));
+        self.former.former_send_ids = of_label.chain(former).collect();
+        self.former.people = people;
     }
 
     /// The key in the current space, under the secret that new mails get.
@@ -179,20 +223,4 @@ fn key_spaces(owners: &Owners, intent: &Intent) -> KeySpaces {
 /// The current space, followed by those that survive renaming the app.
 fn spaces_to_store_in(spaces: &KeySpaces) -> impl Iterator<Item = &str> {
     [&spaces.current].into_iter().chain(&spaces.stored).map(String::as_str)
-}
-
-/// Returns every order of the key's fields if the family no longer declares these fields. Returns nothing if it still
-/// does, or if there are too many fields to try every order.
-fn possible_field_orders(identity: &Identity, family: Option<&Family>) -> Vec<Identity> {
-    if has_undeclared_fields(identity, family) {
-        return identity.permutations();
-    }
-    Vec::new()
-}
-
-pub(super) fn has_undeclared_fields(identity: &Identity, family: Option<&Family>) -> bool {
-    let Identity::Tuple(fields) = identity else {
-        return false;
-    };
-    family.is_none_or(|family| fields.iter().map(|(name, _)| name).ne(family.key_fields))
 }

@@ -25,8 +25,8 @@ mod response;
 mod rows;
 mod send_times;
 
-use duplicates::first_with_same_key;
 pub(crate) use duplicates::{Deduplicated, deduplicate, is_exact_copy};
+use duplicates::{Occurrence, first_with_same_key};
 pub(crate) use families::Families;
 pub(crate) use keys::Hashes;
 use outlook::{Obstacle, obstacle};
@@ -53,7 +53,7 @@ use crate::ports::{Field, Level, Log as _, World};
 
 const KEY_CONFLICT: Fault = Fault::new(
     FieldCode::KeyKnownWithOtherFingerprint,
-    "Another email has this key, and differs in to, cc, bcc, from, replyTo, subject, content, data, headers, tags, attachments, notBefore or notAfter. If that email is already recorded and you meant it, do nothing, or repeat it unchanged, without a new random value or time. Only if a second email should go out, use another key or raise the revision.",
+    "Another email has this key, and differs in to, cc, bcc, from, replyTo, subject, content, data, secret, headers, tags, attachments, notBefore or notAfter. If that email is already recorded and you meant it, do nothing, or repeat it unchanged, without a new random value or time. If a second email should go out, as for a new code, use another key or raise the revision.",
 );
 
 /// Why an intake failed.
@@ -126,19 +126,6 @@ async fn record_rows(
     revisions: &[RevisionKey],
     now: Millis,
 ) -> Result<Recording, IntakeError> {
-    let conflict_with_earlier = |row: &NewIntent| {
-        let first = first_with_same_key(new_rows, row);
-        let has_same_recipient = first.recipient_hash == row.recipient_hash;
-        (first.fingerprint != row.fingerprint).then_some(Conflict {
-            has_same_recipient,
-            is_canceled_by_app: Cause::CanceledByProducer == first.cause,
-        })
-    };
-    if new_rows.iter().find_map(conflict_with_earlier).is_some() {
-        return Ok(Recording::Conflicts(
-            new_rows.iter().map(conflict_with_earlier).collect(),
-        ));
-    }
     let Deduplicated { distinct, occurrences } = deduplicate(new_rows);
 
     files::write(world, &distinct).await?;
@@ -151,7 +138,9 @@ async fn record_rows(
     };
     let recorded = match record(world, intake, now).await {
         Err(error) if error.refused_by() == Some(OTHER_FINGERPRINT) => {
-            return Ok(Recording::Conflicts(find_conflicts(world, &distinct, new_rows).await?));
+            return Ok(Recording::Conflicts(
+                find_conflicts(world, &distinct, &occurrences).await?,
+            ));
         }
         result => result?,
     };
@@ -223,22 +212,23 @@ pub(crate) async fn refuse_unless_duplicate(
     joined(refusals.into_iter().flatten()).map_or(Ok(()), |problem| Err(IntakeError::Request(problem)))
 }
 
-/// Finds out which intents conflict with recorded mails, since the failed transaction does not report that.
+/// Finds out which intents conflict with recorded mails or earlier intents, since the failed transaction does not
+/// report that.
 async fn find_conflicts(
     world: &impl World,
     distinct: &[NewIntent],
-    all: &[NewIntent],
+    occurrences: &[Occurrence],
 ) -> Result<Vec<Option<Conflict>>, DatabaseError> {
-    let positions = conflicting_positions(world.database(), distinct, world.now()).await?;
-    // Intents are matched by key, so that a key that occurs twice in the request is reported at both positions.
-    Ok(Vec::from_iter(all.iter().map(|intent| {
-        let has_its_key = |other: &NewIntent| other.idempotency_key == intent.idempotency_key;
-        let stored = positions
-            .iter()
-            .find(|stored| distinct.get(stored.position).is_some_and(has_its_key))?;
+    let conflicting = conflicting_positions(world.database(), distinct, world.now()).await?;
+    Ok(Vec::from_iter(occurrences.iter().map(|occurrence| {
+        let position = occurrence.distinct_position;
+        let stored = conflicting.iter().find(|stored| stored.position == position)?;
+        let intent = distinct.get(position)?;
+        let first = first_with_same_key(distinct, intent);
         Some(Conflict {
-            has_same_recipient: stored.recipient_hash == intent.recipient_hash,
-            is_canceled_by_app: Cause::CanceledByProducer == stored.cause.as_str(),
+            has_same_recipient: *stored.recipient_hash.as_ref().unwrap_or(&first.recipient_hash)
+                == intent.recipient_hash,
+            is_canceled_by_app: Cause::CanceledByProducer == stored.cause.as_deref().unwrap_or(first.cause),
         })
     })))
 }

@@ -21,8 +21,8 @@ pub struct AcceptedIntent {
     pub seq: i64,
     /// Whether the mail was recorded before.
     pub duplicate: bool,
-    /// For a duplicate: `key` if its idempotency key is recorded, `id` if only a mail with the same send `id` is
-    /// waiting. In the second case nothing is recorded, and the intent counts as new once no mail holds that `id`.
+    /// For a duplicate: `id` if it was merged into a waiting mail with the same `id` and recipients, now or earlier,
+    /// and otherwise `key`.
     #[serde(rename = "duplicateOf", skip_serializing_if = "Option::is_none")]
     pub duplicate_of: Option<&'static str>,
     /// Its state.
@@ -38,7 +38,7 @@ pub struct AcceptedIntent {
     /// Why it has ended without going out, such as `window_missed`.
     #[serde(rename = "stoppedBy", skip_serializing_if = "Option::is_none")]
     pub stopped_by: Option<String>,
-    /// Where the mail's secret (codes and links) is from: `stored` for this request, `reused` for an earlier one.
+    /// Whose secret (codes and links) the mail has: `stored` for this request's, `reused` for an earlier one's.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub secret: Option<&'static str>,
 }
@@ -90,7 +90,7 @@ pub(crate) fn build_response_with_copies(
             id: row.id.clone(),
             seq: row.seq,
             duplicate,
-            duplicate_of: duplicate.then_some(if row.found_by_key { "key" } else { "id" }),
+            duplicate_of: duplicate.then_some(if row.is_merged { "id" } else { "key" }),
             status: row.status,
             cause: row.limit_cause.clone(),
             // These two depend on pauses and blocked addresses, and are left for the caller to fill in.

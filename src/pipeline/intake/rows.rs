@@ -128,8 +128,8 @@ fn mail_row(
     let content = intent.content.to_json();
     let attachment_bytes: usize = attachments.iter().map(encoded_bytes).sum();
     let mut content_bytes = content.len() + attachment_bytes;
-    // A revision finds the codes to inherit by its `revisionless_keys`. Their size is unknown, so assume the most.
-    if intent.revision > 0 && !hashes.revisionless_keys.is_empty() {
+    // A revision finds the codes to inherit only when it is recorded. Their size is unknown, so assume the most.
+    if !hashes.inherits_from.is_empty() {
         content_bytes += INHERITED_CODES_BYTES_MAX;
     }
 
@@ -174,7 +174,7 @@ fn mail_row(
         attachments: attachments.into(),
         secret_content: intent.content.secret_json(),
         skips_insert: intent.refusal.is_some(),
-        notes: intent.left_out.iter().map(|&note| (note, now.get())).collect(),
+        notes: intent.notes.iter().map(|&note| (note, now.get())).collect(),
         ..base
     }
 }
@@ -282,10 +282,14 @@ pub(crate) fn base_row(config: &Config, hashes: Hashes, recipients: &Recipients)
         recipients: if recipients.are_several() { hashed } else { Vec::new() },
         app: config.caller.as_ref().map(|app| app.name.clone()),
         app_tokens: config.caller_tokens(),
+        with_link: config.policy.with_unsubscribe(),
         keys: hashes.keys,
+        spellings: hashes.spellings,
+        canonical_key: hashes.canonical_key,
         // The hash of the app's optional label for the mail. While the mail waits, that label creates no second one.
         send_id: hashes.send_id,
         secret_lookup_keys: hashes.revisionless_keys,
+        inherits_from: hashes.inherits_from,
         // The hashes under the app's earlier name or settings, which find the mails recorded back then.
         former: hashes.former,
         ..NewIntent::default()
@@ -295,12 +299,10 @@ pub(crate) fn base_row(config: &Config, hashes: Hashes, recipients: &Recipients)
 /// A row that only serves to find the calling app's mail with this key.
 pub(crate) fn lookup_row(config: &Config, key: &MailKey) -> NewIntent {
     let owners = Arc::new(Owners::of_caller(config));
-    let spaces = owners.key_spaces(&key.family);
-    let hashes = Hashes::of_key(config, &owners, &spaces, &key.identity, key.revision, &|_| {
-        String::new()
-    });
+    let hashes = Hashes::of_family_key(config, &owners, &key.family, &key.identity, key.revision);
     NewIntent {
         keys: hashes.keys,
+        spellings: hashes.spellings,
         former: hashes.former,
         ..NewIntent::default()
     }

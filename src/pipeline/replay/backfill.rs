@@ -28,11 +28,7 @@ pub(super) fn rows(world: &impl World, config: &Config, mails: &[BackfilledMail]
     mails
         .iter()
         .map(|mail| {
-            // Hash the key in each namespace that the app uses. The closure supplies the fingerprint, which is empty.
-            let spaces = owners.key_spaces(&mail.family);
-            let hashes = Hashes::of_key(config, &owners, &spaces, &mail.identity, mail.revision, &|_| {
-                String::new()
-            });
+            let hashes = Hashes::of_family_key(config, &owners, &mail.family, &mail.identity, mail.revision);
             let key = hashes.current_key().key;
             let base = base_row(config, hashes, &mail.recipients);
             NewIntent {

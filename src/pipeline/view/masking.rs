@@ -19,9 +19,8 @@ impl MailView<'_> {
         }
         let mut secrets = self.secrets.clone();
         if self.mail.revision > 0 && self.mail.template.is_some() {
-            // Suppose an app sends a mail with the code 1234, and then a correction (a higher revision) with 5678. The
-            // correction inherits 1234, so that the recipient sees only one code. 5678 is then not among the stored
-            // secrets, but may still occur in this text. So anything of the same shape as a secret is masked too.
+            // A revision's text may have another revision's code, which is not among its own stored secrets. So
+            // anything of the same shape as a secret is masked too.
             secrets.add_alike(text);
         }
         secrets.hide(text)

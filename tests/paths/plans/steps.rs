@@ -315,7 +315,9 @@ impl Tour {
             "data": { "customerName": "Ada", "plan": "Pro", "renewsOn": "1 May", "amount": "EUR 5", "manageUrl": "https://example.com/" },
             "secret": { "cancelUrl": "https://example.com/c" },
         });
-        let mut body = json!({ "batch": "b", "intents": [named, with_code] });
+        let mut without_code = with_code.clone();
+        (without_code["revision"], without_code["secret"]) = (json!(1), json!(null));
+        let mut body = json!({ "batch": "b", "intents": [named, with_code, without_code] });
         self.post_as_app("/v1/replays", body.clone(), 202).await;
         body["dryRun"] = json!(true);
         self.post_as_app("/v1/replays", body, 200).await;
@@ -370,6 +372,8 @@ impl Tour {
         for path in ["/v1/suppressions", "/v1/suppressions/look-up", "/v1/suppressions/lift"] {
             self.operator_post(path, recipient.clone()).await;
         }
+        let unsubscribed = json!({ "address": "left@example.com", "reason": "unsubscribed" });
+        self.operator_post("/v1/suppressions", unsubscribed).await;
         self.operator_post("/v1/suppressions/export", json!({ "addresses": ["bo@example.com"] }))
             .await;
         for undo in [false, true] {

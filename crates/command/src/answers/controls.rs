@@ -23,7 +23,7 @@ pub(super) async fn recipient(invocation: &Invocation<'_, impl Host>, body: &Val
         };
         answer.say(&format!(
             "{} {reason}, {}.{end}",
-            suppressed(family),
+            suppressed(text(entry, "stops")),
             answer.when(entry, "createdAt")
         ));
         let selection = [("recipientHash", text(body, "recipientHash")), ("family", family)];

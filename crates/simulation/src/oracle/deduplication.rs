@@ -4,7 +4,7 @@
 //! - A backfill records that another system has sent a fact's mail, so that Sealpost never sends it.
 //! - An app can submit a fact by writing a row into the letterbox table, which Sealpost then adopts as a mail.
 //! - An app may give a send a name. While that mail waits, a new fact with the same name is *absorbed*: it gets the
-//!   waiting mail's id and no mail of its own.
+//!   waiting mail's id and no mail of its own, also when it is repeated.
 
 use super::{Oracle, ReturnedId, State};
 use crate::invariant::Invariant;
@@ -68,9 +68,14 @@ impl State {
     ///   repeated request must get the same id.
     /// - Otherwise `fact` was rightly absorbed: true.
     pub(super) fn check_if_absorbed(&mut self, fact: &str, id: &str, asked_at: i64) -> bool {
+        if let Some(first) = self.absorbed.get(fact).filter(|first| *first != id) {
+            let what = format!("{fact} was merged into {first}, and then answered with {id}");
+            self.add_violation(Invariant::OneMailPerFact, what);
+        }
         let Some(owner) = self.fact_of.get(id).cloned().filter(|owner| owner != fact) else {
             return false;
         };
+        self.absorbed.insert(fact.to_owned(), id.to_owned());
         self.report.checked(Invariant::OneMailPerFact);
         if !self.share_send_name(fact, &owner) {
             self.add_violation(

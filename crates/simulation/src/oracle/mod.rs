@@ -150,9 +150,11 @@ pub struct ExpectedMail {
     pub family: &'static str,
     /// The sending window and quiet hours, computed independently of the Worker.
     pub times: Times,
-    /// The name that the app gave this send, if any. While the mail waits, requests of the same family and name create
-    /// no further mail.
+    /// The name that the app gave this send, if any. While the mail waits, requests of the same family, name and
+    /// recipient create no further mail.
     pub name: Option<String>,
+    /// Whether it is a revision without a secret link of its own.
+    pub repeats_link: bool,
     /// Contents of its attachments, in base64.
     pub files: Vec<String>,
 }
@@ -232,6 +234,8 @@ struct State {
     sent_in_transaction: BTreeMap<RowId, u64>,
     /// Each row whose content has a secret link, with that link, in recording order.
     links: Vec<secret_links::StoredLink>,
+    /// The facts that were merged into another's mail, with that mail's id.
+    absorbed: BTreeMap<String, RowId>,
 
     // Claims.
     /// All claims so far, by token.

@@ -1,8 +1,8 @@
 //! The part of the simulation's oracle (its checker of invariants) that checks secret links, such as the one that
 //! accepts an invitation. A fact is a business event that should cause one mail, and a row is that mail in `outbox`.
 //!
-//! A revision is a deliberate further mail for a fact, such as a repeated invitation. It must reuse the link that the
-//! recipient may already have, for as long as the earlier content is stored.
+//! A revision is a deliberate further mail for a fact, such as a repeated invitation. It carries its own link. Without
+//! one, it must repeat the recipient's earlier link, for as long as that content is stored.
 
 use std::collections::BTreeMap;
 
@@ -10,9 +10,6 @@ use super::{Oracle, State};
 use crate::deduplication::{LINK, SECRET_FAMILY};
 use crate::invariant::Invariant;
 use crate::store::{OutboxRow, Store};
-
-/// States of mails that did not go out and never will. `rows.rs` checks that they are truthful.
-const ENDED_UNSENT: [&str; 5] = ["suppressed", "expired", "canceled", "failed", "shadowed"];
 
 const CONTENT: &str = "SELECT body FROM letters WHERE outbox_id = ?1";
 
@@ -47,69 +44,64 @@ impl State {
         };
         let mut rows: Vec<&OutboxRow> = after.values().filter(is_due).collect();
         rows.sort_by_key(|row| row.seq);
-        for row in rows {
+        // One transaction may store a revision before the mail whose link it repeats.
+        let earlier = self.links.clone();
+        for row in &rows {
             let content = store.one_text(CONTENT, &row.id).unwrap_or_default();
-            self.check_link(row, &content, store);
+            if let Some(link) = extract_link(&content) {
+                self.links.retain(|stored| stored.row_id != row.id);
+                let row_id = row.id.clone();
+                self.links.push(StoredLink { row_id, link });
+            }
+        }
+        for row in rows {
+            let was_stored = |id: &str| {
+                earlier
+                    .iter()
+                    .find(|stored| stored.row_id == id)
+                    .map(|stored| &stored.link)
+            };
+            let link = self.stored_link(&row.id).map(|stored| &stored.link);
+            if row.status != "external" && (!before.contains_key(&row.id) || was_stored(&row.id) != link) {
+                self.check_link(row, &earlier, store);
+            }
         }
     }
 
-    /// Checks and records the secret link in a row's content.
-    fn check_link(&mut self, row: &OutboxRow, content: &str, store: &Store) {
-        let Some(link) = extract_link(content) else { return };
-        if self.stored_link(&row.id).is_some_and(|stored| stored.link == link) {
-            return;
-        }
+    /// For example, revision 0 was sent with link A. Revision 1 with link B must store B, and one without a link must
+    /// store A, unless revision 0 went to somebody else or has had its content deleted.
+    ///
+    /// An operator's resend or copy always keeps its original's link.
+    fn check_link(&mut self, row: &OutboxRow, earlier: &[StoredLink], store: &Store) {
         self.report.checked(Invariant::SameBytesOnRetry);
-        match self.link_to_reuse(row, store) {
-            Some(earlier) => {
-                self.report.count_situation("a later revision had a link to reuse");
-                if earlier.link != link {
-                    self.add_violation(
-                        Invariant::SameBytesOnRetry,
-                        format!("{} has another link than {}", row.id, earlier.row_id),
-                    );
-                }
-            }
-            // Simulated apps end each link with the number of its revision.
-            None if !link.ends_with(&format!(".{}.", row.revision)) => {
-                self.add_violation(
-                    Invariant::SameBytesOnRetry,
-                    format!("{} has a link that is not its own", row.id),
-                );
-            }
-            None => {}
-        }
-        match self.links.iter_mut().find(|stored| stored.row_id == row.id) {
-            Some(stored) => stored.link = link,
-            None => self.links.push(StoredLink {
-                row_id: row.id.clone(),
-                link,
-            }),
-        }
-    }
-
-    /// Returns the earlier link that this row must have, if any.
-    ///
-    /// For example, revision 0 was sent with link A, and the app submits revision 1 with link B. Revision 1 must store
-    /// A. It keeps B if revision 0 went to somebody else, ended unsent, or has had its content deleted.
-    ///
-    /// An operator's resend or copy always keeps its original's link. A resend passes that link on even if it ended
-    /// unsent, because its original may have gone out.
-    fn link_to_reuse(&self, row: &OutboxRow, store: &Store) -> Option<StoredLink> {
-        if let Some(original_id) = row.resend_of.as_ref().or(row.copy_of.as_ref()) {
-            return self.stored_link(original_id).cloned();
-        }
-        let passes_link_on = |other: &OutboxRow| {
-            other.id != row.id
-                && self.fact_without_revision(other) == self.fact_without_revision(row)
-                && other.recipient_hash == row.recipient_hash
-                && (other.resend_of.is_some() || !ENDED_UNSENT.contains(&other.status.as_str()))
-                && store.one_number(CONTENT_COUNT, &other.id) > 0
+        let link = self.stored_link(&row.id).map(|stored| &stored.link);
+        let is_of_same_person = |stored: &&StoredLink| {
+            self.rows.get(&stored.row_id).is_some_and(|other| {
+                other.id != row.id
+                    && self.fact_without_revision(other) == self.fact_without_revision(row)
+                    && other.recipient_hash == row.recipient_hash
+                    && store.one_number(CONTENT_COUNT, &other.id) > 0
+            })
         };
-        self.links
-            .iter()
-            .find(|stored| self.rows.get(&stored.row_id).is_some_and(passes_link_on))
-            .cloned()
+        let fact = self.fact_of.get(&row.id).and_then(|fact| self.facts.get(fact));
+        let repeats_link = fact.is_some_and(|fact| fact.repeats_link);
+        let is_right = match (row.resend_of.as_ref().or(row.copy_of.as_ref()), link) {
+            (Some(original), _) => self.stored_link(original).map(|stored| &stored.link) == link,
+            // Simulated apps end each link with the number of its revision.
+            (None, _) if !repeats_link => link.is_none_or(|link| link.ends_with(&format!(".{}.", row.revision))),
+            (None, Some(link)) => self
+                .links
+                .iter()
+                .filter(is_of_same_person)
+                .any(|other| other.link == *link),
+            (None, None) => !earlier.iter().any(|stored| is_of_same_person(&stored)),
+        };
+        if repeats_link && link.is_some() {
+            self.report.count_situation("a later revision had a link to reuse");
+        }
+        if !is_right {
+            self.add_violation(Invariant::SameBytesOnRetry, format!("{} has the wrong link", row.id));
+        }
     }
 
     /// Returns "fact 3" for a row of "fact 3 revision 1".

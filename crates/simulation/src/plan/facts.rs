@@ -69,7 +69,10 @@ impl Fact {
             family: self.family,
             times: self.times.clone(),
             // An app may name a send with an `id` of its own, which is unrelated to the fact's name.
-            name: self.intent["id"].as_str().map(|id| format!("{} {id}", self.family)),
+            name: self.intent["id"]
+                .as_str()
+                .map(|id| format!("{} {id} {}", self.family, self.to.to_lowercase())),
+            repeats_link: self.intent["revision"].as_u64() > Some(0) && self.intent["secret"].is_null(),
             files: list("attachments").map(|file| text(&file["content"])).collect(),
         }
     }
@@ -134,11 +137,11 @@ fn build(
             intent["content"] = json!({ "subject": format!("{MARKER} of {name}"), "text": "Good news." });
         }
         PLAIN_FAMILY => {
-            intent["key"] = json!({ "reportId": "r", "testId": name });
+            intent["key"] = json!({ "reportId": "7", "testId": name });
             intent["content"] = json!({ "subject": format!("{MARKER} of {name}"), "text": "Good news." });
         }
         "report" => {
-            intent["key"] = json!({ "reportId": "r", "period": name, "readerId": "ada" });
+            intent["key"] = json!({ "reportId": "7", "period": name, "readerId": "ada" });
             intent["content"] = json!({ "subject": format!("{MARKER} of {name}"), "text": "See the attachments." });
             // "Good news." in base64, and the marker in the name.
             intent["attachments"] = json!([
@@ -148,7 +151,7 @@ fn build(
         }
         BATCH_FAMILY => {
             intent["timeZone"] = json!(MORNING_ZONE);
-            intent["key"] = json!({ "campaignId": "spring", "contactId": name });
+            intent["key"] = json!({ "campaignId": "2027", "contactId": name });
             intent["content"] = json!({ "subject": format!("{MARKER} of {name}"), "text": "Good news." });
         }
         "invitation" => {

@@ -79,10 +79,7 @@ static ENDED_CLAIM_KEPT: Planted = Planted {
 static CRASHES_UNCOUNTED: Planted = Planted {
     name: "tries count when they are settled only",
     breaks: Invariant::NothingLost,
-    sql: &[(
-        "lone_deaths = lone_deaths + (status = 'processing' AND lone_claim = 1)",
-        "lone_deaths = lone_deaths",
-    )],
+    sql: &[("ELSE lone_deaths + 1 END", "ELSE lone_deaths END")],
     ..BASE
 };
 

@@ -14,10 +14,12 @@ use super::{BASE, Planted};
 use crate::invariant::Invariant;
 use crate::store::Rewrite;
 
-pub const ALL: [&Planted; 5] = [
+pub const ALL: [&Planted; 7] = [
     &REPLAY_NAME_IN_KEY,
     &SEND_ID_OUTRANKS_KEY,
-    &REVISION_GETS_NEW_LINK,
+    &MERGED_KEY_FORGOTTEN,
+    &REVISION_LACKS_LINK,
+    &REVISION_GETS_OLD_LINK,
     &LINK_LEAKED,
     &BACKFILL_OVER_KNOWN,
 ];
@@ -57,11 +59,42 @@ static SEND_ID_OUTRANKS_KEY: Planted = Planted {
     ..BASE
 };
 
-/// A later revision carries the link from its own request, instead of the one already sent.
-static REVISION_GETS_NEW_LINK: Planted = Planted {
-    name: "a resend mints a new link",
+/// The key of a merged request is not stored, so its repetition becomes a mail once the first has gone out.
+static MERGED_KEY_FORGOTTEN: Planted = Planted {
+    name: "a merged request is forgotten",
+    breaks: Invariant::OneMailPerFact,
+    // Such a key is deleted when its mail ends.
+    schema: &[(
+        "ALTER TABLE intent_keys ADD COLUMN fingerprint TEXT;",
+        "ALTER TABLE intent_keys ADD COLUMN fingerprint TEXT;
+         CREATE TRIGGER planted AFTER UPDATE OF settled_at ON outbox BEGIN
+           DELETE FROM intent_keys WHERE outbox_id = NEW.id AND fingerprint IS NOT NULL;
+         END;",
+    )],
+    ..BASE
+};
+
+/// A later revision without a link goes out without one, instead of repeating the earlier one.
+static REVISION_LACKS_LINK: Planted = Planted {
+    name: "a resend loses its link",
     breaks: Invariant::SameBytesOnRetry,
     sql: &[("inherited.secret IS NOT NULL AND letters.body", "0 AND letters.body")],
+    ..BASE
+};
+
+/// A later revision with a link of its own carries the earlier one.
+static REVISION_GETS_OLD_LINK: Planted = Planted {
+    name: "a revision's own link is dropped",
+    breaks: Invariant::SameBytesOnRetry,
+    schema: &[(
+        "CREATE INDEX letter_secrets_of_row",
+        "CREATE TRIGGER planted AFTER INSERT ON letter_secrets BEGIN
+           UPDATE letters SET body = json_set(body, '$.secret', json((SELECT l.body -> '$.secret' FROM letter_secrets s
+             JOIN letters l ON l.outbox_id = s.outbox_id WHERE s.fact = NEW.fact AND s.outbox_id <> NEW.outbox_id)))
+           WHERE outbox_id = NEW.outbox_id AND (SELECT count(*) FROM letter_secrets WHERE fact = NEW.fact) > 1;
+         END;
+         CREATE INDEX letter_secrets_of_row",
+    )],
     ..BASE
 };
 
@@ -80,9 +113,9 @@ static BACKFILL_OVER_KNOWN: Planted = Planted {
     breaks: Invariant::OneMailPerFact,
     sql: &[
         (
-            "WHERE NOT EXISTS (SELECT 1 FROM json_each(requested.value, '$.keys') k",
-            "WHERE (requested.value ->> 'status') = 'external'
-             OR NOT EXISTS (SELECT 1 FROM json_each(requested.value, '$.keys') k",
+            "FROM json_each(:intents) requested WHERE NOT requested.value ->> 'skips_insert' AND coalesce(",
+            "FROM json_each(:intents) requested WHERE (requested.value ->> 'status') = 'external'
+             OR NOT requested.value ->> 'skips_insert' AND coalesce(",
         ),
         (
             "value ->> 'idempotency_key'",

@@ -28,9 +28,10 @@ pub static ALL: [Planted; 11] = [
         &[
             // Exempts `/emails` from the guard that a known key must come with the same content.
             (
-                "SELECT 'fingerprint' FROM json_each(:intents) requested CROSS JOIN outbox existing ON ",
-                "SELECT 'fingerprint' FROM json_each(:intents) requested CROSS JOIN outbox existing ON \
-                 NOT existing.via_emails AND ",
+                "SELECT 'fingerprint' FROM json_each(:intents) requested WHERE ",
+                "SELECT 'fingerprint' FROM json_each(:intents) requested
+                 WHERE NOT EXISTS (SELECT 1 FROM intent_keys held JOIN outbox keyed ON keyed.id = held.outbox_id
+                   WHERE held.key = requested.value ->> '$.keys[0].key' AND keyed.via_emails) AND ",
             ),
             // Removes the guard that a batch is entirely known or entirely new.
             ("WHERE known NOT IN (0, mails)", "WHERE false"),

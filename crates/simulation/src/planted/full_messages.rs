@@ -85,7 +85,10 @@ pub static ALL: [Planted; 13] = [
     in_sql(
         "a complaint spares its own family",
         SuppressionsRespected,
-        &[("group_concat(DISTINCT family)", "''")],
+        &[(
+            "has_complaint AND NOT is_dead, families,",
+            "has_complaint AND NOT is_dead, '',",
+        )],
     ),
     // The Resend-compatible API lets old idempotency keys expire. The bug replaces the test of their age by a bare
     // timestamp, which SQL takes as true, so a repeated request creates a second mail.

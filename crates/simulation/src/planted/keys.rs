@@ -10,8 +10,9 @@ use super::{BASE, Parts, Planted};
 use crate::invariant::Invariant;
 use crate::store::Rewrite;
 
-pub const ALL: [&Planted; 5] = [
+pub const ALL: [&Planted; 6] = [
     &KEY_FROM_RANDOM_ID,
+    &ONE_SPELLING,
     &KEY_BEFORE_ROW,
     &FRESH_KEY,
     &RENDERED_AGAIN,
@@ -32,11 +33,16 @@ static KEY_FROM_RANDOM_ID: Planted = Planted {
             "hashed.value ->> 'key'",
             "((requested.value ->> 'id') || (hashed.value ->> 'key'))",
         ),
-        (
-            "value ->> 'idempotency_key'",
-            "'sealpost-' || (requested.value ->> 'id')",
-        ),
+        ("value ->> 'idempotency_key'", "'sealpost-' || (value ->> 'id')"),
     ],
+    ..BASE
+};
+
+/// Only the request's own spelling of the key is looked up, so `7` does not find `"7"`.
+static ONE_SPELLING: Planted = Planted {
+    name: "another spelling is another key",
+    breaks: Invariant::OneMailPerFact,
+    sql: &[("known.key = spelling.value", "false")],
     ..BASE
 };
 
@@ -58,9 +64,12 @@ static KEY_BEFORE_ROW: Planted = Planted {
 
 /// The mail is still inserted if the only stored key is the one that this request has just written.
 const IGNORE_OWN_KEY: Rewrite = (
-    "JOIN intent_keys known ON known.key = k.value ->> 'key') AND NOT requested.value",
-    "JOIN intent_keys known ON known.key = k.value ->> 'key' AND known.outbox_id <> requested.value ->> 'id')
-             AND NOT requested.value",
+    "FROM json_each(:intents) requested WHERE NOT requested.value ->> 'skips_insert' AND coalesce(",
+    "FROM json_each(:intents) requested WHERE NOT requested.value ->> 'skips_insert'
+       AND EXISTS (SELECT 1 FROM intent_keys own
+         WHERE own.key = requested.value ->> '$.keys[0].key' AND own.outbox_id = requested.value ->> 'id')
+       AND NOT EXISTS (SELECT 1 FROM outbox WHERE id = requested.value ->> 'id')
+       OR NOT requested.value ->> 'skips_insert' AND coalesce(",
 );
 
 /// The key is inserted although its mail does not exist yet.

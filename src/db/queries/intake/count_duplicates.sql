@@ -10,10 +10,10 @@ FROM (
   SELECT
     CASE
       WHEN requested.value ->> 'status' = 'shadowed' THEN 'shadow_duplicate'
-      -- By deduplication key: the mail is new and this request repeats it, or {mail_by_key} finds an earlier one.
-      WHEN o.id IS NOT NULL OR {mail_by_key} IS NOT NULL THEN 'duplicate'
-      -- The key is new, but the app gave `requested` the same identifier (`send_id`) as a mail that is still waiting.
-      ELSE 'send_id_duplicate'
+      -- The app gave `requested` the same label as a mail that was still waiting, so it has a {merged_fingerprint}.
+      WHEN {merged_fingerprint} IS NOT NULL THEN 'send_id_duplicate'
+      -- By deduplication key: the mail is new and this request repeats it, or it was stored before.
+      ELSE 'duplicate'
     END AS name,
     requested.value ->> 'family' AS family,
     -- `copies` is how often the request repeats `requested`: 2 if it has the mail three times. `o.id IS NULL` is 1 if

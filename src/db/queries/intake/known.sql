@@ -6,6 +6,7 @@ SELECT
   -- This `key` is the index in the JSON list, and not a deduplication key.
   requested.key AS position,
   existing.id,
+  {merged_fingerprint} IS NOT NULL AS is_merged,
   -- `is_own`: the calling app submitted the stored mail, or is submitting an identical one. Otherwise an app that is
   -- not allowed to send this mail stays refused, and learns nothing about another app's mail.
   {belongs_to_caller} IS TRUE
@@ -13,7 +14,7 @@ SELECT
     SELECT 1
     -- `keys` has the fingerprint (content hash) of `requested` under each hashing secret.
     FROM json_each(requested.value, '$.keys') hashed
-    WHERE hashed.value ->> 'fingerprint' = existing.fingerprint
+    WHERE existing.fingerprint IN (hashed.value ->> 'fingerprint', hashed.value ->> 'fingerprint_without_codes')
   ) AS is_own
 FROM json_each(:intents) requested
 -- Find the mail by its deduplication key, such as `order-7`. Apps share these keys unless they are given private ones.

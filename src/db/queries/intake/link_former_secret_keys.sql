@@ -1,5 +1,5 @@
 -- Keeps a mail's one-time code or link (its "secret") findable after the app's name or settings have changed. An app
--- corrects a mail by submitting a new revision under the same idempotency key, and that must repeat the same code.
+-- corrects a mail by submitting a new revision under the same idempotency key, which may omit the code.
 --
 -- 1. The app `shop` sends a code. Its idempotency key has the hash X, and `letter_secrets` points X at that mail
 --    (`existing`). The column for the hash is called `fact`.

@@ -1,8 +1,7 @@
 -- Indexes each newly stored mail (`inserted`) that has or will inherit a secret, which is a one-time code or link.
 --
 -- The index serves corrections. A correction is a mail with the same key, such as `signup-7`, and a higher `revision`.
--- Its recipient may already have the original, and should not get two different codes. So reuse_secrets.sql finds the
--- original in this index, and copies its secret into the correction.
+-- If it has no secret, reuse_secrets.sql finds the original in this index, and copies its secret into the correction.
 --
 -- Each item of the JSON list :intents is one `requested` mail. Its `secret_lookup_keys` are hashes of its key without
 -- the revision, so they are the same for the original and all corrections. Each row of `letter_secrets` maps one such
@@ -16,7 +15,7 @@ JOIN json_each(requested.value, '$.secret_lookup_keys') key_hash
 WHERE inserted.claim_count = 0
   AND (
     requested.value ->> 'secret' IS NOT NULL
-    -- The mail will inherit a secret: its recipient has got, or may still get, a mail `o` with one under this key.
+    -- The mail will inherit a secret: its recipient has a mail `o` with one under this key.
     OR EXISTS (
       SELECT 1
       -- {mails_with_secret} is the FROM and WHERE that find such mails `o`.

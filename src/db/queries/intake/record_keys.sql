@@ -10,14 +10,12 @@ FROM json_each(:intents) requested
 -- The hashes point at `existing`, the mail that is now stored for `requested`:
 -- - It is a duplicate: {mail_by_key} finds the mail that has its key, which gains any missing hashes.
 -- - It is new: its own `id` finds the mail.
--- - It was merged into a waiting mail with another key: neither finds a mail, and nothing is stored.
+-- - It was merged into a waiting mail with another key: neither finds a mail, and record_merged_keys.sql follows.
 CROSS JOIN outbox existing ON existing.id = coalesce({mail_by_key}, requested.value ->> 'id')
 JOIN json_each(requested.value, '$.keys') hashed
--- A hash with `is_lookup_only` is one that the key would have had under other settings. It finds a mail that was
--- recorded before a deployment changed them. It is normally not stored, because a retry finds a new mail by the current
--- hashes. There are two kinds:
--- - For an app that shares its keys, the hashes in its private key spaces, in case it did not always share them.
--- - For a key with several fields, the hashes of those fields in other orders, in case the family's fields changed.
+-- A hash with `is_lookup_only` is one that the key would have had under other settings, such as in the private key
+-- spaces of an app that shares its keys. It finds a mail that was recorded before a deployment changed them. It is
+-- normally not stored, because a retry finds a new mail by the current hashes.
 WHERE hashed.value ->> 'is_lookup_only' IS NOT TRUE
   -- The exception is for apps that share their keys. Suppose that one app has sent `order-7`, and a second requests the
   -- same mail, so {fingerprint_differs}, which compares `requested` with `existing`, is false. All the second app's

@@ -7,9 +7,8 @@ SELECT
   iif(o.status = 'canceled', coalesce(
     (SELECT at FROM events WHERE outbox_id = o.id AND cause = 'committed' ORDER BY seq LIMIT 1), o.created_at
   ), NULL) AS canceled_mail_asked_at,
-  -- Whether `o` has the deduplication key of `requested`, such as `order-7`. If not, `requested` was merged into `o`
-  -- because the app gave both the same label, such as "digest".
-  {mail_by_key} IS NOT NULL AS found_by_key,
+  -- Whether `requested` was merged into `o` because the app gave both the same label, such as "digest".
+  o.send_id IS NOT NULL AND {merged_fingerprint} IS NOT NULL AS is_merged,
   -- Set if the recipient's limit has stopped the mail, or the app's daily quota delays it.
   iif(o.cause IN ('recipient_limit', 'app_limit'), o.cause, NULL) AS limit_cause,
   -- `changed`: the deduplication key was used before for a different mail. An ordinary request is refused for that
@@ -18,7 +17,7 @@ SELECT
   -- Whether the mail has this request's one-time code or link ('stored'), an earlier one ('reused'), or none.
   {secret_origin} AS secret
 FROM json_each(:intents) requested
-JOIN outbox o ON o.id = {resulting_mail}
+JOIN outbox o ON o.id = {mail_by_key}
 -- `reported` is normally `o`. But if `o` failed and an operator sent a replacement, it is the replacement.
 CROSS JOIN outbox reported ON reported.seq = {reported_mail_seq}
 ORDER BY requested.key

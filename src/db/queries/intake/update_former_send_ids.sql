@@ -11,9 +11,8 @@
 -- {mail_by_former_send_id} finds the app's unfinished mail whose `send_id` is an earlier hash of the label of
 -- `requested`.
 UPDATE outbox
-SET send_id = (
-  SELECT requested.value ->> 'send_id'
-  FROM json_each(:intents) requested, json_each(requested.value, '$.former_send_ids') h
-  WHERE h.value = outbox.send_id
-)
-WHERE id IN (SELECT ({mail_by_former_send_id}) FROM json_each(:intents) requested)
+SET send_id = rehashed.send_id
+FROM (
+  SELECT ({mail_by_former_send_id}) AS id, requested.value ->> 'send_id' AS send_id FROM json_each(:intents) requested
+) AS rehashed
+WHERE outbox.id = rehashed.id

@@ -7,10 +7,9 @@
 UPDATE letterbox
 SET
   closed_at = :now, refused = NULL, intent = '', outbox_id = adopted.id,
-  -- An app that repeats a request may generate a new one-time code or link (`own_secret`), but the mail keeps the
-  -- first. The column `secret` tells the app which one the recipient gets:
+  -- The column `secret` tells the app which one-time code or link the recipient gets:
   --
-  -- - 'stored': the one from this row.
+  -- - 'stored': the one from this row (`own_secret`).
   -- - 'reused': the one from an earlier request.
   -- - NULL: the mail's content has none.
   secret = (
@@ -21,9 +20,8 @@ SET
 FROM (
   SELECT
     source.value ->> 'letterbox_row' AS letterbox_row, requested.value ->> 'secret' AS own_secret,
-    -- {resulting_mail} is the id of the mail that was inserted for `requested`, or of the mail that `requested`
-    -- duplicates.
-    {resulting_mail} AS id
+    -- {mail_by_key} is the id of the mail that was inserted for `requested`, or that `requested` duplicates.
+    {mail_by_key} AS id
   FROM json_each(:letterbox_rows) source
   JOIN json_each(:intents) requested ON requested.key = source.value ->> 'position'
   -- {fingerprint_conflict} is true if `requested` reuses a deduplication key for a different mail. Such a row gets no

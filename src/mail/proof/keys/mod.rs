@@ -20,8 +20,8 @@ use crate::mail::message::address::Address;
 use crate::mail::message::attachment::{Attachment, DATABASE_BYTES_MAX, FileContent};
 use crate::mail::message::content::{Body, MailContent};
 
-/// The version of the fingerprint's encoding; fingerprints of two versions cannot be compared.
-pub const FINGERPRINT_VERSION: u32 = 1;
+/// The version of the fingerprint's encoding. A stored mail of version 1 has [`fingerprint_without_codes`].
+pub const FINGERPRINT_VERSION: u32 = 2;
 
 const TUPLE_LABEL: &str = "sealpost/key/tuple/1";
 const CALLER_LABEL: &str = "sealpost/key/caller/1";
@@ -30,25 +30,25 @@ const RECIPIENT_LABEL: &str = "sealpost/recipient/1";
 const DOMAIN_LABEL: &str = "sealpost/domain/1";
 const REVISIONLESS_TUPLE_LABEL: &str = "sealpost/fact/tuple/1";
 const REVISIONLESS_CALLER_LABEL: &str = "sealpost/fact/caller/1";
+const CODES_LABEL: &str = "sealpost/fingerprint/2";
 const SEND_ID_LABEL: &str = "sealpost/send-id/1";
 const INVITATION_LABEL: &str = "sealpost/invitation/1";
 
 /// The length of an invitation's id in hexadecimal digits: 128 bits, unguessable yet short enough for a link.
 const INVITATION_DIGITS: usize = 32;
 
-/// Returns the business key of the normalised identity, followed by that of the original spelling if it differs.
+/// Returns the business key of each of a key's spellings.
 ///
-/// Normalising trims texts and converts them to Unicode NFC. The second key finds a mail that was recorded without
-/// that. `family` is the namespace of the keys: the name of the kind of mail, or one that is private to an app.
-pub fn business_keys(secret: &Secret, family: &str, identity: &Identity, revision: u32) -> Vec<String> {
-    identity
-        .spellings()
-        .iter()
-        .map(|identity| business_key(secret, family, identity, revision))
-        .collect()
+/// `family` is the namespace of the keys: the name of the kind of mail, or one that is private to an app.
+pub fn business_keys(secret: &Secret, family: &str, spellings: &[Identity], revision: u32) -> Vec<String> {
+    Vec::from_iter(
+        spellings
+            .iter()
+            .map(|identity| business_key(secret, family, identity, revision)),
+    )
 }
 
-/// Returns the key that is equal for two intents exactly if they are the same mail, as 64 hexadecimal digits.
+/// Hashes one spelling of a mail's key to 64 hexadecimal digits.
 ///
 /// An app raises `revision` to send another mail with the same identity. The identity is a tuple of fields such as
 /// `orderId`, or the caller's free-form key. The two have different labels, so they never collide.
@@ -63,10 +63,26 @@ pub fn business_key(secret: &Secret, family: &str, identity: &Identity, revision
     parts.finish()
 }
 
-/// Hashes an intent's recipients, content, tags, sending window and attachments to 64 hexadecimal digits.
+/// Hashes an intent's recipients, content, one-time codes, tags, sending window and attachments to 64 hexadecimal
+/// digits.
 ///
 /// Two intents with the same key and different fingerprints conflict. The address is hashed in lower case.
 pub fn fingerprint(secret: &Secret, intent: &Intent) -> String {
+    with_codes(secret, intent, &fingerprint_without_codes(secret, intent))
+}
+
+/// Makes the [`fingerprint`] from [`fingerprint_without_codes`]. They are equal for an intent without any.
+pub fn with_codes(secret: &Secret, intent: &Intent, without_codes: &str) -> String {
+    match intent.content.secret_json() {
+        Some(codes) if intent.emails_request_hash.is_none() => {
+            Parts::new(secret, CODES_LABEL, &[without_codes, &codes]).finish()
+        }
+        _ => without_codes.to_owned(),
+    }
+}
+
+/// The [`fingerprint`] that the intent would have without its field `secret`.
+pub fn fingerprint_without_codes(secret: &Secret, intent: &Intent) -> String {
     if let Some(request) = &intent.emails_request_hash {
         return emails_fingerprint(secret, request);
     }
@@ -85,7 +101,7 @@ pub fn fingerprint(secret: &Secret, intent: &Intent) -> String {
         tag_spelling: _,
         time_zone: _,
         locale: _,
-        // The mail's one-time codes and links, not the HMAC secret.
+        // The mail's one-time codes and links, not the HMAC secret. `fingerprint` adds them.
         secret: _,
     } = &intent.content;
     let first = recipients.first();
@@ -170,9 +186,8 @@ pub fn domain_hash(secret: &Secret, address: &Address) -> String {
     Parts::new(secret, DOMAIN_LABEL, &[&domain.to_ascii_lowercase()]).finish()
 }
 
-/// Returns the [`revisionless_key`] of each spelling of the identity, under every active secret.
-pub fn revisionless_keys(ring: &KeyRing, family: &str, identity: &Identity) -> Vec<String> {
-    let spellings = identity.spellings();
+/// Returns the [`revisionless_key`] of each of a key's spellings, under every active secret.
+pub fn revisionless_keys(ring: &KeyRing, family: &str, spellings: &[Identity]) -> Vec<String> {
     ring.accepted()
         .flat_map(|secret| {
             spellings
@@ -196,12 +211,17 @@ pub fn revisionless_key(secret: &Secret, family: &str, identity: &Identity) -> S
     parts.finish()
 }
 
-/// Hashes a request's `id`, which collapses several requests into one waiting mail, to 64 hexadecimal digits.
+/// Hashes a request's `id`, which merges several requests into one waiting mail, to 64 hexadecimal digits.
 ///
-/// While a mail with this hash waits, another request with the same `id` records nothing. `secret` is the setting
-/// `RECIPIENT_SECRET`, which is never rotated, so every deployed version computes the same value.
-pub fn send_id_hash(secret: &Secret, family: &str, id: &str) -> String {
-    Parts::new(secret, SEND_ID_LABEL, &[family, id]).finish()
+/// `people` are the sorted hashes of its recipients, so only mails to the same people merge. A stored hash may cover no
+/// people. `secret` is the setting `RECIPIENT_SECRET`, which is never rotated, so every deployed version computes the
+/// same value.
+pub fn send_id_hash(secret: &Secret, family: &str, id: &str, people: &[String]) -> String {
+    let mut parts = Parts::new(secret, SEND_ID_LABEL, &[family, id]);
+    for person in people {
+        parts.text(person);
+    }
+    parts.finish()
 }
 
 /// Derives the id of one person's invitation to one programme, so that a repeated invitation has the same id. The id in

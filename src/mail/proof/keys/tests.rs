@@ -61,7 +61,7 @@ fn intent() -> Intent {
         optional_members_json: None,
         emails_request_hash: None,
         send_id: None,
-        left_out: Vec::new(),
+        notes: Vec::new(),
         refusal: None,
         not_before: Some(Millis::new(1_800_000_000_000)),
         not_after: None,
@@ -107,7 +107,7 @@ fn the_encoding_of_a_callers_key_is_fixed() {
 
 #[test]
 fn the_encoding_of_a_fingerprint_is_fixed() {
-    assert_eq!(FINGERPRINT_VERSION, 1);
+    assert_eq!(FINGERPRINT_VERSION, 2);
     assert_eq!(
         fingerprint(&secret(), &intent()),
         "8ceb123bba3b35babf9443fdc5fcf5f31555fd90be46035973cf0b75184090a7"
@@ -232,7 +232,7 @@ fn an_intent_has_keys_under_every_accepted_secret() {
 #[test]
 fn the_encoding_of_a_fact_is_fixed() {
     let ring = KeyRing::parse("a:YWFhYWFhYWFhYWFhYWFhYQ==,b:YmJiYmJiYmJiYmJiYmJiYg==").unwrap();
-    let facts = revisionless_keys(&ring, "invitation", &intent().identity);
+    let facts = revisionless_keys(&ring, "invitation", &[intent().identity]);
     assert_eq!(facts.len(), 2, "one for each accepted secret");
     assert_eq!(
         facts[0],
@@ -240,7 +240,7 @@ fn the_encoding_of_a_fact_is_fixed() {
     );
     let caller = Identity::Caller("order-7".to_owned());
     assert_eq!(
-        revisionless_keys(&ring, "invitation", &caller)[0],
+        revisionless_keys(&ring, "invitation", &[caller])[0],
         "26e6c269a75de4a19b023f93979b140c6eb1aae981619d926795d77aace96b92"
     );
     assert_ne!(facts[0], facts[1]);
@@ -250,12 +250,12 @@ fn the_encoding_of_a_fact_is_fixed() {
 #[test]
 fn the_encoding_of_a_send_id_is_fixed_and_belongs_to_the_family() {
     assert_eq!(
-        send_id_hash(&secret(), "invitation", "welcome-bo"),
+        send_id_hash(&secret(), "invitation", "welcome-bo", &[]),
         "16176c65178b679ebf578a5e266351ccc43999c011ee553f445ea68533b4a988"
     );
     assert_ne!(
-        send_id_hash(&secret(), "notice", "welcome-bo"),
-        send_id_hash(&secret(), "invitation", "welcome-bo")
+        send_id_hash(&secret(), "notice", "welcome-bo", &[]),
+        send_id_hash(&secret(), "invitation", "welcome-bo", &[])
     );
 }
 
@@ -266,14 +266,22 @@ fn sending_options_do_not_change_the_key() {
     let first = intent();
     let mut again = intent();
     again.send_id = Some("welcome-bo".to_owned());
-    // This `secret` is a one-time code in the mail, and unrelated to the HMAC secret.
-    again.content.secret = [("code".to_owned(), "8127".to_owned())].into();
     assert_eq!(
         key_and_fingerprint(ring.primary(), &again),
         key_and_fingerprint(ring.primary(), &first),
         "neither the key nor the fingerprint changes"
     );
-    // These changes do alter the fingerprint, so only the key (`.0`) is compared.
+    // These changes do alter the fingerprint, so only the key (`.0`) is compared. This `secret` is a one-time code in
+    // the mail, and unrelated to the HMAC secret.
+    again.content.secret = [("code".to_owned(), "8127".to_owned())].into();
+    assert_eq!(
+        fingerprint_without_codes(ring.primary(), &again),
+        fingerprint(ring.primary(), &first)
+    );
+    assert_eq!(
+        fingerprint(ring.primary(), &again),
+        "10883f75ef52f3f967b6f12b72db32566318c6e30a28b9a4e4a6a560d0ec878a"
+    );
     again.not_before = None;
     again.not_after = Some(Millis::new(1_900_000_000_000));
     again.content.tags.clear();
@@ -293,7 +301,7 @@ fn keys_ignore_outer_spaces_and_unicode_normalisation() {
     let ring = KeyRing::parse(&format!("a:{}", "YWFhYWFhYWFhYWFhYWFhYQ==")).unwrap();
     let keys = |text: &str| {
         let identity = Identity::Tuple(vec![("id".to_owned(), KeyValue::Text(text.to_owned()))]);
-        business_keys(ring.primary(), "invitation", &identity, 0)
+        business_keys(ring.primary(), "invitation", &identity.exact_spellings(), 0)
     };
     // An unnormalised spelling has two keys: the normalised one first, and then its own.
     for (usual, other) in [("A-1", " A-1 "), ("K\u{f6}ln", "Ko\u{308}ln")] {
