@@ -9,11 +9,19 @@ use std::time::Duration;
 use serde_json::json;
 
 use sealpost_testkit::{
-    HOUR, MINUTE, TestWorld, config_with, crash_when, notice_with_key, operator_get, operator_post, state,
+    DatabaseFault, HOUR, MINUTE, TestWorld, config_with, crash_when, notice_with_key, operator_get, operator_post,
+    state,
 };
 
 /// Longer than a claim lasts.
 const CLAIM_EXPIRY: Duration = Duration::from_secs(302);
+
+async fn tick_until_claims_expire(world: &TestWorld) {
+    for _ in 0..CLAIM_EXPIRY.as_secs().div_ceil(60) {
+        world.clock.advance(MINUTE);
+        world.tick().await;
+    }
+}
 
 /// Delivers these mails, and crashes the consumer after `requests` database requests.
 ///
@@ -96,8 +104,7 @@ async fn a_mail_that_crashes_its_consumer_affects_the_others_only_once() {
         has_reached_crashing_mail || (!requests.is_empty() && is_first_batch.replace(false))
     };
     for _ in 0..15 {
-        world.clock.advance(CLAIM_EXPIRY);
-        world.tick().await;
+        tick_until_claims_expire(&world).await;
         world.transport.reset_round_trips();
         world.crash_in_batch_when(crash_condition, MINUTE).await;
     }
@@ -235,4 +242,24 @@ async fn crashes_count_only_while_the_ticks_reach_the_database() {
         world.run_without_redelivery_for(10 * MINUTE, MINUTE).await;
         assert_eq!(world.status(&id).await, status);
     }
+}
+
+/// Only the transaction before the call fails, so every tick arrives.
+#[tokio::test]
+async fn a_worker_that_outlives_a_failure_of_the_database_has_not_crashed() {
+    let world = TestWorld::new().await;
+    world.tick().await;
+    let id = world.record_notice().await;
+    crash_after(&world, &[&id], 1).await;
+    for _ in 0..8 {
+        tick_until_claims_expire(&world).await;
+        // A transaction is tried three times.
+        for fault in vec![DatabaseFault::RespondWith(502, String::new()); 3] {
+            world.transport.fault_next_containing("INSERT INTO attempts", fault);
+        }
+        world.deliver_ids(&[&id]).await;
+        assert_eq!(world.status(&id).await, "processing");
+    }
+    world.run_without_redelivery_for(10 * MINUTE, MINUTE).await;
+    assert_eq!(world.status(&id).await, "sent");
 }

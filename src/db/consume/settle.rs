@@ -146,3 +146,10 @@ fn start_or_renew(pause: &NewPause, credentials_hash: Option<&str>, token: &str,
         token
     )
 }
+
+/// Says that it was the database which kept a mail in isolation from being settled. Safe to retry.
+pub async fn note_database_failure(database: &impl Database, now: Millis) -> Result<(), DatabaseError> {
+    let mut transaction = TransactionBuilder::repeatable_write();
+    transaction.add(query!("consume/note_database_failure", now));
+    transaction.run(database).await.map(drop)
+}

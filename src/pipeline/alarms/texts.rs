@@ -245,7 +245,7 @@ fn failing_database(trouble: Trouble, missed_ticks: i64) -> Option<String> {
     );
     (may_be_its_effect && missed_ticks >= MISSED_TICKS_MIN).then(|| {
         format!(
-            " The database has probably been failing: {missed_ticks} runs of the relay could not use it lately. Check its status first, and then the cron trigger."
+            " The database has probably been failing: {missed_ticks} runs of the Worker could not use it lately. Check its status first, and then the cron trigger."
         )
     })
 }

@@ -84,6 +84,7 @@ impl<'a, 'run, 'claim, W: World> RoundRunner<'a, 'run, 'claim, W> {
             // The requests that no round reached are released: a claim that nobody settles looks like a crash.
             self.release_uncalled(waiting);
         }
+        self.run.has_database_failed |= result.as_ref().is_err_and(|error| !error.is_statement_failure());
         self.run.world.ok_or_warn(LogCode::OpenFailed, result);
     }
 

@@ -19,6 +19,7 @@ use crate::config::Config;
 use crate::config::timing::BATCH_MAX;
 use crate::db::consume::claim::{ClaimRequest, Claimed, DeferredClaim, claim};
 use crate::db::consume::mail_states::{self, MailState};
+use crate::db::consume::settle::note_database_failure;
 use crate::mail::codes::LogCode;
 use crate::mail::envelope::Envelope;
 use crate::mail::id::{claim_token, lone_claim_token};
@@ -131,6 +132,8 @@ pub(super) struct Run<'a, W> {
     pub(super) waking: Waking,
     /// The claim that the next round has to make. If it is still here afterwards, it was not made.
     pub(super) deferred_claim: Option<DeferredClaim>,
+    /// Whether the database has failed one of its claims or a write under one, by no fault of a statement.
+    pub(super) has_database_failed: bool,
     /// How many SMTP connections it may open, each of which costs a subrequest.
     smtp_connections: usize,
 }
@@ -156,6 +159,7 @@ impl<'a, W: World> Run<'a, W> {
             seen: BTreeMap::new(),
             waking: Waking::default(),
             deferred_claim: None,
+            has_database_failed: false,
             smtp_connections,
         };
         run.plan_calls();
@@ -204,6 +208,11 @@ impl<'a, W: World> Run<'a, W> {
                 self.note_first_states(&[id], &claimed.states, self.world.now());
                 self.send(claimed, &lease, self.calls_max).await;
             }
+        }
+        if !poison_ids.is_empty() && self.has_database_failed && self.subrequests.try_take(REQUEST_COST) {
+            // If this fails too, so do the relay's ticks, most likely.
+            let noted = note_database_failure(self.world.database(), self.world.now()).await;
+            self.world.ok_or_warn(LogCode::DatabaseFailed, noted);
         }
     }
 
@@ -254,6 +263,7 @@ impl<'a, W: World> Run<'a, W> {
         };
         self.subrequests.take(REQUEST_COST);
         let claimed = claim(self.world.database(), &request, self.config.send_settings()).await;
+        self.has_database_failed |= claimed.as_ref().is_err_and(|error| !error.is_statement_failure());
         let claimed = self.world.ok_or_warn(LogCode::ClaimFailed, claimed)?;
         lease.round_trip = self.world.now().since(now).min(ROUND_TRIP_LEAD_MAX);
         Some((claimed, lease))

@@ -57,6 +57,7 @@ impl<W: World> Run<'_, W> {
                 }
                 Err(error) => {
                     self.world.log().warn(LogCode::SettleFailed, error.code());
+                    self.has_database_failed |= !error.is_statement_failure();
                     // Only a failed statement can be the fault of a single row.
                     let may_split = error.is_statement_failure()
                         && transactions < TRANSACTIONS_MAX

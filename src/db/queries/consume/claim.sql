@@ -102,11 +102,14 @@ SET
   -- the Worker has crashed even in isolation. `lone_deaths` counts those crashes, and after too many the mail is given
   -- up.
   --
-  -- A Worker that the database has failed leaves the same traces. So if the database has failed a tick since that
-  -- claim began (`updated_at`), the mail is not to blame, and its count begins anew.
+  -- A Worker that the database has failed leaves the same traces. So if the database has failed a tick or such a
+  -- Worker since that claim began, the mail is not to blame, and its count begins anew.
   lone_deaths = CASE
     WHEN status <> 'processing' OR lone_claim = 0 THEN lone_deaths
-    WHEN (SELECT next_tick_by < :now OR missed_at > outbox.updated_at FROM relay_health WHERE id = 1) THEN 0
+    WHEN (
+      SELECT next_tick_by < :now OR missed_at >= outbox.claim_expires_at - (:expires_at - :now)
+      FROM relay_health WHERE id = 1
+    ) THEN 0
     ELSE lone_deaths + 1
   END,
   lone_claim = :alone, suspect = 0, next_attempt_at = NULL, relay_at = :relay_at, updated_at = :now,
