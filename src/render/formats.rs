@@ -55,12 +55,13 @@ fn money(state: &State<'_, '_>, value: &Value, currency: &Value, kwargs: Kwargs)
     let mut options = options_of(&kwargs)?;
     options.insert("style".to_owned(), json!("currency"));
     options.insert("currency".to_owned(), json!(code));
-    let mut amount = digits(value)?;
     let decimals = fraction_digits(code);
-    if options.remove("minor").is_some() && kwargs.get::<&Value>("minor")?.is_true() && decimals > 0 {
+    let amount = if options.remove("minor").is_some() && kwargs.get::<&Value>("minor")?.is_true() && decimals > 0 {
         // Convert minor units without rounding errors: 1999 cents become the string `1999e-2`.
-        amount = format!("{}e-{decimals}", whole_units(value, amount)?);
-    }
+        format!("{}e-{decimals}", whole_units(value)?)
+    } else {
+        digits(value)?
+    };
     if !ROUNDING.iter().any(|name| options.contains_key(*name)) {
         let min_decimals = options.get("minimumFractionDigits").and_then(Json::as_u64);
         if min_decimals.is_none() && WHOLE_UNITS.split(' ').any(|whole| whole.eq_ignore_ascii_case(code)) {
@@ -74,7 +75,11 @@ fn money(state: &State<'_, '_>, value: &Value, currency: &Value, kwargs: Kwargs)
 }
 
 /// Refuses an amount with decimals, which is more likely in the main unit: `"199.00"` would be printed as 1.99.
-fn whole_units(value: &Value, digits: String) -> Result<String, Error> {
+fn whole_units(value: &Value) -> Result<String, Error> {
+    let digits = digits(value).map_err(|error| match value.as_str() {
+        Some(_) => invalid_because(value, MINOR_NOT_WHOLE),
+        None => error,
+    })?;
     if !digits.contains('.') {
         return Ok(digits);
     }
