@@ -51,19 +51,29 @@ export function keyJson({ family, key, idempotencyKey, revision }: MailKey): str
   return toJson({ family, key, idempotencyKey, revision });
 }
 
-export function byKey({ post }: Connection): KeySource {
-  async function find(mail: MailKey, options?: Options): Promise<Standing | undefined> {
-    const holds = { list: 'intents' };
-    return (await post<{ intents: Standing[] }>('/v1/keys/status', holds, keyJson(mail), options)).intents[0];
-  }
+export interface KeyLookUp {
+  intents: Standing[];
+  /** The family's key field, if it has just one. */
+  keyField?: string;
+}
 
+export function lookUp({ post }: Connection, mail: MailKey, options?: Options): Promise<KeyLookUp> {
+  return post<KeyLookUp>('/v1/keys/status', { list: 'intents' }, keyJson(mail), options);
+}
+
+export function stateIn({ intents }: KeyLookUp): KeyState {
+  const { id = null, status, cause = null, delivery = null } = intents[0] ?? {};
+  return { id, status: status ?? 'not_recorded', cause, delivery };
+}
+
+export function byKey(connection: Connection): KeySource {
+  const { post } = connection;
   async function stateOf(mail: MailKey, options?: Options): Promise<KeyState> {
-    const { id = null, status, cause = null, delivery = null } = (await find(mail, options)) ?? {};
-    return { id, status: status ?? 'not_recorded', cause, delivery };
+    return stateIn(await lookUp(connection, mail, options));
   }
 
   async function cancel(mail: MailKey, options?: Options): Promise<KeyCanceled> {
-    const { id = null, status, merged } = (await find(mail, options)) ?? {};
+    const { id = null, status, merged } = (await lookUp(connection, mail, options)).intents[0] ?? {};
     // The mail of a merged request also stands for others.
     if (id === null || merged) return { id, canceled: false, status: status ?? 'not_recorded' };
     try {

@@ -21,7 +21,7 @@ export type KeyRange = [low: string, high: string];
 
 /** The UUID begins with a digit, because a Danish collation sorts "aa" after "z", and so out of its range. */
 export function newRowId(mail: Keyed): string {
-  return `${hashOf(canonicalKey(mail))}:0${crypto.randomUUID().slice(1)}`;
+  return `${hashOf(normalisedKey(mail))}:0${crypto.randomUUID().slice(1)}`;
 }
 
 /** An id that the app has made itself is shared with no other row. */
@@ -29,9 +29,14 @@ export function rangeOfRow({ id }: { id: string }): KeyRange {
   return ROW_ID.test(id) ? rangeOf(id.slice(0, KEY_HASH_DIGITS)) : [id, id];
 }
 
-/** A stored row's id may also begin with the hash of its key with its field's name, normalised or as it is spelt. */
-export function rangesOfKey(mail: Keyed): KeyRange[] {
-  return [canonicalKey(mail), normalisedKey(mail), mail.key ?? mail.idempotencyKey ?? ''].map(hashOf).map(rangeOf);
+/**
+ * The ranges of all spellings. `keyField` is the family's only key field, for a mail with an `idempotencyKey`. A stored
+ * row's id may also begin with the hash of its key as it is spelt, without `normalisedKey`.
+ */
+export function rangesOfKey(mail: Keyed, keyField?: string): KeyRange[] {
+  const key = canonicalKey(mail);
+  const other = keyField === undefined ? key : { [keyField]: key };
+  return [normalisedKey(mail), other, mail.key ?? mail.idempotencyKey ?? ''].map(hashOf).map(rangeOf);
 }
 
 /** The identifying members of a row's mail. Sealpost refuses a row that is no JSON object, with its reason. */
@@ -62,16 +67,18 @@ export function haveSameKey(one: Keyed, other: Keyed): boolean {
 function canonicalKey(mail: Keyed): unknown {
   const key = normalisedKey(mail);
   const values = typeof key === 'object' && key !== null ? Object.values(key) : [];
-  return values.length === 1 ? values[0] : key;
+  return values.length === 1 ? (values[0] ?? '') : key;
 }
 
 /** Sealpost ignores the order of a key's fields, the space around their texts, and how accents are encoded. */
 function normalisedKey({ key, idempotencyKey }: Keyed): unknown {
-  if (typeof key !== 'object' || key === null) return key ?? idempotencyKey ?? '';
+  if (typeof key !== 'object' || key === null) return normalised(key ?? idempotencyKey ?? '');
   const fields = Object.entries(key).sort(([one], [other]) => (one < other ? -1 : 1));
-  return Object.fromEntries(
-    fields.map(([name, value]) => [name, typeof value === 'string' ? value.trim().normalize() : value]),
-  );
+  return Object.fromEntries(fields.map(([name, value]) => [name, normalised(value)]));
+}
+
+function normalised(value: unknown): unknown {
+  return typeof value === 'string' ? value.trim().normalize() : value;
 }
 
 /** FNV-1a, equal for a number and its text. A collision only makes a sweep read another key's rows too. */

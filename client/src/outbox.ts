@@ -1,6 +1,6 @@
 // An outbox in the app's own database: a mail is a row in the app's transaction, and is handed over to Sealpost after
 // the commit.
-import { byKey, type KeySource } from './by-key.js';
+import type { KeySource } from './by-key.js';
 import { connect, type Settings } from './connection.js';
 import type { OutboxMail } from './intent.js';
 import { toJson } from './json.js';
@@ -167,7 +167,7 @@ function outboxIn(engine: Engine, settings: SweepSettings, world: World, caller:
   }
 
   return {
-    ...outboxByKey(table, post, byKey(connection)),
+    ...outboxByKey(table, post, connection),
     handOver(own) {
       const rows = ownRows(own);
       return rows ? run((sweep) => sweep.own(rows)) : sweepAll();

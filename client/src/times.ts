@@ -21,6 +21,8 @@ export function checkTimes(mail: object): void {
       refuse(name, 'is no time. Pass a Date, or text with an offset such as 2027-01-08T18:30:00-08:00.');
     if (businessAt === null) refuse(name, 'is a duration, which counts from businessAt. Add that, or pass a Date.');
   }
+  if (isTime(notBefore) && isTime(notAfter) && Date.parse(notAfter) <= Date.parse(notBefore))
+    refuse('notAfter', 'is not later than notBefore.');
   if (delay !== null && !(Number.isInteger(delay) && delay >= 0 && delay <= DELAY_MS_MAX))
     refuse('delay', 'is no whole number of milliseconds from 0 to 366 days. For a given time, use notBefore.');
 }

@@ -23,9 +23,14 @@ pub(super) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
         is_merged = mail.is_merged;
         found = states(world.database(), &[&mail.id], config.isolated_caller().as_deref()).await?;
     }
+    // With it, the client finds a row of its outbox that has the key in that spelling.
+    let key_field = match config.policy.family(&key.family).map(|family| family.key_fields) {
+        Some([only]) => Some(*only),
+        _ => None,
+    };
     // A mail can outlive its family, and a canceled row can come before it.
     match refusal {
         Some(problem) if found.is_empty() => Err(problem.into()),
-        _ => Ok(states_response(&found, is_merged)),
+        _ => Ok(states_response(&found, is_merged, key_field)),
     }
 }

@@ -49,7 +49,7 @@ pub(crate) async fn wake<W: World>(world: &W, config: &Config, request: &Request
     }
     // `None` applies no filter by app. The router refuses this endpoint to an app that may see only its own mails.
     let rows = states(world.database(), &ids, None).await?;
-    Ok(states_response(&rows, false).then_publish(to_publish))
+    Ok(states_response(&rows, false, None).then_publish(to_publish))
 }
 
 /// `GET /v1/intents?ids=...`
@@ -60,6 +60,7 @@ pub(crate) async fn list<W: World>(world: &W, config: &Config, request: &Request
     Ok(states_response(
         &states(world.database(), &ids, config.isolated_caller().as_deref()).await?,
         false,
+        None,
     ))
 }
 
@@ -78,7 +79,7 @@ fn check_ids(ids: &[&str]) -> Result<(), Response> {
 /// `asked` is the requested id, and `id` that of its mail, if there is one. `cause` is the reason for the status, and
 /// `delivery` the provider's report. `secret` is not itself secret: it says whether a letterbox row's mail has the
 /// row's own one-time code (`stored`) or an earlier one (`reused`).
-pub(super) fn states_response(rows: &[KnownStatus], is_merged: bool) -> Response {
+pub(super) fn states_response(rows: &[KnownStatus], is_merged: bool, key_field: Option<&str>) -> Response {
     let intents = rows
         .iter()
         .map(|row| IntentState {
@@ -93,7 +94,7 @@ pub(super) fn states_response(rows: &[KnownStatus], is_merged: bool) -> Response
             merged: is_merged.then_some(true),
         })
         .collect();
-    Response::json(200, IntentStates { intents })
+    Response::json(200, IntentStates { intents, key_field })
 }
 
 responses! {
@@ -119,5 +120,8 @@ responses! {
     #[serde(rename = "Standings")]
     struct IntentStates<'a> {
         intents: Vec<IntentState<'a>>,
+        /// Only for a key: its family's key field, if it has just one.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        key_field: Option<&'a str>,
     }
 }

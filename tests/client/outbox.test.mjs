@@ -143,7 +143,7 @@ test('a time that Sealpost would refuse throws before the commit, and one that i
   const mail = { family: 'notice', to: 'ada@example.com' };
   const businessAt = new Date(0);
   for (const times of [
-    { notBefore: new Date(), notAfter: '2028-02-29 23:59:60.5+0530', delay: 0 },
+    { notBefore: businessAt, notAfter: '2028-02-29 23:59:60.5+0530', delay: 0 },
     { businessAt, notBefore: '-PT72H', notAfter: 'P1DT12H', delay: 5n },
     { notBefore: '2027-01-08t18:30:00 -08', notAfter: null, delay: undefined },
   ])
@@ -154,6 +154,7 @@ test('a time that Sealpost would refuse throws before the commit, and one that i
     ...['P1M', 'PT', 'P9999D'].map((notBefore) => ({ notBefore, businessAt })),
     ...[-1, 1.5, '5', 4e10].map((delay) => ({ delay })),
     { notBefore: '-PT72H' },
+    { notAfter: businessAt, notBefore: new Date(1) },
   ]) {
     const error = { name: 'TypeError', message: new RegExp(`because ${Object.keys(times)[0]} is `) };
     assert.throws(() => client.outboxRow({ ...mail, ...times }), error, JSON.stringify(times));

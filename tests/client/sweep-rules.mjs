@@ -50,7 +50,7 @@ export function testSweepRules({ settings, run, insert, timeOf }) {
   function setUp(overrides = {}, database = settings) {
     const sealpost = { requests: [], settings: 'b', before() {}, verdict() {}, ...overrides };
     const fetch = async (url, { body, headers }) => {
-      if (url.endsWith('/status')) return Response.json({ intents: [] });
+      if (url.endsWith('/status')) return Response.json({ intents: [], keyField: 'id' });
       if (headers['sealpost-sweep'] === 'done') return Response.json({ rows: [], settings: sealpost.settings });
       const keys = JSON.parse(body).rows.map(({ intent }) => JSON.parse(intent).key);
       sealpost.requests.push(keys);
