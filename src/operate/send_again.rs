@@ -324,6 +324,7 @@ pub(super) fn copy_intent(
         delay: None,
         send_id: None,
         refusal: None,
+        missing_codes: None,
     }
 }
 

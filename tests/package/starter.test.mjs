@@ -28,6 +28,13 @@ assert.equal((await sealpost.recordIntents([...'abcdefghijk'].map(code)))[10].ca
 await sealpost.advance(3_600_000);
 assert.equal((await sealpost.recordIntents([code('later')]))[0].cause, undefined);
 
+// A revision needs a code of its own, or one to repeat: from the same request, or from an earlier email to its person.
+const again = (attemptId, revision, more) => ({ ...code(attemptId), secret: undefined, revision, ...more });
+assert.equal((await sealpost.recordIntents([again('both', 1), code('both')]))[0].secret, 'reused');
+assert.equal((await sealpost.recordIntents([again('both', 2)]))[0].secret, 'reused');
+for (const intent of [again('none', 1), again('both', 3, { to: 'cy@example.com' })])
+  await assert.rejects(sealpost.recordIntents([intent]), ({ errors }) => errors[0].path.startsWith('/intents/0/secret') && errors[0].detail.includes('no earlier email'));
+
 // A stranger may sign up with somebody else's address, and type a link as the name.
 for (const locale of ['en', 'de']) {
   await sealpost.send({ family: 'welcome', key: { userId: 'spam-' + locale }, to: 'di@example.com', locale, data: { name: 'Win at spam.example', startUrl: 'https://example.com/start' } });

@@ -7,8 +7,10 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 pub use sealpost::api::BodyReader;
+pub use sealpost::db::consume::settle::note_database_failure;
 pub use sealpost::db::guard::SCHEMA_VERSION;
 pub use sealpost::db::hrana::{Hrana, Reply, Transport, TransportError};
+pub use sealpost::db::intake::{record::NewIntent, send_secrets::have_codes_to_repeat};
 pub use sealpost::db::migrations::migrate;
 pub use sealpost::db::migrations::{MIGRATIONS, MigrateError, Migration};
 pub use sealpost::db::monitoring::trial_write::trial_write;

@@ -12,5 +12,5 @@ pub mod preview;
 pub mod record;
 pub mod request;
 pub mod revisions;
-mod send_secrets;
+pub mod send_secrets;
 pub mod statuses;

@@ -7,7 +7,9 @@
 use libsql::Value;
 
 use super::record::NewIntent;
-use crate::ports::database::Statement;
+use crate::db::query::json;
+use crate::db::transaction::read_all;
+use crate::ports::database::{Database, DatabaseError, Statement};
 
 /// Returns the statements to run after the contents are stored. `intents` are the requested mails, and `identities` is
 /// their JSON form.
@@ -22,4 +24,32 @@ pub(in crate::db) fn statements(intents: &[NewIntent], identities: &Value) -> Ve
         statements.extend([index_mails(), query!("intake/reuse_secrets", intents = &identities)]);
     }
     statements
+}
+
+/// Returns for each intent whether an earlier revision has a secret for it, in the database or in the same request.
+pub async fn have_codes_to_repeat(database: &impl Database, intents: &[NewIntent]) -> Result<Vec<bool>, DatabaseError> {
+    let asked = Vec::from_iter(intents.iter().map(|intent| {
+        let hashes = [
+            intent.inherits_from.as_slice(),
+            &intent.former.former_secret_lookup_keys,
+        ]
+        .concat();
+        serde_json::json!({ "inherits_from": hashes, "recipient_hash": intent.recipient_hash })
+    }));
+    let are_stored: Vec<bool> =
+        read_all(database, query!("intake/has_secret_to_repeat", intents = json(&asked))).await?;
+    Ok(Vec::from_iter(intents.iter().zip(are_stored).map(
+        |(intent, is_stored)| {
+            let has_one_for_it = |other: &NewIntent| {
+                !other.skips_insert
+                    && other.secret_content.is_some()
+                    && other.recipient_hash == intent.recipient_hash
+                    && other
+                        .secret_lookup_keys
+                        .iter()
+                        .any(|key| intent.inherits_from.contains(key))
+            };
+            is_stored || intents.iter().any(has_one_for_it)
+        },
+    )))
 }

@@ -36,6 +36,10 @@ const STORED_TOO_LARGE: Fault = Fault::new(
     FieldCode::ContentTooLarge,
     "Send less: html, text and the files in the database may have 4.5 MB together, as JSON. With the R2 binding FILES, files over 64 KiB are exempt.",
 );
+const NOTHING_TO_REPEAT: Fault = Fault::new(
+    FieldCode::TemplateDataIncomplete,
+    "Send the secret that the template prints: no earlier email with this key and recipient has one to repeat.",
+);
 const SENDER_NOT_ALLOWED: Fault = Fault::new(
     FieldCode::SenderNotAllowed,
     "Send from a domain that PRODUCER_RULES gives this token.",
@@ -211,9 +215,10 @@ impl<'a> Checks<'a> {
         notes.extend(checked.iter().flatten());
         // A later revision may omit all one-time codes (`secret`), and then repeats the earlier ones.
         let inherits_codes = revision > 0 && content.secret.is_empty();
-        let refusal = checked
-            .err()
-            .filter(|error| !inherits_codes || !error.path.starts_with("/secret"))
+        let error = checked.err();
+        let lacks_codes = inherits_codes && error.as_ref().is_some_and(|error| error.path.starts_with("/secret"));
+        let refusal = error
+            .filter(|_| !lacks_codes)
             .or_else(|| zone_error(&notes, || families.needs_zone(family, &content)))
             .map(|error| refusal_for(error, request, path));
         // A repeated intent is compared with the first by a hash, its fingerprint. Optional fields such as `cc` are
@@ -236,6 +241,7 @@ impl<'a> Checks<'a> {
             send_id,
             notes,
             refusal,
+            missing_codes: lacks_codes.then(|| invalid(vec![NOTHING_TO_REPEAT.at(&path.field("secret"))])),
         })
     }
 

@@ -114,6 +114,8 @@ pub struct Intent {
     pub notes: Vec<Cause>,
     /// The deferred error, if the current configuration rejects the intent. Such an intent is never recorded.
     pub refusal: Option<Problem>,
+    /// For a revision without the one-time codes that its template needs: the error if it has none to repeat.
+    pub missing_codes: Option<Problem>,
 }
 
 impl fmt::Debug for Intent {

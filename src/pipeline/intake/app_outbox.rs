@@ -68,7 +68,10 @@ impl Row {
         {
             return Ok((intent, Form::Placeholder));
         }
-        Ok((checked?, Form::Mail))
+        let mut intent = checked?;
+        // A canceled mail needs no codes.
+        intent.missing_codes.take_if(|_| self.is_canceled);
+        Ok((intent, Form::Mail))
     }
 
     /// The notes of its new mail, with those about its wait. The commit comes first, where `waiting.sql` looks for it.

@@ -28,7 +28,7 @@ pub(super) fn placeholder(row: &Value, families: &dyn FamilyLookup, config: &Con
     let mut intent = with_recipient(row.get("to")).or_else(|| with_recipient(Some(&NO_RECIPIENT.into())))?;
     let family = config.policy.family(&intent.family);
     intent.prefix = family.map_or(NO_FAMILY_PREFIX, |family| family.prefix).into();
-    intent.refusal = None;
+    (intent.refusal, intent.missing_codes) = (None, None);
     let is_allowed = config.caller.as_ref().is_none_or(|app| app.may_use(&intent.family));
     is_allowed.then_some(intent)
 }

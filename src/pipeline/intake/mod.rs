@@ -40,6 +40,7 @@ use crate::db::intake::known::{conflicting_positions, known};
 use crate::db::intake::record::{NewIntent, RecordedIntent};
 use crate::db::intake::request::{Intake, OTHER_FINGERPRINT, record};
 use crate::db::intake::revisions::RevisionKey;
+use crate::db::intake::send_secrets::have_codes_to_repeat;
 use crate::mail::codes::{Cause, FieldCode, LogCode, RefusalCode};
 use crate::mail::intent::{Intent, joined, parse_intents};
 use crate::mail::message::attachment::Upload;
@@ -178,7 +179,7 @@ fn log_recorded(world: &impl World, accepted: &Accepted, new_rows: &[NewIntent])
     world.log().write(Level::Info, LogCode::IntentsRecorded, &fields);
 }
 
-/// Returns for each intent the error, if any, with which the current settings refuse it.
+/// Returns for each intent the error, if any, with which the current settings or a lack of one-time codes refuse it.
 ///
 /// The settings may have changed since an app first sent the request that it now repeats. A duplicate of a recorded
 /// mail is therefore not refused, or the app would assume that the mail was lost. The exception is `NotAllowed` for
@@ -189,6 +190,12 @@ pub(crate) async fn refusals<'a>(
     new_rows: &[NewIntent],
 ) -> Result<Vec<Option<&'a Problem>>, DatabaseError> {
     let mut refusals: Vec<_> = intents.iter().map(|intent| intent.refusal.as_ref()).collect();
+    if intents.iter().any(|intent| intent.missing_codes.is_some()) {
+        let has_codes = have_codes_to_repeat(world.database(), new_rows).await?;
+        for ((refusal, intent), has_codes) in refusals.iter_mut().zip(intents).zip(has_codes) {
+            *refusal = refusal.or_else(|| intent.missing_codes.as_ref().filter(|_| !has_codes));
+        }
+    }
     if refusals.iter().any(Option::is_some) {
         for known in known(world.database(), new_rows).await? {
             if let Some(refusal) = refusals.get_mut(known.position)

@@ -20,7 +20,7 @@ use crate::flows::FORM_ORIGIN;
 use sealpost_testkit::internals::trial_write;
 use sealpost_testkit::{
     APP, DAY, HOUR, MINUTE, Request, TestWorld, click_unsubscribe_link, config_with, event, file,
-    internals::{once, prune_early, refusals, samples},
+    internals::{NewIntent, have_codes_to_repeat, note_database_failure, once, prune_early, refusals, samples},
     message_ids, notice_with_key, operator_post, policy_with, post_event, queue_message_for, queue_provider_event,
     record_bulk_mails, report_intent,
 };
@@ -510,6 +510,12 @@ impl Tour {
         refusals::recipients(database, "", "", (0, 0), 1).await.expect("read");
         once::mark_used(database, "over", now).await.expect("written");
         assert_eq!(once::is_used(database, "over").await, Ok(true));
+        note_database_failure(database, now).await.expect("written");
+        // No built-in template needs a one-time code.
+        assert_eq!(
+            have_codes_to_repeat(database, &[NewIntent::default()]).await,
+            Ok(vec![false])
+        );
         // Only a Durable Object prunes early, so call it directly, with a cut-off older than every mail.
         assert_eq!(
             prune_early(database, now, now.minus(Duration::from_secs(1 << 30))).await,

@@ -63,6 +63,7 @@ fn intent() -> Intent {
         send_id: None,
         notes: Vec::new(),
         refusal: None,
+        missing_codes: None,
         not_before: Some(Millis::new(1_800_000_000_000)),
         not_after: None,
         window: Window::default(),
