@@ -4,7 +4,7 @@
 -- Hashing secrets can be rotated, so `keys` in `requested` has an item `hashed` with a fingerprint for each secret.
 -- Only fingerprints with the same secret are comparable. If there is no such pair, the condition is false, and the
 -- mails count as equal.
-(
+iif(
   -- A backfilled mail has no fingerprint, and the version 0.
   existing.fingerprint_version > 0 AND requested.value ->> 'fingerprint_version' > 0
   AND EXISTS (
@@ -14,10 +14,11 @@
       AND existing.fingerprint <> iif(
         existing.fingerprint_version = 1, hashed.value ->> 'fingerprint_without_codes', hashed.value ->> 'fingerprint'
       )
-  )
+  ),
   -- A request that was merged into `existing` has its own fingerprint, which is {merged_fingerprint}.
-  AND NOT EXISTS (
+  NOT EXISTS (
     SELECT 1 FROM json_each(requested.value, '$.keys') hashed
     WHERE hashed.value ->> 'fingerprint' = {merged_fingerprint}
-  )
+  ),
+  0
 )

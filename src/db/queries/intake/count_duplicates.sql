@@ -22,6 +22,7 @@ FROM (
   FROM json_each(:intents) requested
   LEFT JOIN outbox o ON o.id = requested.value ->> 'id'
   -- Reusing a deduplication key for a different mail ({fingerprint_conflict}) does not count as a duplicate.
-  WHERE (o.id IS NULL OR (requested.value ->> 'copies') > 0) AND NOT {fingerprint_conflict}
+  -- With AND in place of iif(), that would be looked up for new mails too.
+  WHERE iif(o.id IS NULL OR (requested.value ->> 'copies') > 0, NOT {fingerprint_conflict}, 0)
 ) AS increment
 {add_to_tallies}

@@ -7,13 +7,14 @@ SELECT
   iif(o.status = 'canceled', coalesce(
     (SELECT at FROM events WHERE outbox_id = o.id AND cause = 'committed' ORDER BY seq LIMIT 1), o.created_at
   ), NULL) AS canceled_mail_asked_at,
-  -- Whether `requested` was merged into `o` because the app gave both the same label, such as "digest".
-  o.send_id IS NOT NULL AND {merged_fingerprint} IS NOT NULL AS is_merged,
+  -- Whether `requested` was merged into `o` because the app gave both the same label, such as "digest". Here and
+  -- below, iif() saves the look-up, which AND would not.
+  iif(o.send_id IS NULL, 0, {merged_fingerprint} IS NOT NULL) AS is_merged,
   -- Set if the recipient's limit has stopped the mail, or the app's daily quota delays it.
   iif(o.cause IN ('recipient_limit', 'app_limit'), o.cause, NULL) AS limit_cause,
   -- `changed`: the deduplication key was used before for a different mail. An ordinary request is refused for that
   -- before it gets here. Only if the app submits a backlog (:replay is set) is the conflict reported instead.
-  :replay IS NOT NULL AND {fingerprint_conflict} AS changed,
+  iif(:replay IS NULL, 0, {fingerprint_conflict}) AS changed,
   -- Whether the mail has this request's one-time code or link ('stored'), an earlier one ('reused'), or none.
   {secret_origin} AS secret
 FROM json_each(:intents) requested
