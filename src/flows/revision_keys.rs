@@ -27,7 +27,7 @@
 use crate::config::{Config, KeySpaces, Owners};
 use crate::db::intake::revisions::RevisionKey;
 use crate::mail::intent::Intent;
-use crate::mail::proof::keys::{business_key, business_keys, revisionless_key};
+use crate::mail::proof::keys::{business_keys, revisionless_key};
 
 /// How many lower revisions, besides revision 0, a correction looks up by business key.
 const REVISIONS_BELOW_MAX: u32 = 16;
@@ -49,12 +49,13 @@ pub(super) fn revision_keys(config: &Config, notices: &[Intent]) -> Vec<Revision
     keys
 }
 
-/// Returns a notice's keys in `space`, which is one of the app's `spaces`. For revision 20, each secret and
-/// each spelling of the key gives:
+/// Returns a notice's keys in `space`, which is one of the app's `spaces`. For revision 20, each secret gives:
 ///
 /// - the notice key;
 /// - the business key of revision 0, the original;
 /// - the business keys of the recent revisions, 4 to 20.
+///
+/// Other spellings of the business keys are tried only in the current space, or there would be too many.
 ///
 /// The database looks up all of them. A key that has a `secret_id` is also stored, for later corrections to find.
 fn keys_in_space(
@@ -72,18 +73,29 @@ fn keys_in_space(
         // A confined app must not cancel other apps' notices, so the database ignores those in the `shared` space.
         is_shared: spaces.shared.as_deref() == Some(space),
     };
-    let (spellings, stored) = (notice.identity.spellings(None), notice.identity.stored());
+    let (exact, stored) = (notice.identity.exact_spellings(), notice.identity.stored());
+    let (of_original, of_recent) = match space == spaces.current {
+        true => (
+            notice.identity.spellings(None),
+            notice.identity.spellings_in_this_order(),
+        ),
+        false => (exact.clone(), exact.clone()),
+    };
     let mut keys = Vec::new();
     for secret in config.keys.accepted() {
-        for spelling in &spellings {
-            keys.push(to_look_up(business_key(secret, space, spelling, 0)));
+        keys.extend(
+            business_keys(secret, space, &of_original, 0)
+                .into_iter()
+                .map(to_look_up),
+        );
+        for spelling in &exact {
             let notice_key = revisionless_key(secret, space, spelling);
             keys.push(RevisionKey {
                 secret_id: (stores_notice_keys && *spelling == stored).then(|| secret.id().to_owned()),
                 ..to_look_up(notice_key)
             });
         }
-        let keys_of_revision = |revision| business_keys(secret, space, &spellings, revision);
+        let keys_of_revision = |revision| business_keys(secret, space, &of_recent, revision);
         let recent_revisions = notice.revision.saturating_sub(REVISIONS_BELOW_MAX).max(1)..=notice.revision;
         keys.extend(recent_revisions.flat_map(keys_of_revision).map(to_look_up));
     }

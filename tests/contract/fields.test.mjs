@@ -18,6 +18,7 @@ const OUT_OF_REACH = {
   content_type_invalid: 'normalisation drops the type',
   header_not_taken: 'Resend takes every header: tests/paths/cloudflare.rs',
   not_carried: 'Resend carries everything: tests/paths/recipients.rs',
+  subject_invalid: 'no template of this project can print an empty subject: templates.test.mjs',
   family_not_allowed: 'the token has no rules: settings.test.mjs',
   sender_not_allowed: 'the token has no rules: settings.test.mjs',
 };
@@ -59,8 +60,9 @@ const INTENTS = [
   ['/key', 'key_not_declared', { ...key('a'), family: 'emails' }],
   ['/family', 'family_unknown', { family: 'none' }],
   ['/key', 'identity_required', { key: { reference: 'a' } }],
-  ['/idempotencyKey', 'idempotency_key_invalid', { idempotencyKey: ' a' }],
-  ['/idempotencyKey', 'string_expected', { idempotencyKey: 7 }],
+  ['/idempotencyKey', 'idempotency_key_invalid', { idempotencyKey: ' ' }],
+  ['/idempotencyKey', 'idempotency_key_invalid', { idempotencyKey: 1.5 }],
+  ['/id', 'string_expected', { id: 7 }],
   ['/key/reference', 'key_part_expected', key(1.5)],
   ['/key/reference', 'key_part_invalid', key('')],
   ['/revision', 'revision_invalid', { revision: -1 }],
@@ -148,12 +150,16 @@ const REQUESTS = [
   ['/v1/flows/pledges', { ...person, amount: '1.250', currency: 'EUR', beneficiary: 'The museum' }, { '/amount': 'amount_ambiguous' }],
   [
     '/v1/intents',
-    { intents: [{}, { acceptUrl: 'nowhere' }, { inviterName: letters(999) }].map(invitation) },
+    { intents: [{}, { acceptUrl: 'nowhere' }].map(invitation) },
     {
       '/intents/0/data/programme': 'template_data_incomplete',
       '/intents/1/data/acceptUrl': 'template_data_invalid',
-      '/intents/2/data': 'subject_invalid',
     },
+  ],
+  [
+    '/v1/intents',
+    { intents: [{ ...good, ...content({ text: 'Leave at {{{UNSUBSCRIBE_URL}}}' }) }] },
+    { '/intents/0/content/text': 'unsubscribe_link_missing' },
   ],
   [
     '/v1/intents',

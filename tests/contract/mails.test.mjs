@@ -89,7 +89,8 @@ describe('one fact, one mail', () => {
       [{}, 0],
       [{}, 0],
       [{ key: { readerId: 7, period: 'w1', reportId: 'facts' }, delay: 1_000, id: 'a name', timeZone: 'UTC' }, 0],
-      [{ key: { ...key, readerId: '7' } }, 1],
+      [{ key: { ...key, readerId: '7' } }, 0],
+      [{ key: { ...key, readerId: '07' } }, 1],
       [{ revision: 1 }, 2],
       [{ revision: 1 }, 2],
       [{ key: undefined, idempotencyKey: '7' }, 3],
@@ -119,19 +120,20 @@ describe('one fact, one mail', () => {
   });
 
   test('while a send of a name waits, another one of that name records nothing', async () => {
-    const [first, second] = notices('named', 2, { id: 'welcome-bo', notBefore: LATER });
+    const [first, second, third] = notices('named', 3, { id: 'welcome-bo', to: 'bo@example.org', notBefore: LATER });
     const [{ id }] = await recorded([first]);
     const [kept] = await recorded([second]);
     assert.deepEqual([kept.id, kept.duplicate, kept.duplicateOf], [id, true, 'id']);
     await cancel(id);
-    const [now] = await recorded([second]);
+    assert.equal((await recorded([second]))[0].id, id);
+    const [now] = await recorded([third]);
     assert.deepEqual([now.id === id, now.duplicate], [false, false]);
     await cancel(now.id);
   });
 
-  test('a later revision says the link of the first, and no answer does', async () => {
+  test('a later revision without a link says that of the first, and no answer does', async () => {
     const link = (number) => `https://example.org/cancel?t=${number}`;
-    const notice = (revision) => renewal('links', 48, { revision, secret: { cancelUrl: link(revision) } });
+    const notice = (revision) => renewal('links', 48, { revision, secret: revision === 0 ? { cancelUrl: link(0) } : undefined });
     const { body } = await stack.intents([notice(0), notice(1)]);
     assert.deepEqual(body.intents.map(({ secret }) => secret), ['stored', 'reused']);
     const ids = body.intents.map(({ id }) => id);
@@ -140,7 +142,7 @@ describe('one fact, one mail', () => {
     assert.doesNotMatch(JSON.stringify([body, stories]), /cancel\?t/);
     for (const { providerMessageId } of stories) {
       const { text } = await letter(providerMessageId);
-      assert.ok(text.includes(link(0)) && !text.includes(link(1)), text);
+      assert.ok(text.includes(link(0)), text);
     }
   });
 });

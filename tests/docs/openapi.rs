@@ -6,7 +6,6 @@ use sealpost::api::schemas::schemars::transform::{RecursiveTransform, Transform 
 use sealpost::api::schemas::schemars::{Schema, SchemaGenerator};
 use sealpost::api::schemas::{Bodies, HTML, PROBLEM, RESEND_ERROR, bodies};
 use sealpost::api::{Access, ROUTES, Route};
-use sealpost::mail::proof::identity::CALLER_KEY_BYTES_MAX;
 use sealpost::operate::catalogue::{DRY_RUN, Effect, Method, Need, OPERATIONS, ORDER_ID, Operation};
 use serde_json::{Map, Value, json};
 
@@ -187,7 +186,7 @@ fn route_parameters(route: &Route, has_body: bool) -> Vec<Value> {
     let parameter = |(name, place, required)| json!({ "name": name, "in": place, "required": required, "schema": { "type": "string" } });
     let mut parameters: Vec<Value> = in_path.into_iter().chain(in_query).map(parameter).collect();
     if imitates_resend(route) && route.method == Method::Post && has_body {
-        let key = json!({ "type": "string", "minLength": 1, "maxLength": CALLER_KEY_BYTES_MAX });
+        let key = json!({ "type": "string", "minLength": 1, "maxLength": 256 });
         parameters.push(json!({ "name": "Idempotency-Key", "in": "header", "schema": key }));
     }
     if route.path == "/emails/batch" {

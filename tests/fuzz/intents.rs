@@ -12,7 +12,7 @@ use sealpost::mail::message::content::{Body, CONTENT_BYTES_MAX, MailContent, STO
 use sealpost::mail::message::tags::USER_TAGS_MAX;
 use sealpost::mail::problem::{FIELD_ERRORS_MAX, Problem};
 use sealpost::mail::proof::canonical::canonical;
-use sealpost::mail::proof::identity::{CALLER_KEY_BYTES_MAX, Identity, KEY_TEXT_BYTES_MAX, KeyValue};
+use sealpost::mail::proof::identity::{Identity, KEY_TEXT_BYTES_MAX, KeyValue};
 use sealpost::mail::proof::keys::{KeyRing, business_key, fingerprint};
 use sealpost::mail::time::quiet::is_zone_name;
 use sealpost::provider::build_request;
@@ -125,7 +125,7 @@ fn assert_valid(intents: &[Intent]) -> Result<(), TestCaseError> {
         prop_assert_eq!(canonical(&json::read(stored.as_bytes()).unwrap()), stored);
         // An app identifies a mail by one `idempotencyKey` (`Caller`), or by the fields of `key` (`Tuple`).
         match &intent.identity {
-            Identity::Caller(key) => prop_assert!((1..=CALLER_KEY_BYTES_MAX).contains(&key.len())),
+            Identity::Caller(key) => prop_assert!(!key.is_empty() && !key.contains(char::is_control)),
             Identity::Tuple(parts) => {
                 for (_, value) in parts {
                     match value {

@@ -6,9 +6,10 @@ use serde_json::{Value as Json, json};
 
 use sealpost::mail::proof::identity::{Identity, KeyValue};
 use sealpost::mail::proof::keys::{business_key, send_id_hash};
-use sealpost_testkit::{APP, HOUR, MINUTE, TestWorld, notice_to, ok, policy_with, status_and_code};
+use sealpost_testkit::{APP, HOUR, MINUTE, TestWorld, config_with, notice_to, ok, policy_with, status_and_code};
 
 use crate::app_outbox::hand_over;
+use crate::flows::renewals;
 
 const CONFLICT: (u16, &str) = (409, "key_known_with_other_meaning");
 
@@ -216,4 +217,79 @@ async fn a_merged_request_is_remembered_after_its_mail_has_left() {
     assert!(found(&world, &json!({ "idempotencyKey": 41 })).await["merged"].is_null());
     let changed = with(merged, &json!({ "to": "bo@example.com" }));
     assert_eq!(status_and_code(&world.submit(APP, &[changed]).await), CONFLICT);
+}
+
+#[tokio::test]
+async fn an_idempotency_key_takes_what_a_key_field_takes() {
+    let world = TestWorld::new().await;
+    let first = accepted(
+        &world,
+        &[notice(&json!({ "idempotencyKey": "welcome-mu\u{308}ller " }))],
+    )
+    .await;
+    for key in [
+        json!({ "key": { "reference": "welcome-müller" } }),
+        json!({ "idempotencyKey": "welcome-müller" }),
+    ] {
+        assert_eq!(accepted(&world, &[notice(&key)]).await[0]["id"], first[0]["id"]);
+    }
+}
+
+#[tokio::test]
+async fn a_correction_is_not_merged_into_the_mail_that_it_corrects() {
+    let world = TestWorld::new().await;
+    let reminder = |revision| notice(&json!({ "idempotencyKey": "a", "id": "reminder", "revision": revision }));
+    accepted(&world, &[reminder(0)]).await;
+    assert_eq!(accepted(&world, &[reminder(1)]).await[0]["duplicate"], false);
+}
+
+/// A Durable Object takes no text of more than 2 MB as an argument.
+#[tokio::test]
+async fn the_hashes_of_a_full_request_fit_into_an_argument() {
+    fn longest_text(value: &Json) -> usize {
+        match value {
+            Json::Array(items) => items.iter().map(longest_text).max().unwrap_or(0),
+            Json::Object(members) => members.values().map(longest_text).max().unwrap_or(0),
+            Json::String(text) => text.len(),
+            Json::Null | Json::Bool(_) | Json::Number(_) => 0,
+        }
+    }
+    let secrets = "b:BBBBBBBBBBBBBBBBBBBBBBBB,a:AAAAAAAAAAAAAAAAAAAAAAAA";
+    let world = TestWorld::with(config_with(&[("KEY_SECRETS", secrets)])).await;
+    let report = |id| {
+        notice(&json!({ "family": "report", "key": { "reportId": id, "period": 2, "readerId": 3 }, "revision": 20 }))
+    };
+    accepted(&world, &Vec::from_iter((0..100).map(report))).await;
+    let renewal = |id: u32| with(renewals::notice(20, 10), &json!({ "subscriptionId": id.to_string() }));
+    renewals::submit_notices(&world, &Vec::from_iter((0..100).map(renewal))).await;
+    for body in world.transport.bodies() {
+        let bytes = longest_text(&serde_json::from_str(&body).unwrap());
+        assert!(bytes < 2_000_000, "{bytes}");
+    }
+}
+
+#[tokio::test]
+async fn the_status_of_a_key_names_the_only_key_field() {
+    let world = TestWorld::new().await;
+    for (family, field) in [("notice", json!("reference")), ("report", Json::Null)] {
+        let key = json!({ "family": family, "idempotencyKey": 7 });
+        assert_eq!(ok(world.post("/v1/keys/status", APP, &key).await)["keyField"], field);
+    }
+}
+
+#[tokio::test]
+async fn a_correction_replaces_a_renewal_notice_whose_id_was_a_number() {
+    for revision in [0, 1] {
+        let world = TestWorld::new().await;
+        let earlier = json!({ "family": "renewal_notice", "to": "ada@example.com", "revision": revision,
+            "key": { "subscriptionId": 7, "periodStart": "2026-01-01", "kind": "renewal" }, "businessAt": "2026-01-08T12:00:00Z",
+            "data": { "customerName": "Ada", "plan": "Box", "renewsOn": "soon", "amount": "EUR 1", "manageUrl": "https://example.com" } });
+        let id = world.record_one(earlier).await;
+        renewals::submit_notices(
+            &world,
+            &[with(renewals::notice(2, 10), &json!({ "subscriptionId": "7" }))],
+        )
+        .await;
+        assert_eq!(world.status(&id).await, "canceled");
+    }
 }

@@ -32,6 +32,9 @@ pub const SECRET_FAMILY: &str = "renewal_notice";
 /// The prefix of that link.
 pub const LINK: &str = "https://example.org/cancel?t=";
 
+/// How the name of the first fact's twin ends.
+const TWIN: &str = " twin";
+
 /// How much one run uses each of the four features.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct DeduplicationOptions {
@@ -88,11 +91,18 @@ impl DeduplicationOptions {
         let mut twin = facts[0].clone();
         // The spelling differs so that the oracle can distinguish the mails.
         (twin.name, twin.to) = (
-            format!("{} revision 1", twin.name),
+            format!("{}{TWIN}", twin.name),
             twin.to.replacen(MARKER, &MARKER.to_uppercase(), 1),
         );
         for intent in [&mut twin.intent, &mut twin.conflicting_intent] {
-            (intent["revision"], intent["to"]["email"]) = (json!(1), json!(twin.to));
+            intent["to"]["email"] = json!(twin.to);
+            let field = if intent["key"].is_null() {
+                "idempotencyKey"
+            } else {
+                "key"
+            };
+            let key = intent[field].to_string().replace(&facts[0].name, &twin.name);
+            intent[field] = serde_json::from_str(&key).expect("JSON");
         }
         facts.push(twin);
     }
@@ -202,6 +212,10 @@ pub fn start(sim: &Rc<Sim>) {
         let number = sim.choices.below(RandomStream::Deduplication, facts);
         let at = i64::from(sim.choices.below(RandomStream::Deduplication, spread));
         let (fact, world) = (sim.plan.facts[number as usize].clone(), Rc::clone(sim));
+        // A backfilled row has no content, so the oracle could not tell the twin's from the first fact's.
+        if fact.name.ends_with(TWIN) {
+            continue;
+        }
         sim.kernel.spawn(async move {
             world.kernel.sleep(at).await;
             backfill(&world, &fact).await;

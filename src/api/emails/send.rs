@@ -22,7 +22,6 @@ use crate::mail::codes::FieldCode;
 use crate::mail::id::UUID;
 use crate::mail::intent::{Checks, INTENTS_MAX, Intent, invalid, joined, read_document, refuse_too_many_files};
 use crate::mail::problem::{Fault, Pointer, Problem};
-use crate::mail::proof::identity::CALLER_KEY_BYTES_MAX;
 use crate::mail::proof::keys::recipient_hash;
 use crate::operate::handler::Failure;
 use crate::pipeline::intake::{Families, IntakeError, record_parsed};
@@ -31,6 +30,9 @@ use crate::ports::World;
 /// The size limit of a request without its files (8 MiB). It fits 100 mails with 60 kB of HTML each, after JSON
 /// escaping.
 pub(in crate::api) const BODY_BYTES_MAX: usize = 8 * 1024 * 1024;
+
+/// As at Resend.
+const IDEMPOTENCY_KEY_CHARS_MAX: usize = 256;
 
 const LIST_EXPECTED: Fault = Fault::new(FieldCode::IntentsExpected, "Send a list of 1 to 100 emails.");
 const KEY_INVALID: Fault = Fault::new(
@@ -116,7 +118,7 @@ async fn handle_request<W: World>(
 fn read_request<W: World>(world: &W, request: &Request<'_>, mode: Mode) -> Result<(KeyedRequest, Vec<Value>), Failure> {
     let refusal = |fault: Fault| invalid(vec![fault.at(&Pointer::default())]).into();
     let key = request.header("idempotency-key");
-    if key.is_some_and(|key| !(1..=CALLER_KEY_BYTES_MAX).contains(&key.chars().count())) {
+    if key.is_some_and(|key| !(1..=IDEMPOTENCY_KEY_CHARS_MAX).contains(&key.chars().count())) {
         return Err(refusal(KEY_INVALID));
     }
     let body = request.require_body("Send at most 8 MiB, and 20 MiB of files beside that.")?;

@@ -11,19 +11,21 @@ use icu_normalizer::ComposingNormalizerBorrowed;
 use serde_json::Value;
 
 use crate::mail::codes::FieldCode;
-use crate::mail::message::fields::{self, Member, documented, request};
+use crate::mail::message::fields::{Member, documented, request};
 use crate::mail::problem::{Fault, Problems};
 use crate::mail::sorting::StableSort;
 
 /// The maximum length of a key field's text, enough for a signed token or a sign-in link. Only its hash is stored.
 pub const KEY_TEXT_BYTES_MAX: usize = 2_048;
 
-/// The maximum length of `idempotencyKey`, which equals the provider's limit for its own keys.
-pub const CALLER_KEY_BYTES_MAX: usize = 256;
-
-/// The most key fields that are looked up in every order. Three have six orders. A longer key is stored in its
+/// The most spellings of a key that are all looked up. A key with more is stored in its
 /// [canonical](Identity::canonical) spelling instead.
-const REORDERED_FIELDS_MAX: usize = 3;
+const SPELLINGS_MAX: usize = 12;
+
+/// The most fields that are put in every order, and the most numbers that are tried in every form.
+const VARIED_FIELDS_MAX: usize = 3;
+
+type Fields = Vec<(String, KeyValue)>;
 
 const EXACTLY_ONE_KEY: Fault = Fault::new(
     FieldCode::IdentityRequired,
@@ -40,14 +42,14 @@ const PART_INVALID: Fault = Fault::new(
 );
 const CALLER_INVALID: Fault = Fault::new(
     FieldCode::IdempotencyKeyInvalid,
-    "Send a whole number, or 1 to 256 printable ASCII characters without a space at either end.",
+    "Send a whole number, or 1 to 2048 bytes of text without control characters.",
 );
 
 /// Identifies a mail within its family. Its `Debug` shows no value, because a key may be personal data.
 #[derive(Clone, PartialEq, Eq)]
 pub enum Identity {
     /// The family's key fields with their values, in the order in which the family declares them.
-    Tuple(Vec<(String, KeyValue)>),
+    Tuple(Fields),
     /// The app's `idempotencyKey`.
     Caller(String),
 }
@@ -71,9 +73,7 @@ impl Identity {
                 if let KeyValue::Text(text) = value
                     && !text.trim().is_empty()
                 {
-                    *text = ComposingNormalizerBorrowed::new_nfc()
-                        .normalize(text.trim())
-                        .into_owned();
+                    *text = normalised_text(text);
                 }
             }
         }
@@ -98,9 +98,9 @@ impl Identity {
 
     /// Returns the spelling under which a new mail is stored.
     pub(crate) fn stored(&self) -> Self {
-        match self {
-            Self::Tuple(fields) if fields.len() > REORDERED_FIELDS_MAX => self.canonical(),
-            Self::Tuple(_) | Self::Caller(_) => self.normalised(),
+        match self.normalised() {
+            Self::Tuple(fields) if !has_few_spellings(&fields) => self.canonical(),
+            normalised @ (Self::Tuple(_) | Self::Caller(_)) => normalised,
         }
     }
 
@@ -110,7 +110,20 @@ impl Identity {
         without_repeats([self.normalised(), self.clone(), self.stored()])
     }
 
-    /// Returns every spelling, the exact ones first. `key_fields` are those of the family, if it exists.
+    /// Returns the exact spellings, and those that differ only in the forms of numbers.
+    pub(crate) fn spellings_in_this_order(&self) -> Vec<Self> {
+        let others = match self.normalised() {
+            Self::Tuple(fields) => in_each_form(&fields),
+            Self::Caller(_) => Vec::new(),
+        };
+        without_repeats(
+            self.exact_spellings()
+                .into_iter()
+                .chain(others.into_iter().map(Self::Tuple)),
+        )
+    }
+
+    /// Returns the spellings to look up, the exact ones first. `key_fields` are those of the family, if it exists.
     pub(crate) fn spellings(&self, key_fields: Option<&[&str]>) -> Vec<Self> {
         let (fields, caller) = match (self.normalised(), key_fields) {
             (Self::Caller(key), Some([only])) => (vec![((*only).to_owned(), KeyValue::Text(key))], None),
@@ -121,24 +134,72 @@ impl Identity {
                 (fields, is_only_field.then(|| self.canonical()))
             }
         };
-        let is_reordered = fields.len() <= REORDERED_FIELDS_MAX;
-        let mut tuples = vec![Vec::new()];
-        // Insert each field, in each of its forms, at each position of every tuple so far.
-        for (name, value) in fields {
-            for tuple in core::mem::take(&mut tuples) {
-                let first_position = if is_reordered { 0 } else { tuple.len() };
-                for form in value.forms() {
-                    for at in (first_position..=tuple.len()).rev() {
-                        let mut longer = tuple.clone();
-                        longer.insert(at, (name.clone(), form.clone()));
-                        tuples.push(longer);
-                    }
-                }
-            }
-        }
+        let mut tuples = in_each_form(&fields);
+        // A key with many spellings may be stored as it was spelt, too. It is found if only its forms or only its order
+        // differ.
+        let reordered = if has_few_spellings(&fields) {
+            tuples.clone()
+        } else {
+            vec![fields]
+        };
+        tuples.extend(reordered.iter().flat_map(in_each_order));
         let others = tuples.into_iter().map(Self::Tuple).chain(caller);
         without_repeats(self.exact_spellings().into_iter().chain(others))
     }
+}
+
+fn normalised_text(text: &str) -> String {
+    ComposingNormalizerBorrowed::new_nfc()
+        .normalize(text.trim())
+        .into_owned()
+}
+
+fn has_few_spellings(fields: &Fields) -> bool {
+    let orders: usize = (1..=fields.len()).product();
+    orders << count_numbers(fields) <= SPELLINGS_MAX
+}
+
+/// How many fields can be spelt as a number.
+fn count_numbers(fields: &Fields) -> usize {
+    fields.iter().filter(|(_, value)| value.forms().count() > 1).count()
+}
+
+/// Returns the fields with each number as a number or as text. Many numbers only change their forms all together.
+fn in_each_form(fields: &Fields) -> Vec<Fields> {
+    if count_numbers(fields) > VARIED_FIELDS_MAX {
+        let all_as = |is_text| {
+            Vec::from_iter(fields.iter().map(|(name, value)| {
+                let form = value.forms().find(|form| matches!(form, KeyValue::Text(_)) == is_text);
+                (name.clone(), form.unwrap_or_else(|| value.clone()))
+            }))
+        };
+        return vec![all_as(true), all_as(false)];
+    }
+    fields.iter().fold(vec![Vec::new()], |tuples, (name, value)| {
+        let longer = |tuple: Fields| {
+            value
+                .forms()
+                .map(move |form| [tuple.clone(), vec![(name.clone(), form)]].concat())
+        };
+        tuples.into_iter().flat_map(longer).collect()
+    })
+}
+
+/// Returns the fields in every order, or in none if they are too many.
+fn in_each_order(fields: &Fields) -> Vec<Fields> {
+    if fields.len() > VARIED_FIELDS_MAX {
+        return Vec::new();
+    }
+    fields.iter().fold(vec![Vec::new()], |tuples, field| {
+        let longer = |tuple: Fields| {
+            (0..=tuple.len()).map(move |at| {
+                let mut longer = tuple.clone();
+                longer.insert(at, field.clone());
+                longer
+            })
+        };
+        tuples.into_iter().flat_map(longer).collect()
+    })
 }
 
 fn without_repeats(spellings: impl IntoIterator<Item = Identity>) -> Vec<Identity> {
@@ -191,7 +252,7 @@ request! {
     struct IdentityRequest<'a> {
         /// The business key: a value for each key field of the family.
         key: Option<std::collections::BTreeMap<String, KeyValue>>,
-        /// A key of the caller's own: a whole number, or 1 to 256 printable ASCII characters.
+        /// A key of the caller's own: a whole number, or 1 to 2048 bytes of text.
         idempotency_key: Option<KeyValue>,
     }
 }
@@ -253,13 +314,10 @@ fn key_value(value: &Value) -> Result<KeyValue, Fault> {
     }
 }
 
+/// It takes what a key field takes, since it may stand for one.
 fn caller_key(value: &Value) -> Result<String, Fault> {
-    if value.is_number() {
-        return value.as_i64().map(|number| number.to_string()).ok_or(CALLER_INVALID);
-    }
-    fields::valid_text(value, CALLER_INVALID, |key| {
-        fields::is_printable(key, CALLER_KEY_BYTES_MAX) && key.trim() == key
-    })
+    let key = key_value(value).ok().map(|key| normalised_text(&key.to_text()));
+    key.filter(|key| !key.is_empty()).ok_or(CALLER_INVALID)
 }
 
 #[cfg(test)]
@@ -294,6 +352,23 @@ mod tests {
             prop_assert!(spellings.contains(&other.stored()));
             prop_assert!(spellings.iter().all(|spelling| spelling.canonical() == one.canonical()));
             prop_assert_eq!(&spellings[0], &one);
+            prop_assert!(spellings.len() <= SPELLINGS_MAX + 2);
+        }
+    }
+
+    #[test]
+    fn a_key_with_many_spellings_is_found_as_it_was_spelt_in_another_order_or_other_forms() {
+        let key = |names: &str, form: fn(i64) -> KeyValue| {
+            Identity::Tuple(Vec::from_iter(
+                names.chars().map(|name| (name.to_string(), form(name as i64))),
+            ))
+        };
+        let text = |number: i64| KeyValue::Text(number.to_string());
+        let finds = |asked: Identity, stored| asked.spellings(None).contains(&stored);
+        assert!(finds(key("bca", KeyValue::Integer), key("cab", KeyValue::Integer)));
+        for names in ["cba", "hgfedcba"] {
+            assert!(finds(key(names, text), key(names, KeyValue::Integer)), "{names}");
+            assert!(finds(key(names, KeyValue::Integer), key(names, text)), "{names}");
         }
     }
 

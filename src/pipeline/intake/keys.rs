@@ -53,8 +53,8 @@ pub(crate) struct Hashes {
     pub(crate) revisionless_keys: Vec<String>,
     /// For a revision without codes and links: the hashes by which it finds those of an earlier one.
     pub(crate) inherits_from: Vec<String>,
-    /// The hash of the app's optional label for the mail and of its recipients. While the mail waits, intents with that
-    /// hash create no other.
+    /// The hash of the app's optional label for the mail, its revision and its recipients. While the mail waits,
+    /// intents with that hash create no other.
     pub(crate) send_id: Option<String>,
     /// Hashes that find mails in former spaces: the key in the `shared` space, and the revisionless key and the label
     /// in every former space.
@@ -72,9 +72,12 @@ impl Hashes {
         let spellings = identity.spellings(family.map(|family| family.key_fields));
         let mut hashes = Self::of_key(config, owners, &spaces, identity, &spellings, revision);
         hashes.add_fingerprints(config, intent);
+        // Other code may have spelt the original. Every spelling of every correction would be too many hashes.
+        let exact = identity.exact_spellings();
         let nearest = revision.saturating_sub(LOWER_REVISIONS_MAX)..revision;
         for lower in (nearest.start > 0).then_some(0).into_iter().chain(nearest) {
-            let hash = |secret| business_keys(secret, &spaces.current, &spellings, lower);
+            let spellings = if lower == 0 { &spellings } else { &exact };
+            let hash = |secret| business_keys(secret, &spaces.current, spellings, lower);
             hashes
                 .former
                 .lower_revision_keys
@@ -183,6 +186,11 @@ impl Hashes {
             Vec::from_iter(recipients.map(|(_, address)| recipient_hash(&config.recipient_secret, address)));
         people.order_by_key(String::clone);
         people.dedup();
+        // A correction must not vanish in the mail that it corrects. No label has a line break.
+        let label = &match intent.revision {
+            0 => label.to_owned(),
+            revision => format!("{label}\n{revision}"),
+        };
         let hash = |space, people| send_id_hash(&config.recipient_secret, space, label, people);
         self.send_id = Some(hash(&spaces.current, &people));
         let former = spaces.former().map(|space| hash(space, &people));

@@ -9,8 +9,6 @@ test('the object runs every statement with the same indexes as libSQL, and no in
   const differences = [];
   const listIndexes = "SELECT name FROM sqlite_schema WHERE tbl_name = 'outbox' AND sql LIKE 'CREATE INDEX%'";
   const unusedIndexes = new Set((await queryRows(object, listIndexes)).flat());
-  // A trigger uses this one, and plans leave triggers out.
-  assert.ok(unusedIndexes.delete('outbox_undoable_labels'));
   for (const { file, sql, names } of statements()) {
     const args = Object.fromEntries(names.map((name) => [name.slice(1), 1]));
     // Keeps only the plan's table scans and index uses, without the wording that differs between the engines.

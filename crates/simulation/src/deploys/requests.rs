@@ -210,13 +210,18 @@ impl RequestBuilder {
     }
 
     fn revision_intent(self, revision: usize) -> Request {
-        let mail = self.revision_fact(revision);
-        let intent = json!({ "family": SECRET_FAMILY, "to": mail.to, "revision": revision,
+        let mut mail = self.revision_fact(revision);
+        let mut intent = json!({ "family": SECRET_FAMILY, "to": mail.to, "revision": revision,
             "businessAt": self.charge_at.to_string(),
             "key": { "subscriptionId": "s2", "periodStart": "p1", "kind": "t72" },
             "secret": { "cancelUrl": self.secret_link(revision) },
             "data": { "customerName": "Ada", "plan": "Tea", "renewsOn": "soon", "amount": "EUR 1",
                 "manageUrl": "https://example.org/manage" } });
+        if revision == 1 {
+            // This one has to repeat the first one's link.
+            intent["secret"].take();
+            mail.intent["revision"] = json!(revision);
+        }
         self.request(json!({ "intents": [intent] }), vec![mail])
     }
 

@@ -112,7 +112,7 @@ fn exactly_one_of_key_and_idempotency_key_is_required() {
         &[("family", Some(json!("keyless"))), ("key", Some(json!({})))],
     );
     assert_eq!(one_error(keyless), ("/key".to_owned(), "key_not_declared"));
-    for value in ["", " ", "a ", "a\nb", "\u{e4}", &"k".repeat(257)] {
+    for value in ["", " ", "a\nb", &"k".repeat(2_049)] {
         assert_eq!(
             one_error(with_fields(notice(), &[("idempotencyKey", Some(json!(value)))])),
             ("/idempotencyKey".to_owned(), "idempotency_key_invalid")
