@@ -171,7 +171,7 @@ async fn that_holds_for_a_stored_family_name_and_after_the_family_has_lost_its_l
     deploy(&mut world, true);
     complain_about(&world, &["report_test"]).await;
     deploy(&mut world, false);
-    assert_eq!(reaching(&world).await, &FAMILIES[2..]);
+    assert_eq!(reaching(&world).await, &FAMILIES[3..]);
     world
         .sql("UPDATE suppressions SET complained_about = 'campaign'", vec![])
         .await;

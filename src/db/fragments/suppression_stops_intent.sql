@@ -37,7 +37,7 @@ NOT EXISTS (
         --    mail ends. After a bounce `spares_from` is NULL, because no mail would arrive.
         s.spares_from <= :now
         -- 2. Its family is not in the comma-separated list of those that the person complained about.
-        AND instr(',' || s.complained_about || ',', ',' || mail.family || ',') = 0
+        AND instr(',' || replace(s.complained_about, ':', ',') || ',', ',' || mail.family || ',') = 0
         -- 3. With a link, it is requested and no complaint is about a family with a link. Without one, it is requested
         --    or all complaints are. The JSON flag 'requested' is unrelated to the alias.
         AND (
@@ -46,7 +46,8 @@ NOT EXISTS (
             requested.value ->> 'requested' AND NOT max(had_link), requested.value ->> 'requested' OR min(had_link)
           )
           FROM (
-            SELECT about.value IN (SELECT value FROM json_each(requested.value, '$.with_link')) AS had_link
+            SELECT instr(about.value, ':') > 0
+              OR about.value IN (SELECT value FROM json_each(requested.value, '$.with_link')) AS had_link
             FROM json_each('["' || replace(s.complained_about, ',', '","') || '"]') about
           )
         )

@@ -98,8 +98,8 @@ pub struct Suppression {
     /// - `None` (never) after a bounce, because no mail would arrive.
     /// - A later time if the complaint came during a temporary suppression of all mail, which must run out first.
     pub spares_from: Option<i64>,
-    /// The comma-separated families that the recipient complained about. These are never exempt. One with an
-    /// unsubscribe link may be written as [`WITH_UNSUBSCRIBE`], and an empty name stands for an unknown family.
+    /// The comma-separated families that the recipient complained about. These are never exempt. One that had an
+    /// unsubscribe link may follow [`WITH_UNSUBSCRIBE`] and a colon, and an empty name stands for an unknown family.
     pub complained_about: Option<String>,
 }
 
@@ -131,7 +131,7 @@ impl Suppression {
         let is_named = self
             .complained_about
             .iter()
-            .any(|list| list.split(',').any(|name| name == family));
+            .any(|list| list.split([',', ':']).any(|name| name == family));
         let is_spared = if has_link(family) {
             is_requested && complaint == Complaint::AboutOthers
         } else {
@@ -157,7 +157,7 @@ impl Complaint {
     /// Reads [`Suppression::complained_about`].
     pub fn of(families: Option<&str>, has_link: &dyn Fn(&str) -> bool) -> Self {
         let names = families.unwrap_or_default().split(',');
-        let is_mailing = |name: &str| name == WITH_UNSUBSCRIBE || has_link(name);
+        let is_mailing = |name: &str| name.contains(':') || has_link(name);
         match (names.clone().any(is_mailing), names.clone().all(is_mailing)) {
             (_, true) => Self::AboutMailings,
             (true, false) => Self::AboutBoth,

@@ -76,10 +76,14 @@ fn entries_of(row: &InForce, position: usize, config: &Config, now: Millis) -> V
     if spares_from > now.get() {
         entries.push(entry(&row.reason, &row.family, Some(spares_from), false));
     }
-    let families = distinct(row.complained_about.iter().flat_map(|list| list.split(',')));
-    let is_requested = |name: &&str| config.policy.family(name).is_some_and(|family| family.requested);
-    let requested = families.into_iter().filter(is_requested);
-    entries.extend(requested.map(|family| entry(complained, family, row.until, false)));
+    let families = distinct(row.complained_about.iter().flat_map(|list| list.split([',', ':'])));
+    // The entries above leave out a requested family, and one that has lost its link.
+    let is_left_out =
+        |family: &Family| !family.unsubscribe && (family.requested || complaint == Complaint::AboutMailings);
+    let named = families
+        .into_iter()
+        .filter(|name| config.policy.family(name).is_some_and(is_left_out));
+    entries.extend(named.map(|family| entry(complained, family, row.until, false)));
     entries
 }
 

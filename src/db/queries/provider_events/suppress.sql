@@ -6,7 +6,7 @@
 --   after that block bounces too, and none has arrived since, she gets no more.
 -- - If Bob complains, some mail is exempt, such as a password reset that he asks for. `spares_from` is when the
 --   exemption begins (0 for at once, NULL for never). `complained_about` lists the families that he has reported, which
---   decide what is exempt. One of :with_link is listed as 'with-unsubscribe', which still holds after its removal.
+--   decide what is exempt. One of :with_link gets the prefix 'with-unsubscribe:', which outlasts the family.
 --
 -- {blocking_events} selects the new complaints and permanent bounces that can be trusted.
 WITH reports AS (
@@ -37,7 +37,7 @@ new_blocks AS (
     max(is_dead) AS is_dead,
     max(at) AS latest_at,
     min(outbox_id) AS outbox_id,
-    group_concat(DISTINCT iif(family IN (SELECT value FROM json_each(:with_link)), 'with-unsubscribe', family))
+    group_concat(DISTINCT iif(family IN (SELECT value FROM json_each(:with_link)), 'with-unsubscribe:', '') || family)
       FILTER (WHERE is_complaint) AS families
   FROM reports
   GROUP BY recipient_hash
