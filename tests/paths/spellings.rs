@@ -293,3 +293,18 @@ async fn a_correction_replaces_a_renewal_notice_whose_id_was_a_number() {
         assert_eq!(world.status(&id).await, "canceled");
     }
 }
+
+#[tokio::test]
+async fn a_merged_request_is_no_conflict_under_any_of_its_hashing_secrets() {
+    let (old, new) = ("a:AAAAAAAAAAAAAAAAAAAAAAAA", "b:BBBBBBBBBBBBBBBBBBBBBBBB");
+    let mut world = TestWorld::with(config_with(&[("KEY_SECRETS", old)])).await;
+    let first = accepted(&world, &[notice(&json!({ "idempotencyKey": "a", "id": "digest" }))]).await;
+    let merged = notice(
+        &json!({ "idempotencyKey": "b", "id": "digest", "content": { "subject": "More", "text": "Another comment." } }),
+    );
+    for secrets in [&format!("{new},{old}"), old, new] {
+        world.config = config_with(&[("KEY_SECRETS", secrets)]);
+        let response = accepted(&world, std::slice::from_ref(&merged)).await;
+        assert_eq!(response[0]["id"], first[0]["id"], "{secrets}");
+    }
+}

@@ -2,7 +2,15 @@
 -- nothing when it is repeated, even after that mail has gone out. It runs after record_keys.sql, so only those keys are
 -- still unknown. The mail has another request's content, so the key gets its own fingerprint.
 INSERT INTO intent_keys (key, secret_id, outbox_id, fingerprint)
-SELECT hashed.value ->> 'key', hashed.value ->> 'secret_id', existing.id, requested.value ->> 'fingerprint'
+SELECT hashed.value ->> 'key', hashed.value ->> 'secret_id', existing.id,
+  -- A later request that finds this hash has the same hashing secret, and may lack the others.
+  coalesce(
+    (
+      SELECT max(same.value ->> 'fingerprint') FROM json_each(requested.value, '$.keys') same
+      WHERE same.value ->> 'secret_id' = hashed.value ->> 'secret_id'
+    ),
+    requested.value ->> 'fingerprint'
+  )
 FROM json_each(:intents) requested
 CROSS JOIN outbox existing ON existing.id = coalesce(
   -- {mail_by_send_id} is the oldest unfinished mail with the label.
