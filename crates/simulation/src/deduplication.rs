@@ -33,7 +33,7 @@ pub const SECRET_FAMILY: &str = "renewal_notice";
 pub const LINK: &str = "https://example.org/cancel?t=";
 
 /// How the name of the first fact's twin ends.
-const TWIN: &str = " twin";
+pub const TWIN: &str = " twin";
 
 /// How much one run uses each of the four features.
 #[derive(Clone, Copy, Debug, Default)]

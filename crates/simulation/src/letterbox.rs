@@ -58,7 +58,11 @@ pub async fn put(sim: &Rc<Sim>, fact: &Fact, id: &str, is_conflicting: bool) {
     } else {
         &fact.intent
     };
-    let intent = deduplication::respelt(intent, caller_number(id));
+    // A deployment may remove the family, and with it the name of the key field for which an `idempotencyKey` stands.
+    let intent = match sim.plan.deploys.is_on() {
+        true => intent.clone(),
+        false => deduplication::respelt(intent, caller_number(id)),
+    };
     sim.store.put_in_letterbox(id, &intent.to_string(), sim.now());
     sim.letterbox_rows.borrow_mut().insert(id.to_owned(), fact.name.clone());
     sim.note(|| format!("an app puts {} into the letterbox as {id}", fact.name));

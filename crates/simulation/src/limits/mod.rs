@@ -17,6 +17,7 @@ use sealpost_testkit::{config_with, scramble};
 use sha2::{Digest, Sha256};
 
 use super::choices::{Choices, RandomStream};
+use super::deduplication::TWIN;
 use super::oracle::DAY_MS;
 use super::plan::RunPlan;
 use super::sim::Sim;
@@ -69,6 +70,8 @@ impl RunPlan {
         if !is_selected || has_other_feature {
             return self;
         }
+        // The oracle counts only the floods' mails against a limit, so no other recipient may get two.
+        self.facts.retain(|fact| !fact.name.ends_with(TWIN));
         self.successive_limits = (0..STAGES)
             .map(|number| DeployedLimits::draw(choices, number))
             .collect();
