@@ -1,10 +1,12 @@
 // Checks a mail's times before the app commits it. Afterwards Sealpost could only refuse the mail, since no time is a
-// safe guess. The formats are those of `src/mail/time/`.
+// safe guess. The formats are those of `src/mail/time/`, and `tests/package/times.test.mjs` compares the verdicts.
 
 const TIME =
-  /^(\d{4}-\d\d-\d\d)[T ](?:[01]\d|2[0-3]):[0-5]\d:(?:[0-5]\d|60)(?:\.\d{1,9})? *(?:Z|[+-](?:[01]\d|2[0-3])(?::?[0-5]\d)?)$/i;
-const DURATION = /^[+-]?P(?!$)(?:(\d{1,9})D)?(?:T(?!$)(?:(\d{1,9})H)?(?:(\d{1,9})M)?(?:(\d{1,9})S)?)?$/;
+  /^(\d{4}-\d\d-\d\d)[T ]((?:[01]\d|2[0-3]):[0-5]\d):([0-5]\d|60)(?:\.(\d{1,9}))? *(?:Z|([+-](?:[01]\d|2[0-3]))(?::?([0-5]\d))?)$/i;
+const DURATION = /^([+-]?)P(?!$)(?:(\d{1,9})D)?(?:T(?!$)(?:(\d{1,9})H)?(?:(\d{1,9})M)?(?:(\d{1,9})S)?)?$/;
 const DAY_MS = 86_400_000;
+/** The last instant that has a year of four digits at every offset. */
+const LAST_MS = 253_402_207_200_999;
 const DURATION_MS_MAX = 3_660 * DAY_MS;
 const DELAY_MS_MAX = 366 * DAY_MS;
 
@@ -15,28 +17,38 @@ export function checkTimes(mail: object): void {
     const value: unknown = Reflect.get(mail, name);
     return typeof value === 'bigint' ? Number(value) : JSON.parse(JSON.stringify(value ?? null));
   });
-  for (const [name, value] of Object.entries({ businessAt, notBefore, notAfter })) {
-    if (value === null || isTime(value)) continue;
-    if (name === 'businessAt' || !isDuration(value))
-      refuse(name, 'is no time. Pass a Date, or text with an offset such as 2027-01-08T18:30:00-08:00.');
-    if (businessAt === null) refuse(name, 'is a duration, which counts from businessAt. Add that, or pass a Date.');
-  }
-  if (isTime(notBefore) && isTime(notAfter) && Date.parse(notAfter) <= Date.parse(notBefore))
-    refuse('notAfter', 'is not later than notBefore.');
+  const from = instantOf('businessAt', businessAt);
+  const [opens, closes] = [boundOf('notBefore', notBefore, from), boundOf('notAfter', notAfter, from)];
+  if (opens !== null && closes !== null && closes <= opens) refuse('notAfter', 'is not later than notBefore.');
   if (delay !== null && !(Number.isInteger(delay) && delay >= 0 && delay <= DELAY_MS_MAX))
     refuse('delay', 'is no whole number of milliseconds from 0 to 366 days. For a given time, use notBefore.');
 }
 
-function isTime(value: unknown): boolean {
-  const day = typeof value === 'string' ? value.match(TIME)?.[1] : undefined;
-  // JavaScript would take the 31st of February for a day in March.
-  return day !== undefined && day >= '1970' && day < '9999-12-30' && new Date(day).toJSON()?.startsWith(day) === true;
+/** Reads a time, or a duration that counts `from` one, as Unix ms. */
+function boundOf(field: string, value: unknown, from: number | null): number | null {
+  const [, sign, ...parts] = (typeof value === 'string' && value.match(DURATION)) || [];
+  if (sign === undefined) return instantOf(field, value);
+  if (from === null) refuse(field, 'is a duration, which counts from businessAt. Add that, or pass a Date.');
+  const ms = [DAY_MS, 3_600_000, 60_000, 1_000].reduce((sum, unit, at) => sum + unit * Number(parts[at] ?? 0), 0);
+  if (ms > DURATION_MS_MAX) refuse(field, 'is a duration of more than 3660 days. Pass a Date.');
+  return inRange(field, sign === '-' ? from - ms : from + ms);
 }
 
-function isDuration(value: unknown): boolean {
-  const parts = typeof value === 'string' ? value.match(DURATION) : null;
-  const units = [DAY_MS, 3_600_000, 60_000, 1_000];
-  return parts !== null && units.reduce((ms, unit, at) => ms + unit * Number(parts[at + 1] ?? 0), 0) <= DURATION_MS_MAX;
+/** Reads a time as Unix ms. */
+function instantOf(field: string, value: unknown): number | null {
+  if (value === null) return null;
+  const [, day, clock, second, fraction = '', hours = '+00', minutes = '00'] =
+    (typeof value === 'string' && value.match(TIME)) || [];
+  // JavaScript would take the 31st of February for a day in March.
+  if (day === undefined || !new Date(day).toJSON()?.startsWith(day))
+    refuse(field, 'is no time. Pass a Date, or text with an offset such as 2027-01-08T18:30:00-08:00.');
+  // A leap second counts as the second before it.
+  const ms = 1_000 * Math.min(Number(second), 59) + Number(fraction.padEnd(3, '0').slice(0, 3));
+  return inRange(field, Date.parse(`${day}T${clock}${hours}:${minutes}`) + ms);
+}
+
+function inRange(field: string, ms: number): number {
+  return ms >= 0 && ms <= LAST_MS ? ms : refuse(field, 'is not between the years 1970 and 9999.');
 }
 
 function refuse(field: string, why: string): never {

@@ -141,7 +141,7 @@ test('a report that fails or hangs is logged, changes no result, and takes five 
 
 test('a time that Sealpost would refuse throws before the commit, and one that it reads does not', () => {
   const mail = { family: 'notice', to: 'ada@example.com' };
-  const businessAt = new Date(0);
+  const businessAt = new Date(1_700_000_000_000);
   for (const times of [
     { notBefore: businessAt, notAfter: '2028-02-29 23:59:60.5+0530', delay: 0 },
     { businessAt, notBefore: '-PT72H', notAfter: 'P1DT12H', delay: 5n },
@@ -154,7 +154,7 @@ test('a time that Sealpost would refuse throws before the commit, and one that i
     ...['P1M', 'PT', 'P9999D'].map((notBefore) => ({ notBefore, businessAt })),
     ...[-1, 1.5, '5', 4e10].map((delay) => ({ delay })),
     { notBefore: '-PT72H' },
-    { notAfter: businessAt, notBefore: new Date(1) },
+    { notAfter: new Date(0), notBefore: businessAt },
   ]) {
     const error = { name: 'TypeError', message: new RegExp(`because ${Object.keys(times)[0]} is `) };
     assert.throws(() => client.outboxRow({ ...mail, ...times }), error, JSON.stringify(times));
