@@ -13,9 +13,8 @@ SELECT
   o.called_off_at, iif({takes_verdict}, NULL, o.resolved_at) AS resolved_at,
   -- Whether it is part of a mass mailing, and whether it must stay out of batch calls.
   o.bulk, o.goes_alone,
-  -- A mail suspected of crashing Workers is claimed on its own (`lone_claim`), and `lone_deaths` counts the crashes
-  -- during such claims. A Worker cannot record its own crash, so an unfinished claim of another Worker adds one.
-  o.lone_deaths + (o.status = 'processing' AND o.lone_claim = 1 AND o.claim_token IS NOT :token) AS lone_deaths,
+  -- How many Workers have crashed while they held only this mail. `consume/claim.sql` counts them.
+  o.lone_deaths,
   o.attempt_count,
   -- Some failures, such as a rate limit, are not counted in `attempt_count`, but must still lengthen the retry delay.
   -- No column counts them, so they are what is left of all the mail's claims after subtracting:
