@@ -77,13 +77,14 @@ export async function withStoredEnd(
 export function outcomeOf(receipt: Receipt): Pick<SendResult, 'outcome' | 'reason'> {
   // `stoppedBy` is why a mail has ended unsent, and `waitsFor` is what holds it back.
   const { status, stoppedBy, waitsFor } = receipt;
-  // An app may name a send with the option `id`. A mail with that name is already waiting, so nothing was recorded, and
-  // the receipt describes the waiting mail.
-  if (receipt.duplicateOf === 'id') return { outcome: 'merged' };
   // A later Worker may have a status that this client does not know.
   const outcome = Object.hasOwn(OUTCOMES, status) ? OUTCOMES[status] : 'unknown';
-  if (outcome === 'sent' || outcome === 'unknown') return { outcome };
+  if (outcome === 'unknown') return { outcome };
   if (outcome === 'will_not_send') return { outcome, reason: stoppedBy ?? status };
+  // An app may name a send with the option `id`. A mail with that name was already waiting, so nothing was recorded,
+  // and the receipt describes that mail.
+  if (receipt.duplicateOf === 'id') return { outcome: 'merged' };
+  if (outcome === 'sent') return { outcome };
   if (waitsFor || outcome === 'waiting') return { outcome: 'waiting', reason: waitsFor ?? status };
   return { outcome };
 }

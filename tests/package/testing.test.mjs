@@ -151,6 +151,7 @@ suite('sealpost/testing', () => {
     await assertOutcome('merged', 'merged', later);
     await sealpost.cancel(id);
     await assertOutcome('will_not_send canceled_by_producer', 'later', later);
+    await assertOutcome('will_not_send canceled_by_producer', 'merged', later);
     await assertOutcome('waiting held', 'held', { family: 'in_hold' });
     await assertOutcome('waiting paced', 'bulk', { family: 'announcement' });
     await assertOutcome('will_not_send shadow_mode', 'shadowed', { family: 'in_shadow' });
