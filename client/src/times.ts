@@ -27,6 +27,8 @@ export function checkTimes(mail: object): void {
 /** Reads a time, or a duration that counts `from` one, as Unix ms. */
 function boundOf(field: string, value: unknown, from: number | null): number | null {
   const [, sign, ...parts] = (typeof value === 'string' && value.match(DURATION)) || [];
+  if (sign === undefined && /^[+-]*p/i.test(String(value)))
+    refuse(field, 'is no duration of days, hours, minutes and seconds, such as -PT72H or P1DT12H.');
   if (sign === undefined) return instantOf(field, value);
   if (from === null) refuse(field, 'is a duration, which counts from businessAt. Add that, or pass a Date.');
   const ms = [DAY_MS, 3_600_000, 60_000, 1_000].reduce((sum, unit, at) => sum + unit * Number(parts[at] ?? 0), 0);
@@ -41,7 +43,7 @@ function instantOf(field: string, value: unknown): number | null {
     (typeof value === 'string' && value.match(TIME)) || [];
   // JavaScript would take the 31st of February for a day in March.
   if (day === undefined || !new Date(day).toJSON()?.startsWith(day))
-    refuse(field, 'is no time. Pass a Date, or text with an offset such as 2027-01-08T18:30:00-08:00.');
+    refuse(field, 'is no time. Pass a Date, or text with seconds and an offset, such as 2027-01-08T18:30:00-08:00.');
   // A leap second counts as the second before it.
   const ms = 1_000 * Math.min(Number(second), 59) + Number(fraction.padEnd(3, '0').slice(0, 3));
   return inRange(field, Date.parse(`${day}T${clock}${hours}:${minutes}`) + ms);

@@ -12,11 +12,11 @@ export class DoubtfulColumns {
 
   note(fields: Field[], isTrusted: boolean): void {
     for (const field of fields) {
-      const { name, role, word } = field;
+      const { name, title, role, word } = field;
       if (role !== undefined || name === '') continue;
-      if (isTrusted) this.ofTrustedRows.add(name);
+      if (isTrusted) this.ofTrustedRows.add(title);
       if (WORDS.subscription.test(word) || isUnsubscriptionColumn(field) || this.isTelling(field))
-        this.saysWhoSubscribes.add(name);
+        this.saysWhoSubscribes.add(title);
     }
   }
 
@@ -28,8 +28,8 @@ export class DoubtfulColumns {
     return this.firstValues.get(name) !== value || WORDS.yes.test(value) || WORDS.no.test(value);
   }
 
-  /** The name of such a column, in lower case and without punctuation. */
+  /** The name of such a column, as the file has it. */
   get first(): string | undefined {
-    return [...this.saysWhoSubscribes].find((name) => this.ofTrustedRows.has(name));
+    return [...this.saysWhoSubscribes].find((title) => this.ofTrustedRows.has(title));
   }
 }

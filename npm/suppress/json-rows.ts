@@ -14,11 +14,11 @@ export function* jsonRows(text: string): Iterable<Row | LeftOut> {
   for (const entry of entries) {
     const isObject = typeof entry === 'object' && entry !== null;
     const members = isObject && !Array.isArray(entry) ? membersOf(entry) : undefined;
-    const names = members?.map(([name]) => name) ?? [];
+    const titles = members?.map(([title]) => title) ?? [];
     const values = members?.map(([, value]) => value) ?? (isObject ? Object.values(entry) : [entry]);
     const cells = values.map((value) => (typeof value === 'string' ? value.trim() : JSON.stringify(value)));
     at += 1;
-    yield { at, names, cells };
+    yield { at, names: titles.map(normalise), titles, cells };
   }
   // Providers' APIs announce a further page with one of these fields.
   const lastPage = Object(pages.at(-1));
@@ -26,14 +26,11 @@ export function* jsonRows(text: string): Iterable<Row | LeftOut> {
     yield { at: at + 1, why: 'the export goes on in another page: fetch and import that too' };
 }
 
-/**
- * An entry's members by their normalised names. Each part of a nested reason, as Brevo has it, is a reason of its own.
- */
+/** An entry's members. Each part of a nested reason, as Brevo has it, is a reason of its own. */
 function membersOf(entry: object): [string, unknown][] {
   return Object.entries(entry).flatMap(([key, value]) => {
-    const name = normalise(key);
-    const isNested = typeof value === 'object' && value !== null && COLUMNS.reason.test(name);
-    return (isNested ? Object.values(value) : [value]).map((part): [string, unknown] => [name, part]);
+    const isNested = typeof value === 'object' && value !== null && COLUMNS.reason.test(normalise(key));
+    return (isNested ? Object.values(value) : [value]).map((part): [string, unknown] => [key, part]);
   });
 }
 

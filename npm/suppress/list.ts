@@ -205,10 +205,11 @@ function mailboxesUnlessReply(cell: string, readReply: ReplyReader): string[] {
 }
 
 /** Labels each cell with its column. Without a header, every cell that is not an address may state a reason. */
-function fieldsOf({ cells }: Row, { names, roles }: Layout, readReply: ReplyReader): Field[] {
-  const field = (name: string, role?: string, text = ''): Field => ({ name, role, text, word: normalise(text) });
-  if (names.length > 0) return names.map((name, column) => field(name, roles[column], cells[column]));
+function fieldsOf({ cells, titles }: Row, { names, roles }: Layout, readReply: ReplyReader): Field[] {
+  const cell = (text = '') => ({ text, word: normalise(text) });
+  if (names.length > 0)
+    return names.map((name, at) => ({ name, title: titles[at] ?? name, role: roles[at], ...cell(cells[at]) }));
   return cells
     .filter((text) => text && mailboxesUnlessReply(text, readReply).length === 0)
-    .map((text) => field('', 'reason', text));
+    .map((text) => ({ name: '', title: '', role: 'reason', ...cell(text) }));
 }

@@ -12,6 +12,8 @@ export const REACTIVATED = 'the file says that the address was reactivated';
 export interface Field {
   /** The column's name, in lower case and without punctuation. */
   name: string;
+  /** That name as the file has it. */
+  title: string;
   /**
    * What the column holds, judging by its name: a `state` (one of a fixed set of values), a `reason` (free text), or a
    * yes-or-no flag, such as the `eventFlag` "is_bounced". In a flag, a date counts as yes.
@@ -141,7 +143,7 @@ function objectionTo(fields: Field[], statements: Field[], reason?: Reason, own?
     (field) => field.word && !reasonNamed(field.word) && !WORDS.neutral.test(field.word) && !isAboutThePerson(field),
   );
   if (unknownState)
-    return `its column "${unknownState.name}" names no hard bounce, complaint or unsubscription: if it is one, write bounced, complained or unsubscribed there`;
+    return `its column "${unknownState.title}" names no hard bounce, complaint or unsubscription: if it is one, write bounced, complained or unsubscribed there`;
 
   const mayGetMail =
     !withRole(fields, 'suppressedFlag').every(isYes) || withRole(fields, 'subscribedFlag').some(mayBeYes);

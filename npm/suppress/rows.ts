@@ -18,6 +18,8 @@ export interface Row {
    * has its own names, because a file may join several exports with different columns.
    */
   names: string[];
+  /** The same names as the file has them, for messages. */
+  titles: string[];
   cells: string[];
 }
 

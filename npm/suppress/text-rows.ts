@@ -30,6 +30,7 @@ export function* textRows(lines: string[]): Iterable<Row | LeftOut> {
   // Only the header's delimiter counts, since a spreadsheet leaves the others unquoted, as in "smtp; 550 No such user".
   const delimiters = top?.delimiter ? [top.delimiter] : DELIMITERS;
   let header: Header | undefined = top;
+  let titles: string[] = [];
   let names: string[] = [];
   for (const record of recordsOf(lines, start, delimiters)) {
     const at = record.first + 1;
@@ -45,13 +46,14 @@ export function* textRows(lines: string[]): Iterable<Row | LeftOut> {
           `The header in line ${at} has another delimiter than the one above it. Import each table as a file of its own.`,
         );
       header = candidate;
-      names = header.delimiter ? record.cells.map(normalise) : [];
+      titles = header.delimiter ? record.cells.map((cell) => cell.trim()) : [];
+      names = titles.map(normalise);
     } else if (JSON_MEMBER.test(line)) {
       throw new WrongArguments(`Line ${at} is JSON, but the file begins with other text. Remove that text.`);
     } else if (COMMENT.test(line)) {
       if (ownLines.some((text) => text.includes('@'))) yield { at, why: NO_ROW };
     } else if (ownLines.some((text) => HAS_CONTENT.test(text))) {
-      yield { at, names, cells: record.cells.map((cell) => cell.trim()) };
+      yield { at, names, titles, cells: record.cells.map((cell) => cell.trim()) };
     }
   }
 }
