@@ -129,7 +129,7 @@ pub(super) fn recipient(visit: &Visit<'_>, recipient: Option<&Recipient>, hash_t
         vec![
             plain(&phrase(&change.change)),
             plain(&phrase(&change.reason)),
-            plain(scope(&change.family)),
+            plain(scope(&change.stops)),
             mail_link(or_empty(&change.outbox_id)),
             visit.when(change.at),
         ]

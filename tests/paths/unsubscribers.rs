@@ -162,6 +162,7 @@ async fn a_complaint_about_a_family_with_a_link_stops_only_such_families() {
         assert_eq!(reaching(&moved(&world).await).await, reached, "{about:?}");
         let shown = ok(operator_post(&world, "/v1/suppressions/look-up", &json!({ "address": ADA })).await);
         assert_eq!(shown["entries"][0]["stops"], stops);
+        assert_eq!(shown["history"][0]["stops"], stops);
     }
 }
 

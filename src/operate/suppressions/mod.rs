@@ -239,12 +239,13 @@ pub(crate) async fn look_up<W: World>(context: Context<'_, W>) -> Result<Recipie
         refusals::of_recipient(database, &hash),
     )
     .await?;
+    let entries: Vec<_> = entries
+        .iter()
+        .map(|entry| describe_suppression(entry, context.config, now))
+        .collect();
     Ok(Recipient {
-        entries: entries
-            .iter()
-            .map(|entry| describe_suppression(entry, context.config, now))
-            .collect(),
-        history: history.into_iter().map(describe_change).collect(),
+        history: Vec::from_iter(history.into_iter().map(|change| describe_change(change, &entries))),
+        entries,
         mails: mails.into_iter().map(|row| describe_mail(row, &hash)).collect(),
         refused: refused.into_iter().map(RefusedMail::from).collect(),
         recipient_hash: hash,
@@ -269,9 +270,14 @@ fn describe_suppression(entry: &Entry, config: &Config, now: Millis) -> Suppress
     }
 }
 
-fn describe_change(change: Change) -> SuppressionChange {
+fn describe_change(change: Change, entries: &[Suppression]) -> SuppressionChange {
+    // Only the entry knows which families a complaint was about.
+    let entry = entries
+        .iter()
+        .find(|entry| entry.family == change.family && entry.reason == change.reason);
     SuppressionChange {
         change: change.change,
+        stops: entry.map_or(&change.family, |entry| &entry.stops).clone(),
         family: change.family,
         reason: change.reason,
         until: change.until.map(time),
@@ -322,6 +328,8 @@ responses! {
     struct SuppressionChange {
         change: String,
         family: String,
+        /// The same, except that a complaint about mail with an unsubscribe link stops only `with-unsubscribe`.
+        stops: String,
         reason: String,
         until: Option<Time>,
         outbox_id: Option<String>,

@@ -42,7 +42,7 @@ pub(super) async fn recipient(invocation: &Invocation<'_, impl Host>, body: &Val
         [
             phrase(text(change, "change")),
             phrase(text(change, "reason")),
-            scope(text(change, "family")).to_owned(),
+            scope(text(change, "stops")).to_owned(),
             text(change, "outboxId").to_owned(),
             answer.when(change, "at"),
         ]
