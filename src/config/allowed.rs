@@ -1,22 +1,60 @@
 //! Parses `ALLOWED_RECIPIENTS`, the only addresses and domains that an environment such as staging may mail, and
-//! `REDIRECT_TO`, the mailbox that receives everybody else's mails instead.
+//! `REDIRECT_TO`, the mailbox that receives everybody else's mails instead. Also decides which environments are
+//! productions, which alone should mail strangers.
 
+use super::Config;
 use super::read::{self, Lookup, SettingError};
 use crate::mail::message::address;
 use crate::mail::message::recipients::AllowList;
 
 const NAME: &str = "ALLOWED_RECIPIENTS";
+/// The value by which an environment says that it mails everybody.
+const EVERYBODY: &str = "*";
+/// The `ENVIRONMENT` that the local stack and the test client set.
+const LOCAL_ENVIRONMENT: &str = "local";
 
-/// Returns `None` if neither setting is set, so that everybody may be mailed. An empty list allows nobody.
+impl Config {
+    /// Whether this deployment serves real users: `ENVIRONMENT` is named so, or `ALLOWED_RECIPIENTS` is `*`. The local
+    /// stack and the test client never do, although they read production's `wrangler.toml`.
+    pub const fn is_production(&self) -> bool {
+        self.is_production
+    }
+}
+
+/// Whether an environment's name says that it serves real users. `prod-eu` does, but `pre-prod` and `live-test` do not.
+pub fn is_production_name(name: &str) -> bool {
+    const FIRST_WORDS: [&str; 4] = ["production", "prod", "prd", "live"];
+    const TRIAL_PREFIXES: [&str; 6] = ["test", "stag", "preview", "dev", "local", "qa"];
+    let name = name.to_ascii_lowercase();
+    let mut words = name.split(['-', '_']);
+    words.next().is_some_and(|first| FIRST_WORDS.contains(&first))
+        && !words.any(|word| TRIAL_PREFIXES.iter().any(|prefix| word.starts_with(prefix)))
+}
+
+/// See [`Config::is_production`].
+pub(super) fn is_production(lookup: &dyn Lookup) -> bool {
+    let environment = lookup.optional("ENVIRONMENT").unwrap_or_default();
+    environment != LOCAL_ENVIRONMENT && (is_production_name(&environment) || names_everybody(lookup))
+}
+
+fn names_everybody(lookup: &dyn Lookup) -> bool {
+    lookup.optional(NAME).as_deref() == Some(EVERYBODY)
+}
+
+/// Returns `None` if everybody may be mailed: neither setting is set, or the list is `*`. An empty list allows nobody.
 pub(super) fn read(lookup: &dyn Lookup) -> Result<Option<AllowList>, SettingError> {
     let redirect_to = lookup
         .mailbox("REDIRECT_TO")?
         .and_then(|mailbox| address::parse(&mailbox).ok());
     let text = lookup.get(NAME);
-    if text.is_none() && redirect_to.is_none() {
+    if redirect_to.is_none() && (text.is_none() || names_everybody(lookup)) {
         return Ok(None);
     }
-    let wrong = || SettingError::invalid(NAME, "must be addresses and @domains, comma separated");
+    if names_everybody(lookup) {
+        // Whoever sets `REDIRECT_TO` expects it to apply, and here it never would.
+        return Err(SettingError::invalid(NAME, "must not be * while REDIRECT_TO is set"));
+    }
+    let wrong = || SettingError::invalid(NAME, "must be addresses and @domains, comma separated, or * alone");
     let (mut addresses, mut domains) = (Vec::new(), Vec::new());
     for entry in text.iter().flat_map(|text| text.split([',', '\n'])).map(str::trim) {
         match entry.strip_prefix('@') {

@@ -21,6 +21,7 @@ mod resend_api;
 pub mod timing;
 mod tokens;
 
+pub use allowed::is_production_name;
 pub use app_endpoints::AppEndpoint;
 pub use apps::App;
 pub use forms::Forms;
@@ -105,6 +106,8 @@ pub struct Config {
     pub caller: Option<App>,
     /// The only people who may be mailed; `None` for everybody.
     pub allowed_recipients: Option<AllowList>,
+    /// See [`Config::is_production`].
+    pub is_production: bool,
     /// The operators, who may run operations and see the details of `/health`.
     pub operators: Operators,
     /// The secrets that sign the provider's events. If the setting is invalid, those events are refused, but mail still
@@ -213,6 +216,7 @@ impl Config {
             resend_api: resend_api::read(lookup)?,
             caller: None,
             allowed_recipients: allowed::read(lookup)?,
+            is_production: allowed::is_production(lookup),
             app_tokens,
             operators: Operators::read(lookup)?,
             webhooks: WebhookSecrets::parse(lookup.list("WEBHOOK_SECRETS").as_deref()),
