@@ -1,8 +1,8 @@
 // Decides from its name whether an environment serves real users, for `init` and `deploy`.
+import { program } from '../lib/parser.mjs';
 
-/** `prod-eu` does, but `pre-prod` and `live-test` do not. */
-export const isProductionName = (name: string): boolean =>
-  /^(production|prod|prd|live)([-_]|$)/i.test(name) && !/[-_](test|stag|preview|dev|local|qa)/i.test(name);
+/** `prod-eu` does, but `pre-prod` and `live-test` do not. The Worker has the rule, in src/config/allowed.rs. */
+export const isProductionName = (name: string): boolean => program().isProductionName(name);
 
 /** The top level ('') may be live beside any other environment. */
 export const mayBeProduction = (env: string): boolean => !env || isProductionName(env);

@@ -50,8 +50,9 @@ export const checkSettings = (settings, families) =>
   JSON.parse(program().checkSettings(asTexts(settings), JSON.stringify(families)));
 
 /**
- * Looks up whether a name is that of a setting or a secret, and which known name is most similar.
- * @type {(name: string) => { isKnown: boolean, isSecret: boolean, nearest: string | null }}
+ * Looks up whether a name is that of a setting or a secret, which known name is most similar, and whether that one
+ * must have been meant.
+ * @type {(name: string) => { isKnown: boolean, isSecret: boolean, nearest: string | null, meansNearest: boolean }}
  */
 export const settingName = (name) => JSON.parse(program().settingName(name));
 
@@ -60,6 +61,13 @@ export const settingName = (name) => JSON.parse(program().settingName(name));
  * @type {(before: string, after: string) => string[]}
  */
 export const droppedRules = (before, after) => JSON.parse(program().droppedRules(before, after));
+
+/**
+ * Returns each of a token's `rules` that its app's `entry` in `PRODUCER_RULES` does not mention, and the word that lifts
+ * it. For unknown rules (null), it returns every word that may be needed.
+ * @type {(rules: string | null, entry: string) => { rule: string | null, lift: string }[]}
+ */
+export const omittedRules = (rules, entry) => JSON.parse(program().omittedRules(JSON.stringify(rules), entry));
 
 /**
  * Returns the entry of `names` that `name` probably misspells.

@@ -16,6 +16,16 @@ const NAME: &str = "PRODUCER_RULES";
 /// The highest `per_day`, in mails.
 const PER_DAY_MAX: u32 = 1_000_000_000;
 
+/// For each rule, the word which says that an app does not have it. It changes nothing in the Worker: `deploy` and
+/// `token add` ask for it where leaving the rule out may be an oversight.
+pub(super) const LIFTING_WORDS: [&str; 5] = [
+    "mails=shared",
+    "families=*",
+    "senders=*",
+    "per_day=unlimited",
+    "resend=none",
+];
+
 /// An app and its rules. Without rules it may use all app endpoints, except those that are forwarded to Resend.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct App {
@@ -213,13 +223,30 @@ pub(super) fn check_families(apps: &[App], policy: &Policy) -> Result<(), Settin
     policy.check_family_names(NAME, apps_in_settings.filter_map(App::families).flatten())
 }
 
+/// Spaces separate rules, so this removes those around the commas within a list.
+fn with_tight_lists(rules: &str) -> String {
+    rules.split(',').map(str::trim).collect::<Vec<_>>().join(",")
+}
+
+/// Returns those of `rules` that set the same thing as `rule`, such as `per_day=5` for `per_day=100`.
+pub(super) fn rules_like(rule: &str, rules: &str) -> Vec<String> {
+    let is_alike = |other: &&str| other.split('=').next() == rule.split('=').next();
+    let rules = with_tight_lists(rules);
+    rules.split_whitespace().filter(is_alike).map(str::to_owned).collect()
+}
+
 /// Parses the rules of one app. The caller fills in the name.
 pub(super) fn parse(rules: &str) -> Result<App, SettingError> {
     let invalid_rule = |rule| SettingError::invalid(NAME, rule);
-    // Spaces separate rules, so remove those around the commas within a list.
-    let rules = rules.split(',').map(str::trim).collect::<Vec<_>>().join(",");
+    let rules = with_tight_lists(rules);
     let mut app = App::default();
     for rule in rules.split_whitespace() {
+        if LIFTING_WORDS.contains(&rule) {
+            if rules_like(rule, &rules).len() > 1 {
+                return Err(invalid_rule(RULES));
+            }
+            continue;
+        }
         match rule.split_once('=') {
             Some(("mails", "own")) => app.has_own_mails = true,
             Some(("families", list)) if app.families.is_none() => {

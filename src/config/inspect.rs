@@ -154,12 +154,15 @@ pub fn parse<T: serde::Serialize>(
     })
 }
 
-/// Whether a name is that of a setting or a secret, and which known name is the nearest.
+/// Whether a name is that of a setting or a secret, which known name is the nearest, and whether it is so near that it
+/// must have been meant. That holds for `ALLOWED_RECIPIENT`, but not for `SENTRY_ENVIRONMENT`.
 pub fn describe_name(name: &str) -> Value {
+    let nearest = suggest::nearest(name, names::all());
     json!({
         "isKnown": names::is_known(name),
         "isSecret": names::is_secret(name),
-        "nearest": suggest::nearest(name, names::all()),
+        "nearest": nearest,
+        "meansNearest": nearest.is_some_and(|known| suggest::is_typo_of(name, known)),
     })
 }
 
@@ -168,6 +171,21 @@ pub fn describe_name(name: &str) -> Value {
 pub fn dropped_restrictions(before: &str, after: &str) -> Vec<String> {
     let [before, after] = [before, after].map(|rules| apps::parse(rules).unwrap_or_default());
     before.dropped_by(&after)
+}
+
+/// Returns each of a token's `rules` that `entry`, its app's entry in `PRODUCER_RULES`, does not mention, and the word
+/// that lifts it. If the token's rules are unknown, it may have any.
+pub fn omitted_rules(rules: Option<&str>, entry: &str) -> Value {
+    let omitted = apps::LIFTING_WORDS.iter().filter_map(|&lift| {
+        let rule = match rules {
+            Some(known) => Some(apps::rules_like(lift, known).into_iter().find(|rule| rule != lift)?),
+            None => None,
+        };
+        apps::rules_like(lift, entry)
+            .is_empty()
+            .then(|| json!({ "rule": rule, "lift": lift }))
+    });
+    omitted.collect()
 }
 
 /// Returns the entry of `names` that `name` probably misspells.
@@ -223,6 +241,42 @@ mod tests {
         assert!(dropped_restrictions("per_day=5", "per_day=5").is_empty());
         for wider in ["", "per_day=6"] {
             assert_eq!(dropped_restrictions("per_day=5", wider), ["per_day=5"]);
+        }
+    }
+
+    #[test]
+    fn an_entry_omits_the_rules_to_which_it_gives_no_value() {
+        let rules = Some("mails=own families=a, b per_day=5 senders=*");
+        assert_eq!(
+            omitted_rules(rules, "per_day=100"),
+            json!([
+                { "rule": "mails=own", "lift": "mails=shared" },
+                { "rule": "families=a,b", "lift": "families=*" },
+            ])
+        );
+        assert_eq!(
+            omitted_rules(rules, "mails=shared families=a,b,c per_day=unlimited"),
+            json!([])
+        );
+        assert_eq!(
+            omitted_rules(None, "mails=own families=a senders=* per_day=1"),
+            json!([{ "rule": null, "lift": "resend=none" }])
+        );
+    }
+
+    #[test]
+    fn a_typo_means_a_setting_and_a_name_that_only_contains_one_does_not() {
+        for (name, means_setting) in [
+            ("ALLOWED_RECIPIENT", true),
+            ("allowed_recipients", true),
+            ("ALLOWED_RECIPIENTS_LIST", true),
+            ("REDIRECT", true),
+            ("ALARM_ULR", true),
+            ("SENTRY_ENVIRONMENT", false),
+            ("SUPPORT_EMAIL", false),
+            ("OWN", false),
+        ] {
+            assert_eq!(describe_name(name)["meansNearest"], means_setting, "{name}");
         }
     }
 }

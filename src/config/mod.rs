@@ -166,6 +166,8 @@ const QUARANTINED_ALARM_AT_MAX: u64 = 1_000;
 const EPOCH_MS_MAX: u64 = 1 << 52;
 /// How `AWAITED_BACKUP` begins after `sealpost deploy --leave-mails`.
 const LEAVE_MAILS_PREFIX: &str = "none_";
+/// The `ALARM_URL` which says that there is none.
+const NO_ALARM_URL: &str = "none";
 
 impl Config {
     /// Reads and checks everything.
@@ -223,7 +225,7 @@ impl Config {
             quarantined_alarm_at: lookup
                 .number("PARKED_ALARM_AT", 1, (0, QUARANTINED_ALARM_AT_MAX))?
                 .saturating_as(),
-            alarm_url: lookup.hook("ALARM_URL")?,
+            alarm_url: alarm_url(lookup)?,
             timing,
             policy,
             credentials: Credentials {
@@ -285,6 +287,14 @@ fn sender(lookup: &dyn Lookup) -> Result<Sender, SettingError> {
         environment,
         message_id: lookup.switch("MESSAGE_ID_HEADER", true)?,
     })
+}
+
+fn alarm_url(lookup: &dyn Lookup) -> Result<Option<String>, SettingError> {
+    const NAME: &str = "ALARM_URL";
+    if lookup.optional(NAME).as_deref() == Some(NO_ALARM_URL) {
+        return Ok(None);
+    }
+    lookup.hook(NAME)
 }
 
 fn keys(lookup: &dyn Lookup) -> Result<Option<KeyRing>, SettingError> {

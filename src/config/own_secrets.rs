@@ -11,7 +11,9 @@ use crate::mail::message::secrets::Secrets;
 
 pub(super) fn read(lookup: &dyn Lookup) -> Secrets {
     let names = names::all().filter(|name| names::is_secret(name));
-    let values = names.filter_map(|name| lookup.optional(name));
+    let values = names
+        .filter_map(|name| lookup.optional(name))
+        .filter(|value| value != super::NO_ALARM_URL);
     let strings_to_mask: Vec<String> = values.flat_map(|value| strings_to_mask(&value)).collect();
     Secrets::of(strings_to_mask.iter().map(String::as_str))
 }
@@ -42,12 +44,13 @@ mod tests {
             "SMTP_URL" => Some("smtps://me:p%40ss,w@mail.example".to_owned()),
             "KEY_SECRETS" => Some("k2:newer, k1:older,".to_owned()),
             "RESEND_API_KEY" => Some("re_123".to_owned()),
+            "ALARM_URL" => Some("none".to_owned()),
             _ => None,
         });
         // The two base64 words are the SMTP password as `AUTH LOGIN` and `AUTH PLAIN` send it.
         assert_eq!(
-            secrets.hide("mail.example k1 me p@ss,w cEBzcyx3 AG1lAHBAc3Msdw== older re_123"),
-            "mail.example k1 me ****** ****** ******== ****** ******"
+            secrets.hide("mail.example k1 me p@ss,w cEBzcyx3 AG1lAHBAc3Msdw== older re_123 none"),
+            "mail.example k1 me ****** ****** ******== ****** ****** none"
         );
     }
 }

@@ -392,6 +392,9 @@ fn rules_are_parsed_strictly_because_a_typo_would_leave_an_app_unrestricted() {
         "shop:",
         "shop: own",
         "shop: mails=all",
+        "shop: mails=own mails=shared",
+        "shop: per_day=unlimited per_day=5",
+        "shop: families=*,notice",
         "shop: families=nothing",
         "shop: families=",
         "shop: senders=a@b.example",
@@ -410,6 +413,44 @@ fn rules_are_parsed_strictly_because_a_typo_would_leave_an_app_unrestricted() {
             "{wrong}"
         );
     }
+}
+
+#[test]
+fn the_words_that_lift_rules_restrict_nothing() {
+    let rules = format!("shop: {}", apps::LIFTING_WORDS.join(" "));
+    let config = read(&[("PRODUCER_RULES", &rules)]).unwrap();
+    let shop = config.for_app("shop").caller.unwrap();
+    assert!(shop.may_use("notice") && shop.may_send_from("a@b.example"));
+    assert!(!shop.has_own_mails && shop.per_day.is_none() && shop.resend_areas.is_empty());
+}
+
+#[test]
+fn an_environment_is_a_production_by_its_name_or_its_word_unless_it_is_local() {
+    let is_production = |settings: &[_]| read(settings).unwrap().is_production();
+    for name in ["production", "Prod", "prd_2", "prod-eu", "live"] {
+        assert!(is_production(&[("ENVIRONMENT", name)]), "{name}");
+    }
+    for name in [
+        "staging",
+        "main",
+        "pre-prod",
+        "products",
+        "live-test",
+        "prod_eu-Staging",
+    ] {
+        assert!(!is_production(&[("ENVIRONMENT", name)]), "{name}");
+    }
+    let everybody = ("ALLOWED_RECIPIENTS", " * ");
+    assert!(is_production(&[("ENVIRONMENT", "main"), everybody]));
+    assert!(!is_production(&[("ENVIRONMENT", "local"), everybody]));
+    assert_eq!(read(&[everybody]).unwrap().allowed_recipients, None);
+    assert!(error_message(&[everybody, ("REDIRECT_TO", "qa@b.example")]).contains("while REDIRECT_TO is set"));
+    assert!(error_message(&[("ALLOWED_RECIPIENTS", "*, a@b.example")]).contains("* alone"));
+}
+
+#[test]
+fn an_alarm_url_of_none_is_no_address() {
+    assert_eq!(read(&[("ALARM_URL", "none")]).unwrap().alarm_url, None);
 }
 
 #[test]

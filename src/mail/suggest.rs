@@ -27,8 +27,14 @@ pub(super) fn normalise(name: &str) -> String {
     name.replace(['_', '-'], "").to_ascii_lowercase()
 }
 
-/// Returns the name closest to `misspelt`. A name qualifies if the edit distance is at most a third of its length, or
-/// if one contains the other and both have at least five letters.
+/// Whether the edit distance from `misspelt` to `name` is at most a third of that name's length.
+pub(crate) fn is_typo_of(misspelt: &str, name: &str) -> bool {
+    let name = normalise(name);
+    strsim::osa_distance(&normalise(misspelt), &name) <= name.len() / 3
+}
+
+/// Returns the name closest to `misspelt`. A name qualifies if that [is a typo of it](is_typo_of), or if one contains
+/// the other and both have at least five letters.
 pub(crate) fn nearest<'a>(misspelt: &str, names: impl Iterator<Item = &'a str>) -> Option<&'a str> {
     if misspelt.len() > NAME_BYTES_MAX {
         return None;
@@ -36,10 +42,9 @@ pub(crate) fn nearest<'a>(misspelt: &str, names: impl Iterator<Item = &'a str>) 
     let misspelt = normalise(misspelt);
     let close_names = names.filter_map(|name| {
         let candidate = normalise(name);
-        let distance = strsim::osa_distance(&misspelt, &candidate);
         let is_part = misspelt.len().min(candidate.len()) >= 5
             && (candidate.contains(&misspelt) || misspelt.contains(&candidate));
-        (is_part || distance <= candidate.len() / 3).then_some((distance, name))
+        (is_part || is_typo_of(&misspelt, name)).then(|| (strsim::osa_distance(&misspelt, &candidate), name))
     });
     close_names.min().map(|(_, name)| name)
 }

@@ -41,6 +41,19 @@ pub fn dropped_rules(before: &str, after: &str) -> String {
     serde_json::Value::from(inspect::dropped_restrictions(before, after)).to_string()
 }
 
+/// Lists the rules of a token that an entry in `PRODUCER_RULES` does not mention. See [`inspect::omitted_rules`].
+#[wasm_bindgen(js_name = omittedRules)]
+pub fn omitted_rules(rules: &str, entry: &str) -> Result<String, JsError> {
+    let rules: Option<String> = serde_json::from_str(rules)?;
+    Ok(inspect::omitted_rules(rules.as_deref(), entry).to_string())
+}
+
+/// Whether an environment's name says that it serves real users.
+#[wasm_bindgen(js_name = isProductionName)]
+pub fn is_production_name(name: &str) -> bool {
+    sealpost::config::is_production_name(name)
+}
+
 /// Suggests which of `names` a misspelt name means. See [`inspect::nearest`].
 #[wasm_bindgen(js_name = nearestName)]
 pub fn nearest_name(name: &str, names: &str) -> Result<Option<String>, JsError> {
