@@ -148,8 +148,12 @@ test('deploy refuses a rule for an unknown name if a typo could leave a real tok
     assert.match(findings(change), expected, title);
 });
 
-test('a bound app needs no token, and deploy warns of a new app name that may be a rename', () => {
-  const vars = { BINDING_APPS: 'blog', PRODUCER_RULES: 'blog: mails=own' };
+test('a bound app needs no token, a further one must say whether it shares, and a renamed one gets a warning', () => {
+  assert.match(
+    findings({ situation: 'first', setting: 'BINDING_APPS', after: 'shop, blog' }),
+    /^refused: .* names blog/,
+  );
+  const vars = { BINDING_APPS: 'shop, blog', PRODUCER_RULES: 'blog: mails=own' };
   assert.deepEqual(tokenFindings({ title: 'production', config: { vars } }, { secretNames: [] }), {
     refusals: [],
     warnings: [],
@@ -157,9 +161,12 @@ test('a bound app needs no token, and deploy warns of a new app name that may be
   for (const situation of ['admin', 'ci']) {
     assert.match(
       findings({ situation, setting: 'BINDING_APPS', before: '', after: 'blog' }),
-      /^BINDING_APPS names blog, which is a new app.*\(app/,
+      /^refused: BINDING_APPS names blog, which is a new app.*"blog: mails=own".*"blog: mails=shared".*\(app/,
     );
-    assert.match(findings({ situation, setting: 'BINDING_APPS', before: 'blog', after: 'news' }), /names news.*\(blog/);
+    assert.match(
+      findings({ situation, setting: 'BINDING_APPS', before: 'blog', after: 'news' }),
+      /^BINDING_APPS names news.*\(blog/,
+    );
     assert.equal(findings({ situation, setting: 'BINDING_APPS', before: 'blog', after: 'blog, app, shop' }), '');
   }
 });
@@ -173,7 +180,8 @@ test('deploy reports each restriction that the new settings would remove', () =>
       setting: 'PRODUCER_RULES',
       before: '',
       after: 'shop: resend=contacts',
-      expected: /^the app shop loses mails=own families=a of its token/,
+      expected:
+        /^refused: .* lose mails=own families=a of its token.*"shop: mails=shared families=\* resend=contacts"$/,
     },
     {
       title: 'an entry drops one rule of a token',
@@ -181,7 +189,47 @@ test('deploy reports each restriction that the new settings would remove', () =>
       setting: 'PRODUCER_RULES',
       before: '',
       after: 'shop: mails=own',
-      expected: /^the app shop loses families=a of its token/,
+      expected: /^refused: .* lose families=a of its token.*"shop: families=a mails=own"/,
+    },
+    {
+      title: 'an entry that is deployed already drops a rule',
+      situation: 'admin',
+      setting: 'PRODUCER_RULES',
+      before: 'shop: families=a',
+      after: 'shop: families=a',
+      expected: /^refused: .* lose mails=own of its token/,
+    },
+    {
+      title: 'an entry lifts one rule and widens the other',
+      situation: 'admin',
+      setting: 'PRODUCER_RULES',
+      before: '',
+      after: 'shop: mails=shared families=a,b',
+      expected: /^$/,
+    },
+    {
+      title: 'an entry gives a value to every rule that an unreadable token may have',
+      situation: 'ci',
+      setting: 'PRODUCER_RULES',
+      before: '',
+      after: 'shop: mails=own families=* senders=* per_day=100 resend=none',
+      expected: /^$/,
+    },
+    {
+      title: 'a deployed entry of an unreadable token gets another limit',
+      situation: 'ci',
+      setting: 'PRODUCER_RULES',
+      before: 'shop: mails=own per_day=100',
+      after: 'shop: mails=own per_day=50',
+      expected: /^$/,
+    },
+    {
+      title: 'a deployed entry of an unreadable token loses a rule',
+      situation: 'ci',
+      setting: 'PRODUCER_RULES',
+      before: 'shop: mails=own per_day=100',
+      after: 'shop: per_day=100',
+      expected: /^refused: .*could not be read.*: mails=shared$/,
     },
     {
       title: 'an entry replaces rules that cannot be read',
@@ -189,7 +237,7 @@ test('deploy reports each restriction that the new settings would remove', () =>
       setting: 'PRODUCER_RULES',
       before: '',
       after: 'shop: resend=contacts',
-      expected: /^the rules of the token of shop could not be read/,
+      expected: /^refused: .*could not be read.*: mails=shared families=\* senders=\* per_day=unlimited$/,
     },
     {
       title: 'an entry repeats the rules of its token',
@@ -208,7 +256,23 @@ test('deploy reports each restriction that the new settings would remove', () =>
       expected: /^$/,
     },
     {
-      title: 'an app loses its only rule',
+      title: 'an edit of an entry makes an app share',
+      situation: 'admin',
+      setting: 'PRODUCER_RULES',
+      before: 'app: mails=own',
+      after: 'app: per_day=100',
+      expected: /^refused: the app app would lose mails=own.*write mails=shared/,
+    },
+    {
+      title: 'an edit of an entry says that an app shares',
+      situation: 'admin',
+      setting: 'PRODUCER_RULES',
+      before: 'app: mails=own',
+      after: 'app: mails=shared',
+      expected: /^the app app loses mails=own/,
+    },
+    {
+      title: 'an app that may have no token loses its only rule',
       situation: 'ci',
       setting: 'PRODUCER_RULES',
       before: 'legacy: mails=own',

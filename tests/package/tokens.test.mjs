@@ -167,11 +167,11 @@ suite('sealpost token', { concurrency: 2 }, () => {
     );
 
     // An app with a service binding keeps its access and its rules when its token is removed.
-    await addToken(project, tokenCommand('add blog --app --rules families=notice'));
+    await addToken(project, tokenCommand("add blog --app --rules 'families=notice mails=shared'"));
     project.editConfig(`\n[${STAGING_VARS}]`, `\n[${STAGING_VARS}]\nBINDING_APPS = "blog"`);
     await assertCommand('npx sealpost deploy staging', 0);
     await assertCommand(tokenCommand('remove blog'), 0, /can still send through its service binding/);
-    await assertCommand(tokenCommand('list'), 0, /binding +blog +families=notice$/m);
+    await assertCommand(tokenCommand('list'), 0, /binding +blog +families=notice mails=shared$/m);
 
     // Adding a support token lists the families whose mails it can read, which excludes sensitive ones.
     const families = join(project.home, 'families.toml');
@@ -189,7 +189,7 @@ suite('sealpost token', { concurrency: 2 }, () => {
     const { url } = await project.startEdge('sealpost-staging');
     await assertCommand('npx sealpost deploy staging', 0);
     // A daily limit of 0 keeps all of this app's mails waiting.
-    const shop = await addToken(project, tokenCommand('add shop --app --rules per_day=0'));
+    const shop = await addToken(project, tokenCommand("add shop --app --rules 'mails=shared per_day=0'"));
     const headers = { authorization: `Bearer ${shop}`, 'content-type': 'application/json' };
     for (const time of [undefined, 'in 2 days']) {
       const body = JSON.stringify({
@@ -211,10 +211,12 @@ suite('sealpost token', { concurrency: 2 }, () => {
     await assertCommand(`${suggestedCommand(output, 'purge')} --yes --json`, 0, /"purged": ?2/, /"remaining": ?0/);
     // A new token of the same name inherits the placeholder's rules.
     await addToken(project, tokenCommand('add shop --app'));
-    await assertCommand(tokenCommand('list'), 0, /app +shop +per_day=0$/m);
+    await assertCommand(tokenCommand('list'), 0, /app +shop +mails=shared per_day=0$/m);
     await assertCommand(tokenCommand('remove shop.removed'), 0, /No email of shop waits/);
     // Without `--env` the commands act on the local stack, which is not running and so cannot count waiting mails.
-    await addToken(project, 'npx sealpost token add blog --app');
+    const refusal = await assertCommand('npx sealpost token add blog --app', 1, /blog is a new app/);
+    await addToken(project, suggestedCommand(refusal, 'mails=shared'));
+    assert.match(readFileSync(join(project.home, 'said.txt'), 'utf8'), /^Its events go only to the feed/m);
     await assertCommand(
       'npx sealpost token remove blog',
       0,
@@ -368,7 +370,10 @@ async function assertFrozenWranglerIsReplaced(project, { url, status, waitForOut
   process.kill(-frozenPid, 'SIGSTOP');
   writeFileSync(join(home, 'templates', 'welcome', 'subject.txt'), 'Changed\n');
   await waitForOutput(/is started again/);
-  assert.equal(await status('/v1/events', await addToken(project, 'npx sealpost token add blog --app')), 200);
+  assert.equal(
+    await status('/v1/events', await addToken(project, 'npx sealpost token add blog --app --rules mails=own')),
+    200,
+  );
   await waitForOutput(/^templates +the Worker has them/m);
   assert.deepEqual([groupLives(frozenPid), groupLives(pidOfWorker(project))], [false, true]);
   // A stamp identifies a build. The response's second word is that of the loaded templates, and must be the newest.

@@ -155,7 +155,7 @@ fn token() -> Command {
                 .value_parser(["viewer", "support", "admin"])
                 .required_unless_present("app"),
             flag("app", "For an app that sends emails").conflicts_with("role"),
-            option("rules", "RULES", "What the app is limited to, such as 'mails=own families=receipt per_day=5000'")
+            option("rules", "RULES", "What the app is limited to, such as 'mails=own families=receipt per_day=5000'; a further app needs mails=own or mails=shared")
                 .conflicts_with("role"),
             wait.clone(),
         ]);

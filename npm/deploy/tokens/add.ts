@@ -12,7 +12,8 @@ import { parseSettings } from '../../lib/parser.mjs';
 import { compileProject } from '../../lib/project.mjs';
 import { Failure, say } from '../../lib/say.mjs';
 import { rulesFault } from '../settings.ts';
-import { type Options, report, storeOf, type TokenStore, untilApplied } from './store.ts';
+import { describeEvents, type KnownTokens, requireSharingRule } from './sharing.ts';
+import { type Options, report, storeOf, untilApplied } from './store.ts';
 import { hasOwnSecret, idOf, listingFrom, normalizeRules, PREFIX, secretStem, sha256, type Token } from './token.ts';
 
 const TOKEN_BYTES = 32;
@@ -25,7 +26,8 @@ export async function addToken({ name = '', role, rules: requestedRules, env, wa
   const store = await storeOf(env);
   const secretNames = await store.secretNames();
   const kind = role ? 'operator' : 'app';
-  const rules = role ? `role=${role}` : await rulesForAppToken(store, secretNames, name, requestedRules);
+  const known = role ? undefined : { store, isDeployed: Boolean(env), secretNames, listing: await store.list() };
+  const rules = known ? rulesForAppToken(known, name, requestedRules) : `role=${role}`;
   const token = `${PREFIX[kind].toLowerCase()}_${randomBytes(TOKEN_BYTES).toString('base64url')}`;
   const hash = sha256(token);
   const secretName = secretStem(kind, name) + idOf(hash).toUpperCase();
@@ -43,7 +45,8 @@ export async function addToken({ name = '', role, rules: requestedRules, env, wa
     report(
       `${PREFIX[kind]}_RULES in wrangler.toml gives it "${effectiveRules}"${env ? ', once that is deployed' : ''}.`,
     );
-  if (env && rules.includes('resend=') && !secretNames.includes('RESEND_ACCOUNT_KEY'))
+  if (known) report(describeEvents(known, name, value));
+  if (env && /resend=(?!none)/.test(rules) && !secretNames.includes('RESEND_ACCOUNT_KEY'))
     report(
       'The rule resend= needs a key of Resend with full access: deploy with it in the environment variable RESEND_ACCOUNT_KEY.',
     );
@@ -77,24 +80,22 @@ function supportRoleNotice(): string {
 /**
  * Returns the rules to store with a new token of an app. All tokens of one app must have the same rules, so:
  *
- * - Without `--rules`, it inherits those of the app's existing token, or gets none if there is no such token.
- * - With `--rules` for a new app, it gets those.
- * - With `--rules` for a known app, they must equal the rules in force. An app is known if it has a token, is named in
+ * - For a new app, it gets those of `--rules`. Beside other apps, they must say whether it shares their mails.
+ * - For a known app without `--rules`, it inherits those of the app's existing token, if any.
+ * - For a known app with `--rules`, they must equal the rules in force. An app is known if it has a token, is named in
  *   PRODUCER_RULES (`apps`), or sends through a service binding without a token (`boundApps`).
  */
-async function rulesForAppToken(
-  store: TokenStore,
-  secretNames: string[],
-  name: string,
-  requestedRules: string | undefined,
-): Promise<string> {
-  const existingToken = await findAppToken(store, secretNames, name, requestedRules);
-  if (requestedRules === undefined) return existingToken ? inheritedRules(existingToken) : '';
-  const { apps, boundApps } = parseSettings(store.vars);
+function rulesForAppToken(known: KnownTokens, name: string, requestedRules: string | undefined): string {
+  const existingToken = findAppToken(known, name, requestedRules);
+  const { apps, boundApps } = parseSettings(known.store.vars);
   const knownApp = existingToken ?? apps.find((app) => app.name === name);
   const isNewApp = !knownApp && !boundApps.includes(name);
+  if (!existingToken && !boundApps.includes(name)) requireSharingRule(known, name, requestedRules);
+  if (requestedRules === undefined) return existingToken ? inheritedRules(existingToken) : '';
   const currentRules = knownApp?.rules ?? '';
-  if (!isNewApp && normalizeRules(requestedRules) !== normalizeRules(currentRules))
+  // An app without `mails=own` shares, whether or not it says so.
+  const effectOf = (rules: string): string => normalizeRules(rules.replace('mails=shared', ''));
+  if (!isNewApp && effectOf(requestedRules) !== effectOf(currentRules))
     throw new Failure(
       `The app ${name} has ${currentRules ? `the rules "${currentRules}"` : 'no rules'}, and all its tokens share that. Leave out --rules. To change them, set PRODUCER_RULES in wrangler.toml.`,
     );
@@ -109,13 +110,11 @@ const inheritedRules = ({ namedIn, ownRules, rules }: Token): string =>
  * Returns a token that the app has already. Listing the tokens can fail, as when this machine has no admin's token.
  * The app's rules are then unknown, so this fails if the app seems to have a token, and otherwise warns of `--rules`.
  */
-async function findAppToken(
-  store: TokenStore,
-  secretNames: string[],
+function findAppToken(
+  { secretNames, listing: listingOrError }: KnownTokens,
   name: string,
   requestedRules: string | undefined,
-): Promise<Token | undefined> {
-  const listingOrError = await store.list();
+): Token | undefined {
   if (typeof listingOrError === 'object')
     return listingOrError.items.find((token) => token.kind === 'app' && token.name === name);
   // Without a listing, only the secrets' names show whether the app has a token. They do not show the token `app`,

@@ -10,18 +10,18 @@
 // - Otherwise it sees only the names of the Worker's secrets. PRODUCER_TOKEN_SHOP_1A2B3C4D reveals a token `shop`, but
 //   the tokens inside a shared secret such as PRODUCER_TOKENS stay unseen.
 //
-// `tokenFindings` runs four independent checks, which follow it in this order: operators' roles, apps' rules, renamed
-// apps, and mistyped names.
-import { droppedRules, nearestName, type Parsed, parseSettings } from '../../lib/parser.mjs';
+// `tokenFindings` runs four independent checks, which are written in this order: operators' roles, apps' rules, new
+// bound apps, and mistyped names.
+import { droppedRules, nearestName, omittedRules, type Parsed, parseSettings } from '../../lib/parser.mjs';
 import type { Environment } from '../environment.ts';
 import {
-  droppedRulesWarning,
   hasOwnSecret,
   idOf,
   isPlaceholder,
   type Kind,
   type Listing,
   PREFIX,
+  saysWhoseMails,
   type Token,
   toSecretName,
 } from './token.ts';
@@ -58,9 +58,10 @@ export function tokenFindings({ config, title }: Environment, facts: TokenFacts)
     warnings: [],
   };
   checkOperatorRoles(review);
+  // A mistyped name is reported before the findings about apps, which it can cause.
+  checkNamesHaveTokens(review);
   checkAppRules(review);
   checkNewBoundApps(review);
-  checkNamesHaveTokens(review);
   return { refusals: review.refusals, warnings: review.warnings };
 }
 
@@ -146,37 +147,51 @@ function checkMistypedEntry({ after, refusals }: Review, { name, role }: Entry, 
 }
 
 /**
- * Warns of each restriction of an app that the upload drops.
+ * Refuses an entry that drops a rule of a token without saying so. Whoever edits a deployed entry sees what it drops,
+ * so that only warns, unless the app would begin to share its mails without saying so.
  *
- * An app's rules are restrictions, and can be in two places: in the secret of its token, and in its entry in
- * PRODUCER_RULES. An entry replaces all of the token's own rules. So even a new entry can widen the app's rights: if
- * the token `shop` has `per_day=100`, adding `shop: mails=own` drops that daily limit.
+ * An app's rules can be in two places: in the secret of its token, and in its entry in PRODUCER_RULES. An entry replaces
+ * all of the token's own rules, which its author does not see. So for a token `shop` with `mails=own`, the entry
+ * `shop: per_day=100` must repeat that rule, or lift it with `mails=shared`.
  */
 function checkAppRules(review: Review): void {
-  const { before, after, secretNames, warnings } = review;
+  const { before, after, secretNames, listing, refusals, warnings } = review;
   for (const name of new Set([...before.apps, ...after.apps].map((app) => app.name))) {
-    const oldEntry = before.apps.find((app) => app.name === name)?.rules ?? '';
+    const oldEntry = before.apps.find((app) => app.name === name)?.rules;
     const newEntry = after.apps.find((app) => app.name === name)?.rules;
     const tokenRules = readableTokenRules(review, name);
     // A secret's name shows that the app has a token, whose rules are unknown.
-    const hasUnreadableToken = tokenRules.length === 0 && hasOwnSecret(secretNames, 'app', name);
-    const warnOfEntry = (lostRules: string[], caveat = ''): void => {
-      if (lostRules.length > 0)
+    const hasUnreadableToken = !listing && hasOwnSecret(secretNames, 'app', name);
+    const canSend = tokenRules.length > 0 || after.boundApps.includes(name) || (!listing && name === 'app');
+    const judgeEdit = (lostRules: string[], caveat = ''): void => {
+      if (lostRules.includes('mails=own') && canSend && !saysWhoseMails(newEntry))
+        refusals.push(
+          `the app ${name} would lose mails=own of the deployed PRODUCER_RULES, and share keys, emails and events with the other apps. Put that rule back, or write mails=shared in its place`,
+        );
+      else if (lostRules.length > 0)
         warnings.push(`the app ${name} loses ${lostRules.join(' ')} of the deployed PRODUCER_RULES${caveat}`);
     };
     if (newEntry === undefined) {
       // The entry is removed, so the token's own rules apply again.
-      const lostRules = droppedRules(oldEntry, tokenRules.find(Boolean) ?? '');
-      warnOfEntry(lostRules, hasUnreadableToken ? ', unless its token has the same' : '');
+      const lostRules = droppedRules(oldEntry ?? '', tokenRules.find(Boolean) ?? '');
+      judgeEdit(lostRules, hasUnreadableToken ? ', unless its token has the same' : '');
       continue;
     }
-    // The new entry replaces both the old one and the token's own rules.
-    const lostTokenRules = [...new Set(tokenRules.flatMap((rules) => droppedRules(rules, newEntry)))];
-    if (lostTokenRules.length > 0) warnings.push(droppedRulesWarning(name, lostTokenRules));
-    warnOfEntry(droppedRules(oldEntry, newEntry).filter((rule) => !lostTokenRules.includes(rule)));
-    if (hasUnreadableToken && newEntry !== oldEntry)
-      warnings.push(
-        `the rules of the token of ${name} could not be read, and its entry in PRODUCER_RULES replaces them: any mails=, families=, senders= or per_day= that "${newEntry}" lacks is dropped. \`npx sealpost token list\` with --env names each`,
+    // Of an unreadable token's rules, only those that a deployed entry repeats can still be lost.
+    const omitted = (hasUnreadableToken ? [oldEntry ?? null] : tokenRules).flatMap((rules) =>
+      omittedRules(rules, newEntry),
+    );
+    const [rules, lifts] = (['rule', 'lift'] as const).map((key) =>
+      [...new Set(omitted.map((each) => each[key]))].join(' '),
+    );
+    if (omitted.length === 0) judgeEdit(droppedRules(oldEntry ?? '', newEntry));
+    else if (hasUnreadableToken)
+      refusals.push(
+        `the entry of ${name} in PRODUCER_RULES replaces all rules of its token, which could not be read. ${HOW_TO_LOOK}. Or give each of these a value in the entry; as written here, they lift the rule: ${lifts}`,
+      );
+    else
+      refusals.push(
+        `the app ${name} would lose ${rules} of its token, because its entry in PRODUCER_RULES replaces all of those rules. To keep that, write "${name}: ${rules} ${newEntry}". To drop it, write "${name}: ${lifts} ${newEntry}"`,
       );
   }
 }
@@ -191,25 +206,34 @@ function readableTokenRules({ listing, after }: Review, name: string): string[] 
 }
 
 /**
- * Warns of each name in `BINDING_APPS`, the list of bound apps, that may be a new name for an existing app.
+ * Checks each new name in `BINDING_APPS`, the list of bound apps, which is one of two things:
  *
- * For example, an app has sent with the token `shop`, and switches to a service binding as `store`. It then counts as a
- * new app, and loses the rules and idempotency keys of `shop`.
+ * - A further app. As with `token add`, it is refused unless its rules say whether it shares the others' mails.
+ * - A new name for an existing app. For example, an app has sent with the token `shop`, and switches to a service
+ *   binding as `store`. It then loses the rules and idempotency keys of `shop`. If the only bound app gets another
+ *   name, there are no more apps than before, so that only warns.
  */
-function checkNewBoundApps({ before, after, isFirstDeployment, secretNames, listing, warnings }: Review): void {
-  if (isFirstDeployment) return;
+function checkNewBoundApps(review: Review): void {
+  const { before, after, isFirstDeployment, listing, refusals, warnings } = review;
   // Without a listing, assume the token `app`, which every first deployment creates.
   const appsWithToken = listing?.items.flatMap(({ kind, name }) => (kind === 'app' ? name : [])) ?? ['app'];
-  const existingApps = [...new Set([...before.boundApps, ...appsWithToken])];
+  const existingApps = isFirstDeployment
+    ? after.boundApps.slice(0, 1)
+    : [...new Set([...before.boundApps, ...appsWithToken])];
+  if (existingApps.length === 0) return;
+  const newApps = after.boundApps.filter(
+    (name) => !existingApps.includes(name) && !secretSuggestsToken(review, 'app', name),
+  );
   const possibleFormerNames = existingApps.filter((name) => !after.boundApps.includes(name));
-  // Nothing was renamed if all apps are known, and each is in the new list.
-  if (listing && possibleFormerNames.length === 0) return;
-  for (const name of after.boundApps) {
-    if (existingApps.includes(name)) continue;
-    if (!listing && hasOwnSecret(secretNames, 'app', name)) continue;
-    warnings.push(
-      `BINDING_APPS names ${name}, which is a new app. If it has sent under another name${possibleFormerNames.length > 0 ? ` (${possibleFormerNames.join(', ')})` : ''}, write that name here and in its binding's props: otherwise it loses its rules, and a repeated request can send a second email`,
-    );
+  const isRenaming = before.boundApps.length === 1 && after.boundApps.length === 1;
+  const ifRenamed = `If it has sent under another name${possibleFormerNames.length > 0 ? ` (${possibleFormerNames.join(', ')})` : ''}, write that name here and in its binding's props: otherwise it loses its rules, and a repeated request can send a second email`;
+  for (const name of newApps) {
+    const problem = `BINDING_APPS names ${name}, which is a new app`;
+    if (isRenaming) warnings.push(`${problem}. ${ifRenamed}`);
+    else if (!saysWhoseMails(after.apps.find((app) => app.name === name)?.rules))
+      refusals.push(
+        `${problem}. In PRODUCER_RULES, write "${name}: mails=own" to give it its own keys, emails and events, or "${name}: mails=shared" to share them with the other apps${isFirstDeployment ? '' : `. ${ifRenamed}`}`,
+      );
   }
 }
 

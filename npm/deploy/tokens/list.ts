@@ -1,7 +1,7 @@
 // `sealpost token list` prints the API tokens of apps and operators, and notes on those that need attention.
 import { say } from '../../lib/say.mjs';
 import { listingOf, type Options, report, storeOf } from './store.ts';
-import { droppedRulesWarning, idOf, isPlaceholder, type Listing, type Token } from './token.ts';
+import { idOf, isPlaceholder, type Listing, type Token } from './token.ts';
 
 /**
  * Removing a token may leave a placeholder: an entry that admits nobody, but keeps the token's name and rules in force,
@@ -23,7 +23,8 @@ export async function listTokens({ env }: Options): Promise<void> {
   );
   // An app's rules in wrangler.toml replace all those stored with its token. `dropped` lists the restrictions so lost.
   for (const { name, hash, dropped } of tokens)
-    if (dropped.length > 0) report(`${idOf(hash)}: ${droppedRulesWarning(name, dropped)}.`);
+    if (dropped.length > 0)
+      report(`${idOf(hash)}: the app ${name} loses ${dropped.join(' ')} of its token, and has the rules above.`);
   for (const { name, rules } of tokens.filter(isPlaceholder))
     report(`${name}${REMOVED} admits nobody, and keeps the name of a removed token${rules && ` with ${rules}`}.`);
   for (const secretName of unreadableSecrets)

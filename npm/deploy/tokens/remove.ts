@@ -173,7 +173,7 @@ function reportRemoval(store: TokenStore, { token, placeholders }: Removal): voi
 function holdsMailsBack({ token, remainingTokens, placeholders }: Removal): boolean {
   const isOnlyPlaceholderLeft =
     placeholders.length > 0 && tokensOfSameName(token, remainingTokens).every(isPlaceholder);
-  return isOnlyPlaceholderLeft && !hasServiceBinding(token) && token.rules.includes('per_day=');
+  return isOnlyPlaceholderLeft && !hasServiceBinding(token) && /per_day=\d/.test(token.rules);
 }
 
 const tokensOfSameName = ({ kind, name }: Token, tokens: Token[]): Token[] =>

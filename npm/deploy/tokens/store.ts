@@ -14,7 +14,7 @@ import { PLACEHOLDER } from '../../lib/settings.mjs';
 import { devVariablesPath } from '../../lib/wrangler.mjs';
 import { Account } from '../account.ts';
 import { deployedFilePath, readDeployedFile, writeDeployedFile } from '../deployed-file.ts';
-import { Environment, findEnvironment, loadEnvFiles } from '../environment.ts';
+import { Environment, findEnvironment, loadEnvFiles, type Service } from '../environment.ts';
 import { trimUrl } from '../url.ts';
 import { adminTokens, type JsonResponse, readHealth, reasonOf, releaseMismatch, requestWithTokens } from '../worker.ts';
 import { type ErrorMessage, idOf, isList, type Listing, listingFrom, sha256, type Token } from './token.ts';
@@ -30,6 +30,8 @@ export interface TokenStore {
   possibleAdminTokens: string[];
   /** The variables of wrangler.toml. */
   vars: Record<string, unknown>;
+  /** Its bindings to other Workers. */
+  services: Service[];
   /** Formats a `sealpost` command for this store. */
   command(words: string): string;
   /** The names of its secrets. Fails where they cannot be changed. */
@@ -136,6 +138,7 @@ async function deployedStore(environment: Environment): Promise<TokenStore> {
     url,
     possibleAdminTokens,
     vars: environment.config.vars,
+    services: environment.config.services ?? [],
     command,
     async secretNames() {
       const names = await account.secretNames();
@@ -186,7 +189,7 @@ Set that variable. Your login at Cloudflare is enough to make such a token:
  */
 function localStore(): TokenStore {
   // The empty name selects the top level of wrangler.toml.
-  const { vars } = new Environment('').config;
+  const { vars, services = [] } = new Environment('').config;
   mkdirSync(tokensFolder(stackHome), { recursive: true, mode: 0o700 });
   const { producerToken, operatorToken } = loadSecrets(stackHome);
   // The two tokens that the stack generates for itself: one for an app (`producer`), and one for an operator.
@@ -200,6 +203,7 @@ function localStore(): TokenStore {
     // The tokens to try for requests that need the admin role.
     possibleAdminTokens: [operatorToken],
     vars,
+    services,
     command: (words) => `npx sealpost ${words}`,
     secretNames: async () => Object.keys(secrets),
     list: async () => listingFrom(vars, secrets),

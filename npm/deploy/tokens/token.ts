@@ -89,9 +89,8 @@ export function listingFrom(
   return faults[0] ? `wrangler.toml: ${faults[0].message}.` : (tokens as Listing);
 }
 
-/** The warning that some restrictions in a token's own secret are not in force. */
-export const droppedRulesWarning = (name: string, dropped: string[]): string =>
-  `the app ${name} loses ${dropped.join(' ')} of its token: an entry in PRODUCER_RULES replaces all of a token's rules. If you did not mean to raise or drop that limit, write it into that entry`;
+/** Whether an app's rules say if it has its own mails and keys, or shares those of the other apps. */
+export const saysWhoseMails = (rules = ''): boolean => /(^|\s)mails=/.test(rules);
 
 /** Sorts rules and their lists for comparison: `per_day=5 families=b, a` becomes `families=a,b per_day=5`. */
 export function normalizeRules(rules: string): string {
