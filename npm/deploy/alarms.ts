@@ -1,13 +1,14 @@
-// Helps a team to hear of trouble: `deploy` offers and tests ALARM_URL, and both it and `check` say who is listening.
-// Nothing here fails a command. Whoever has a chat's address can post there, so it is never printed.
+// Helps a team to hear of trouble: `deploy` requires and tests ALARM_URL, and both it and `check` say who is listening.
+// Whoever has a chat's address can post there, so it is never printed.
 import { exchange } from '../lib/http.mjs';
 import { program } from '../lib/parser.mjs';
-import { Failure, say, sayPart } from '../lib/say.mjs';
+import { Failure, sayPart } from '../lib/say.mjs';
 import { withVariables } from '../lib/shell.mjs';
 import { isCi } from './ci.ts';
-import { writeDeployedFile } from './deployed-file.ts';
 import type { Environment } from './environment.ts';
+import type { Facts } from './facts.ts';
 import { promptForSecret } from './prompts.ts';
+import { MissingSecret, NO_ALARM_URL, type SecretPlan } from './secret-plan.ts';
 import { readSettings } from './settings.ts';
 import type { Deploying } from './steps.ts';
 import { trimUrl } from './url.ts';
@@ -22,51 +23,53 @@ const CHATS = 'an incoming webhook of Slack, Mattermost, Google Chat, Discord or
 /** A secret cannot have the name of a variable, even of an empty one. */
 const isVariable = (environment: Environment): boolean => environment.variable('ALARM_URL') !== undefined;
 
-const canOffer = ({ environment, secrets, shell }: Deploying): boolean =>
-  process.stdin.isTTY && process.stdout.isTTY && !isCi(shell) && !secrets.has('ALARM_URL') && !isVariable(environment);
-
-/** Notes in this machine's file that a first deployment owes the offer, because it may take several runs to finish. */
-export function planAlarmOffer(deploying: Deploying): void {
-  if (!deploying.running && canOffer(deploying)) deploying.secrets.nextFile.alarmOffer = 'due';
+/** Fails if a new Worker would have no ALARM_URL, unless the user has said that there is none. */
+export function requireAlarmUrl({ environment, running, shell }: Facts, secrets: SecretPlan): void {
+  // A renamed Worker is new too: it inherits no secrets.
+  if (running?.name === environment.workerName) return;
+  if (secrets.has('ALARM_URL') || environment.trimmedVariable('ALARM_URL') || shell.ALARM_URL === NO_ALARM_URL) return;
+  if (isVariable(environment))
+    throw new Failure(
+      `ALARM_URL is empty ${environment.underVars}. Remove it, or write "${NO_ALARM_URL}" to go without alarms. Nothing was uploaded.`,
+    );
+  throw new MissingSecret(
+    'ALARM_URL',
+    `${CHATS}, for Sealpost's alarms; or the word ${NO_ALARM_URL}, to go without`,
+    withVariables({ ALARM_URL: 'https://…' }, environment.deployCommand),
+  );
 }
 
-/** Runs once the Worker works. Offers ALARM_URL or tests a new one. Returns what is left to do, if anything. */
-export async function setUpAlarms(deploying: Deploying): Promise<string | undefined> {
-  const { environment, secrets, secretNames, shell } = deploying;
-  const step = (problem: string): string => `${problem}. ${howToSet(environment, (command) => `:\n  ${command}`)}`;
-  let isSet = secrets.has('ALARM_URL') || Boolean(environment.trimmedVariable('ALARM_URL'));
-  const uploaded = secrets.upload.ALARM_URL;
-  if (secrets.nextFile.alarmOffer && canOffer(deploying)) isSet = await offerAlarmUrl(deploying);
-  // CI passes the same address with every deployment, which must not fill the chat with tests.
-  else if (uploaded && !(isCi(shell) && secretNames.includes('ALARM_URL'))) {
-    const fault = await postTest(environment, uploaded);
-    if (fault) return step(`Alarms may reach nobody: ${fault}`);
-  }
-  return isSet ? undefined : step('Alarms reach nobody yet');
-}
-
-/** Asks until an address has accepted the test and is set, or the user skips it. Returns whether it is set. */
-async function offerAlarmUrl({ environment, account, secrets: { nextFile } }: Deploying): Promise<boolean> {
-  delete nextFile.alarmOffer;
-  writeDeployedFile(environment, nextFile);
-  say(`\nSealpost can tell your team's chat when email stops. Paste the address of ${CHATS}.`);
+/** Asks until the Worker would accept the answer, so that a slip does not lose the secrets that were typed before. */
+export async function askForAlarmUrl(environment: Environment, question: string): Promise<string> {
   for (;;) {
-    const url = await promptForSecret('ALARM_URL (not shown; Enter skips this): ');
-    if (!url) return false;
+    const answer = await promptForSecret(question);
     try {
-      // An invalid setting would stop the Worker.
-      readSettings(environment, { ALARM_URL: url });
-      const fault = await postTest(environment, url);
-      if (fault) throw new Failure(`${fault}, so it was not set`);
-      await account.putSecret('ALARM_URL', url);
-      writeDeployedFile(environment, Object.assign(nextFile, { ALARM_URL: url }));
-      sayPart('alarms', 'ALARM_URL is now a secret of the Worker');
-      return true;
+      readSettings(environment, { ALARM_URL: answer });
+      return answer;
     } catch (error) {
       if (!(error instanceof Failure)) throw error;
       sayPart('alarms', error.message);
     }
   }
+}
+
+/** Runs once the Worker works. Tests a new ALARM_URL. Returns what is left to do, if anything. */
+export async function setUpAlarms({
+  environment,
+  secrets,
+  secretNames,
+  shell,
+}: Deploying): Promise<string | undefined> {
+  const step = (problem: string): string => `${problem}. ${howToSet(environment, (command) => `:\n  ${command}`)}`;
+  const uploaded = secrets.upload.ALARM_URL;
+  // CI passes the same address with every deployment, which must not fill the chat with tests.
+  if (uploaded && !(isCi(shell) && secretNames.includes('ALARM_URL'))) {
+    const fault = await postTest(environment, uploaded);
+    if (fault) return step(`Alarms may reach nobody: ${fault}`);
+  }
+  const variable = environment.trimmedVariable('ALARM_URL');
+  const isSet = secrets.has('ALARM_URL') || (variable && variable !== NO_ALARM_URL);
+  return isSet ? undefined : step('Alarms reach nobody yet');
 }
 
 /** Posts a test from this machine. Returns why it failed, without the response's text, which may quote the address. */

@@ -9,7 +9,7 @@ import { compileProject } from '../lib/project.mjs';
 import { Failure, say, sayPart } from '../lib/say.mjs';
 import { Account } from './account.ts';
 import { checkDomain, lacksAddress } from './address.ts';
-import { planAlarmOffer, setUpAlarms } from './alarms.ts';
+import { askForAlarmUrl, requireAlarmUrl, setUpAlarms } from './alarms.ts';
 import { isCi } from './ci.ts';
 import { sayCloudflarePlan } from './cloudflare-plan.ts';
 import { readTurso } from './database.ts';
@@ -22,8 +22,16 @@ import { noteDueSteps, printNextSteps, printStepsAfterFailure } from './next-ste
 import { makePlan, type Plan } from './plan.ts';
 import { promptForSecret } from './prompts.ts';
 import { providerNames } from './provider-setups.ts';
+import { checkRecipients } from './recipients.ts';
 import { MissingSecret } from './secret-plan.ts';
-import { checkNoSecretInVars, checkPlaceholders, checkWiring, readSettings } from './settings.ts';
+import {
+  checkNoSecretInVars,
+  checkPlaceholders,
+  checkSecretNames,
+  checkVariableNames,
+  checkWiring,
+  readSettings,
+} from './settings.ts';
 import { type Deploying, STEPS } from './steps.ts';
 import { countContents, estimateStoredMails } from './stored-mails.ts';
 import { untilItWorks } from './upload.ts';
@@ -58,8 +66,9 @@ async function planAndAct({ environment: name = '', wait = '0', ...flags }: Reco
   // shows without a login that it is new, except in CI, which may have discarded the address.
   const mayMeanProduction = !name && !environment.isProduction;
   if (mayMeanProduction && lacksAddress(environment) && !isCi(process.env)) refuseUnnamed('deploy');
-  // Refuse secrets under `[vars]`, placeholders that are not filled in, and another environment's domain.
+  // Refuse secrets under `[vars]`, misspelt names, placeholders that are not filled in, and another environment's domain.
   checkNoSecretInVars(environment);
+  checkVariableNames(environment);
   checkPlaceholders(environment);
   checkDomain(environment);
   // Check the queues and bindings now, so that a mistake in wrangler.toml is reported without a login. Before the first
@@ -73,6 +82,7 @@ async function planAndAct({ environment: name = '', wait = '0', ...flags }: Reco
     if (!facts.running) refuseUnnamed('deploy');
     sayPart('warning', `${environment.workerName} is not production. For that, run \`npx sealpost deploy production\``);
   }
+  checkRecipients(facts);
   // Report a network or firewall problem first, because it explains why planning may fail for lack of a response.
   const obstacle = obstacleOf(facts.health);
   if (obstacle) sayPart('warning', `the Worker's address ${obstacle}`);
@@ -84,6 +94,7 @@ async function planAndAct({ environment: name = '', wait = '0', ...flags }: Reco
   const plan = await planWithPrompts(facts);
   const settings = readSettings(environment);
   checkWiring(environment, settings);
+  checkSecretNames(environment, [...facts.secretNames, ...Object.keys(plan.secrets.upload)]);
 
   for (const warning of plan.warnings) sayPart('warning', warning);
   // Creating a queue shows the account's plan for certain, so that step then says what the plan means.
@@ -105,7 +116,6 @@ async function planAndAct({ environment: name = '', wait = '0', ...flags }: Reco
     url: settings.publicUrl ?? '',
     manualSteps: [],
   };
-  planAlarmOffer(deploying);
   noteDueSteps(deploying);
   const troubles = await carryOut(deploying);
   printNextSteps(deploying, troubles, await setUpAlarms(deploying));
@@ -136,10 +146,15 @@ async function planWithPrompts(facts: Facts): Promise<Plan> {
     if (token && !facts.turso && !facts.tursoFault)
       Object.assign(facts, await readTurso(environment, token, lacksSecret));
     try {
-      return makePlan(facts, (secrets) => readSettings(environment, secrets, facts.secretNames));
+      const plan = makePlan(facts, (secrets) => readSettings(environment, secrets, facts.secretNames));
+      requireAlarmUrl(facts, plan.secrets);
+      return plan;
     } catch (error) {
       if (!(error instanceof MissingSecret && process.stdin.isTTY)) throw error;
-      shell[error.secret] = await promptForSecret(`${error.secret} (${error.source}): `);
+      const question = `${error.secret} (${error.source}): `;
+      shell[error.secret] = await (error.secret === 'ALARM_URL'
+        ? askForAlarmUrl(environment, question)
+        : promptForSecret(question));
       if (!shell[error.secret]) throw error;
     }
   }

@@ -97,6 +97,12 @@ export function providersInUse(settings: Settings): ProviderSetup[] {
 export const providerNames = ({ providerOf, fallback }: Settings): string[] =>
   Object.values(providerOf).concat(fallback ?? []);
 
-/** Maps each secret to an example of its value, for a command that the user is to complete. */
+/**
+ * The environment variable in which the user passes a secret. AWS's own names are in many shells and CI jobs, where they
+ * hold a key for another purpose, often one that may do everything.
+ */
+export const shellNameOf = (secret: string): string => (secret.startsWith('AWS_') ? `SEALPOST_${secret}` : secret);
+
+/** Maps each secret's variable to an example of its value, for a command that the user is to complete. */
 export const exampleValues = (secrets: ProviderSetup['secrets'] = {}) =>
-  Object.fromEntries(Object.entries(secrets).map(([name, { form }]) => [name, form]));
+  Object.fromEntries(Object.entries(secrets).map(([name, { form }]) => [shellNameOf(name), form]));

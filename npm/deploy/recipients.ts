@@ -1,12 +1,46 @@
-// Describes for `deploy` and `check` who can get mail from a restricted environment, such as staging, and takes mail
-// addresses apart.
+// Keeps an environment such as staging from mailing strangers, describes for `deploy` and `check` who can get its mail,
+// and takes mail addresses apart.
+import { isProductionName } from '../init/production.ts';
 import { parseSettings } from '../lib/parser.mjs';
-import { sayPart } from '../lib/say.mjs';
+import { Failure, sayPart } from '../lib/say.mjs';
 import type { Environment } from './environment.ts';
+import type { Facts } from './facts.ts';
 
 /**
- * Prints nothing if wrangler.toml sets neither `ALLOWED_RECIPIENTS` nor `REDIRECT_TO`. The Worker does not report them,
- * so they are only known to apply if the file `isDeployed`.
+ * Fails unless the environment is named as production, or says whom it mails. The Worker itself mails everybody by
+ * default, so that no upgrade makes it drop mail.
+ *
+ * An environment has two names: that of its table in wrangler.toml, and `ENVIRONMENT`, which is all that the Worker
+ * knows. Both must say production, because staging's variables are often a copy of production's.
+ */
+export function checkRecipients({ environment, running, secretNames }: Facts): void {
+  const { name, title, config } = environment;
+  const setting = (variable: string): string | undefined =>
+    environment.trimmedVariable(variable) ?? (config.keep_vars ? running?.vars[variable] : undefined);
+  const label = setting('ENVIRONMENT');
+  // Without a label, the Worker's parser refuses the settings.
+  if (!label || setting('ALLOWED_RECIPIENTS') === '*') return;
+  const isProductionTable = name ? isProductionName(name) : !environment.isBesideProduction;
+  const isRestricted =
+    setting('ALLOWED_RECIPIENTS') !== undefined ||
+    Boolean(setting('REDIRECT_TO')) ||
+    ['ALLOWED_RECIPIENTS', 'REDIRECT_TO'].some((each) => secretNames.includes(each));
+  if (isProductionName(label) ? isProductionTable : isRestricted) return;
+
+  const problem = isProductionName(label)
+    ? `${title} is not named as production, but its ENVIRONMENT is "${label}". Unless it is a production, change that to "${name || 'development'}".`
+    : `${title} would email everybody, but its ENVIRONMENT, "${label}", is not named as production.`;
+  throw new Failure(`${problem} Nothing was uploaded.
+It needs one of these ${environment.underVars}:
+  ALLOWED_RECIPIENTS = "qa@example.com, @example.org"   # it emails only these
+  REDIRECT_TO = "qa@example.com"                        # this address gets all its email
+  ALLOWED_RECIPIENTS = "*"                              # it is a production, and emails everybody
+Then ${environment.deployAgain}.`);
+}
+
+/**
+ * Prints nothing if wrangler.toml lets everybody be mailed. The Worker does not report `ALLOWED_RECIPIENTS` and
+ * `REDIRECT_TO`, so they are only known to apply if the file `isDeployed`.
  */
 export function sayWhoGetsMail(environment: Environment, { isDeployed }: { isDeployed: boolean }): void {
   const list = readAllowed(environment);

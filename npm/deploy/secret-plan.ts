@@ -14,7 +14,7 @@ import { withSecrets } from '../lib/webhook.mjs';
 import { isCi, isWorkersBuilds } from './ci.ts';
 import { type DeployedFile, deployedFilePath } from './deployed-file.ts';
 import type { Facts } from './facts.ts';
-import { exampleValues, providersInUse } from './provider-setups.ts';
+import { exampleValues, providersInUse, shellNameOf } from './provider-setups.ts';
 import type { Settings } from './settings.ts';
 import { sha256 } from './tokens/token.ts';
 
@@ -23,9 +23,12 @@ const SECRET_BYTES = 32;
 
 const APP_WEBHOOK = 'APP_WEBHOOK_SECRETS';
 
+/** The value of ALARM_URL which says that there is none. */
+export const NO_ALARM_URL = 'none';
+
 const random = (encoding: BufferEncoding): string => randomBytes(SECRET_BYTES).toString(encoding);
 
-/** The user must supply `secret`, and `source` explains where to find it. On a terminal, `deploy` prompts for it. */
+/** The user must set the variable `secret`, and `source` explains where to find it. On a terminal, `deploy` prompts for it. */
 export class MissingSecret extends Failure {
   readonly secret: string;
   readonly source: string;
@@ -58,7 +61,7 @@ export class SecretPlan {
     // Without a Durable Object, the database is at Turso.
     if (!facts.environment.durableObjectBinding) this.#addTursoToken();
     this.#addProviderCredentials(settings);
-    if (facts.environment.variable('ALARM_URL') === undefined) this.#addOptional('ALARM_URL');
+    this.#addAlarmUrl();
     this.hasSigningSecrets = this.#addSigningSecrets();
     for (const kind of ['producer', 'operator']) this.#addFirstToken(kind);
   }
@@ -110,12 +113,17 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
   #set(
     name: string,
     value: string,
-    { fileKey = name, uploadedValue = value, shellValue = this.#facts.shell[name] } = {},
+    { fileKey = name, uploadedValue = value, shellValue = this.#passed(name) } = {},
   ): void {
     if (value === shellValue) this.origins[name] = 'shell';
     else this.origins[name] = value === this.nextFile[fileKey] ? 'file' : 'generated';
     this.upload[name] = uploadedValue;
     this.nextFile[fileKey] = value;
+  }
+
+  /** The value that the user has passed for a secret. */
+  #passed(name: string): string | undefined {
+    return this.#facts.shell[shellNameOf(name)];
   }
 
   /** Adds a credential, or fails with where to find it (`source`) and a command that sets `examples`. */
@@ -126,7 +134,8 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
     this.#addIfSupplied(name, this.nextFile[name]);
     // The database is read and migrated from this machine, so its token is needed even if the Worker has one.
     const isAvailable = name === 'DATABASE_TOKEN' ? this.nextFile[name] : this.has(name);
-    if (!isAvailable) throw new MissingSecret(name, source, withVariables(examples, environment.deployCommand));
+    if (!isAvailable)
+      throw new MissingSecret(shellNameOf(name), source, withVariables(examples, environment.deployCommand));
   }
 
   #addOptional(name: string): void {
@@ -139,8 +148,19 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
 
   /** Uploads the shell's value in any case, but `savedValue` only if the Worker lacks the secret. */
   #addIfSupplied(name: string, savedValue: string | undefined): void {
-    const value = this.#facts.shell[name] ?? (this.has(name) ? undefined : savedValue);
+    const value = this.#passed(name) ?? (this.has(name) ? undefined : savedValue);
     if (value) this.#set(name, value);
+  }
+
+  /** The word for no address is not uploaded. So a CI job that still passes it cannot silence a chat that came later. */
+  #addAlarmUrl(): void {
+    const { environment, shell } = this.#facts;
+    if (environment.variable('ALARM_URL') !== undefined) return;
+    if (shell.ALARM_URL !== NO_ALARM_URL) this.#addOptional('ALARM_URL');
+    else if (this.has('ALARM_URL'))
+      this.warnings.push(
+        `the Worker keeps its ALARM_URL, although this shell says ${NO_ALARM_URL}. \`${environment.wrangler('secret delete ALARM_URL')}\` removes it`,
+      );
   }
 
   #addTursoToken(): void {
@@ -157,9 +177,14 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
       for (const name of optionalSecrets) {
         // An optional secret, such as AWS's session token, belongs to the credentials with which it was saved. Forget
         // it if the shell supplies new ones.
-        if (Object.keys(secrets).some((each) => shell[each])) delete this.nextFile[name];
+        if (Object.keys(secrets).some((each) => this.#passed(each))) delete this.nextFile[name];
         this.#addOptional(name);
       }
+      const ignored = Object.keys(secrets).filter((name) => shell[name] && !this.#passed(name));
+      if (ignored.length > 0)
+        this.warnings.push(
+          `the Worker does not get this shell's ${ignored.join(' and ')}. To replace its key, pass ${ignored.map(shellNameOf).join(' and ')}`,
+        );
       const text = warning?.(this, environment);
       if (text) this.warnings.push(text);
     }

@@ -6,7 +6,8 @@ import { bindingsAsSettings, checkSettings, type Fault, parseSettings } from '..
 import { compileProject } from '../lib/project.mjs';
 import { Failure } from '../lib/say.mjs';
 import { PLACEHOLDER } from '../lib/settings.mjs';
-import { unreadSettings } from '../lib/unread.mjs';
+import { shellWord } from '../lib/shell.mjs';
+import { unreadSecrets, unreadSettings, unreadVariables } from '../lib/unread.mjs';
 import { hiddenIn } from '../lib/wrangler.mjs';
 import { configFile, type Environment, OBJECT_CLASS } from './environment.ts';
 import { PROVIDER_SETUPS } from './provider-setups.ts';
@@ -62,6 +63,26 @@ export function checkNoSecretInVars(environment: Environment): void {
   const fault = (name: string): string =>
     `${name} is a secret: remove it, and pass it to the command as an environment variable. If it was committed, change it`;
   refuseFaults(environment, exposedSecrets.map(fault));
+}
+
+/** Fails if a setting would have no effect, because its name is misspelt or it is in the wrong table. */
+export function checkVariableNames(environment: Environment): void {
+  refuseFaults(
+    environment,
+    unreadVariables(environment.name).flatMap(({ text, meant }) => (meant ? text : [])),
+  );
+}
+
+/**
+ * Fails if the Worker would lack a setting that one of its secrets misspells. `secretNames` are those after the upload.
+ * Beside the right one, such a secret is only a leftover, or a copy like `KEY_SECRETS_OLD`.
+ */
+export function checkSecretNames(environment: Environment, secretNames: string[]): void {
+  for (const { name, text, meant } of unreadSecrets(secretNames))
+    if (meant && !secretNames.includes(meant) && environment.variable(meant) === undefined)
+      throw new Failure(`${text} Nothing was uploaded.
+Set ${meant} if you need it, and remove the other:
+  ${environment.wrangler(`secret delete ${shellWord(name)}`)}`);
 }
 
 /**

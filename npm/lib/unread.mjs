@@ -1,6 +1,6 @@
 // @ts-check
-// Warns about settings that have no effect, because their name is misspelt or they are in the wrong table or file. The
-// warnings never show a value, which could be a secret.
+// Finds settings that have no effect, because their name is misspelt or they are in the wrong table or file. The texts
+// never show a value, which could be a secret.
 import { settingName } from './parser.mjs';
 import { codeOf, envFiles, otherConfigs, readEnvFiles, readRawConfig } from './wrangler.mjs';
 
@@ -8,44 +8,60 @@ import { codeOf, envFiles, otherConfigs, readEnvFiles, readRawConfig } from './w
 export const OF_WRANGLER = /^(CLOUDFLARE|CF|WRANGLER)_/;
 
 /**
- * Checks the variables of one environment of wrangler.toml, and the names of its deployed `secrets`.
+ * Something that has no effect. `meant` is the setting that its author must have had in mind, if any.
+ * @typedef {{ text: string, meant: string | null }} Unread
+ */
+
+/**
+ * Warns of the variables of one environment of wrangler.toml, and of its deployed `secrets`, that nothing reads.
  * @param {string} env @param {string[]} [secrets]
  */
-export function unreadSettings(env, secrets = []) {
+export const unreadSettings = (env, secrets = []) =>
+  [...unreadVariables(env), ...unreadSecrets(secrets)].map(({ text }) => text);
+
+/** @param {string} env @returns {Unread[]} */
+export function unreadVariables(env) {
   const { env: environments, ...top } = readRawConfig();
   const { vars = {} } = env ? environments[env] : top;
   const table = env ? `[env.${env}.vars]` : '[vars]';
   return [
-    ...Object.keys(vars).flatMap((name) => unknownNameWarning(name, `under ${table}`)),
-    ...secrets.flatMap((name) => unknownNameWarning(name, "among the Worker's secrets")),
+    ...Object.keys(vars).flatMap((name) => unknownName(name, `under ${table}`)),
     // Check all environments, because a line that was appended to the file lands in a table of the last one.
-    ...misplacedSettings({ ...top, env: environments }, []).map(
-      (what) => `${what} of wrangler.toml has no effect: settings belong under ${table}`,
-    ),
+    ...misplacedSettings({ ...top, env: environments }, []).map(({ text, meant }) => ({
+      text: `${text} of wrangler.toml has no effect: settings belong under ${table}`,
+      meant,
+    })),
   ];
 }
 
-/** @param {string} name @param {string} where */
-function unknownNameWarning(name, where) {
-  const { isKnown, nearest } = settingName(name);
+/** @param {string[]} names */
+export const unreadSecrets = (names) =>
+  names.flatMap((name) => unknownName(name, "among the Worker's secrets").map((unread) => ({ ...unread, name })));
+
+/** @param {string} name @param {string} where @returns {Unread[]} */
+function unknownName(name, where) {
+  const { isKnown, nearest, meansNearest } = settingName(name);
+  if (isKnown) return [];
   // Show invisible and non-ASCII characters by their code, since they may be the misspelling.
   const printableName = name.replace(/[^!-~]/gu, (character) => `<${codeOf(character)}>`);
-  return isKnown
-    ? []
-    : `${printableName} ${where} is not a setting of Sealpost, and has no effect${nearest ? `. Did you mean ${nearest}?` : ''}`;
+  const text = `${printableName} ${where} is not a setting of Sealpost, and has no effect${nearest ? `. Did you mean ${nearest}?` : ''}`;
+  return [{ text, meant: meansNearest ? nearest : null }];
 }
 
 /**
  * Finds settings outside a `vars` table. They are recognised by their upper case, which wrangler's own keys lack.
- * @param {object} table @param {string[]} path @returns {string[]}
+ * @param {object} table @param {string[]} path @returns {Unread[]}
  */
 function misplacedSettings(table, path) {
   return Object.entries(table).flatMap(([key, value]) => {
     // [vars] and [env.NAME.vars] are the right places.
     if (key === 'vars' && (path.length === 0 || (path.length === 2 && path[0] === 'env'))) return [];
     // `nearest` is set if the key is, or resembles, the name of a setting.
-    if (key === key.toUpperCase() && settingName(key).nearest)
-      return `${key} ${path.length > 0 ? `under [${path.join('.')}]` : 'at the top'}`;
+    const { nearest, meansNearest } = settingName(key);
+    if (key === key.toUpperCase() && nearest) {
+      const where = path.length > 0 ? `under [${path.join('.')}]` : 'at the top';
+      return { text: `${key} ${where}`, meant: meansNearest ? nearest : null };
+    }
     return typeof value === 'object' ? misplacedSettings(value, Array.isArray(table) ? path : [...path, key]) : [];
   });
 }

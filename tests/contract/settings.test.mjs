@@ -100,7 +100,7 @@ const TEXTS = {
   COMPANY_NAME: [[undefined, 'x'.repeat(120)], ['x'.repeat(121), 'two\nlines']],
   TURNSTILE_SECRET: [[undefined, 'a secret'], []],
   TURNSTILE_URL: [[undefined, 'http://127.0.0.1:1/check'], [NO_SCHEME, FTP]],
-  ALARM_URL: [[undefined, 'http://127.0.0.1:1/alarms', 'http://127.0.0.1:1/?key=a-b&token=c%3D'], [NO_SCHEME, FTP]],
+  ALARM_URL: [[undefined, 'none', 'http://127.0.0.1:1/alarms', 'http://127.0.0.1:1/?key=a-b&token=c%3D'], [NO_SCHEME, FTP]],
 };
 
 /**

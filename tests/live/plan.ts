@@ -11,7 +11,7 @@ const MAILS_PER_PROVIDER = 7;
 const VARIABLES = {
   resend: ['RESEND_API_KEY'],
   smtp: ['SMTP_URL'],
-  ses: ['AWS_ACCESS_KEY_ID', 'AWS_SECRET_ACCESS_KEY', 'SES_REGION'],
+  ses: ['SEALPOST_AWS_ACCESS_KEY_ID', 'SEALPOST_AWS_SECRET_ACCESS_KEY', 'SES_REGION'],
   cloudflare: [],
 };
 
@@ -19,7 +19,7 @@ const VARIABLES = {
 const NOTES: Record<string, string> = {
   resend: "Also creates a webhook at Resend, which meanwhile gets the events of all your team's mails.",
   smtp: 'Sends through the server in SMTP_URL.',
-  ses: "Uses this shell's AWS key, and creates nothing at AWS.",
+  ses: 'Uses the key in SEALPOST_AWS_ACCESS_KEY_ID, and creates nothing at AWS.',
   cloudflare: `Only if the sender's domain is onboarded already. Also creates a third queue and, if the domain has
     none, an event subscription. Cloudflare may refuse that domain another one afterwards, so use a spare subdomain.`,
 };

@@ -11,7 +11,7 @@ const COMMAND_MS_MAX = 600_000;
 
 /** These variables would lead a command to another project or Worker, or give it another deployment's secrets. */
 const FOREIGN_VARIABLES = [
-  /^(SEALPOST_(?!TEST_)|WRANGLER_CI_|WORKERS_CI|CLOUDFLARE_ENV$|DATABASE_)/,
+  /^(SEALPOST_(?!TEST_|AWS_)|WRANGLER_CI_|WORKERS_CI|CLOUDFLARE_ENV$|DATABASE_)/,
   /^((APP_WEBHOOK|WEBHOOK|KEY)_SECRETS|RECIPIENT_SECRET|RESEND_ACCOUNT_KEY)$/,
 ];
 
@@ -48,6 +48,8 @@ export async function install(): Promise<Shell> {
     if (FOREIGN_VARIABLES.some((pattern) => pattern.test(name))) delete process.env[name];
   // The projects' secrets go into the temporary folder instead of the user's home.
   Object.assign(process.env, env, QUIET_ENV, { XDG_STATE_HOME: join(folder, 'state') });
+  // The test's deployments must not post to the user's chat.
+  process.env.ALARM_URL = 'none';
   const wrangler = join(createRequire(command).resolve('wrangler/package.json'), '..', 'bin', 'wrangler.js');
   const scripts = { sealpost: command, wrangler };
   return { folder, run: (program, args, cwd) => runNode([scripts[program], ...args], cwd) };

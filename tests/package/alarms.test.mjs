@@ -1,4 +1,4 @@
-// Tests how `deploy` offers, tests and uploads ALARM_URL.
+// Tests how `deploy` requires, tests and uploads ALARM_URL.
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -20,7 +20,7 @@ if (process.argv[1]?.includes('.bin/sealpost')) {
   };
 }`;
 
-test('the first deployment offers ALARM_URL, later ones take it from the shell, and none prints it', async (context) => {
+test('the first deployment needs ALARM_URL, later ones take it from the shell, and none prints it', async (context) => {
   const init = '--database cloudflare --provider smtp --from mail@acme.example';
   const project = await newProject(context, { init });
   const posts = [];
@@ -37,18 +37,22 @@ test('the first deployment offers ALARM_URL, later ones take it from the shell, 
     return [project.account.workers.sealpost.secrets.ALARM_URL, posts.length];
   };
 
+  const withoutAlarmUrl = 'ALARM_URL= SMTP_URL=smtps://me:password@smtp.acme.example';
+  await project.assertCommand(`${withoutAlarmUrl} npx sealpost deploy`, 1, /ALARM_URL is missing.*the word none/);
+  assert.deepEqual(project.account.writes, []);
+
   writeFileSync(join(project.home, 'terminal.cjs'), TERMINAL);
-  const typing = `ANSWERS='s3cr3t ${gone} ${good}' NODE_OPTIONS="$NODE_OPTIONS --require ./terminal.cjs"`;
+  const typing = `ANSWERS='s3cr3t ${good}' NODE_OPTIONS="$NODE_OPTIONS --require ./terminal.cjs"`;
   const first = await deploy(
-    `SEALPOST_TEST_OWN_PROCESS=true SMTP_URL=smtps://me:password@smtp.acme.example ${typing}`,
+    `SEALPOST_TEST_OWN_PROCESS=true ${withoutAlarmUrl} ${typing}`,
     // SMTP has no events to connect.
     /^\d\. upload the Worker .*\n\d\. wait until/m,
-    /ALARM_URL must.*\(404\), so it was not set.*accepted a test/s,
+    /ALARM_URL must.*accepted a test/s,
     /^\d\. Point an uptime monitor at https:\/\/sealpost\.acme\.workers\.dev\/health/m,
   );
-  assert.deepEqual(first, [good, 2]);
-  assert.match(posts[1].text, /This is a test/);
+  assert.deepEqual(first, [good, 1]);
+  assert.match(posts[0].text, /This is a test/);
 
-  assert.deepEqual(await deploy(`ALARM_URL=${gone}`, /^1\. Alarms may reach nobody.*404/m), [gone, 3]);
-  assert.deepEqual(await deploy(`CI=true ALARM_URL=${good}`), [good, 3]);
+  assert.deepEqual(await deploy(`ALARM_URL=${gone}`, /^1\. Alarms may reach nobody.*404/m), [gone, 2]);
+  assert.deepEqual(await deploy(`CI=true ALARM_URL=${good}`), [good, 2]);
 });

@@ -1,7 +1,7 @@
 // Tests what a team's first deployment meets: an app with environments, a new domain, and an account's delays and
 // limits. deploy.test.mjs explains the helpers.
 import assert from 'node:assert/strict';
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { batchSizes, MAIL_FROM, retentions, stepsLeft, variableOf } from './deployed.mjs';
@@ -31,6 +31,12 @@ test('a live app with env.production gets to production by the printed commands,
   const refusal = await sh('npx sealpost deploy', 1, /Production is \[env\.production\] of mail\/wrangler\.toml/);
   await sh('CI=true npx sealpost deploy', 1, /sealpost deploy production/);
   await sh('npx sealpost check', 1, /sealpost check production/);
+  await sh('npx sealpost deploy top-level', 1, /top-level would email everybody.*REDIRECT_TO/s);
+  const configPath = join(home, 'mail', 'wrangler.toml');
+  writeFileSync(
+    configPath,
+    readFileSync(configPath, 'utf8').replace('\n[vars]', '$&\nREDIRECT_TO = "qa@acme.example"'),
+  );
   await sh('npx sealpost deploy top-level --dry-run', 0, /plan for top-level/, /leave it to you to deploy/);
   const first = await sh(
     suggestedCommand(refusal, 'deploy production'),

@@ -112,7 +112,7 @@ suite('a deployment', { concurrency: 2 }, () => {
     );
     context.after(ses.close);
     const { smtpUrl, passwords } = await startSmtpServer(context);
-    const keys = 'AWS_ACCESS_KEY_ID=AKIAEXAMPLE AWS_SECRET_ACCESS_KEY=hush-aws';
+    const keys = 'SEALPOST_AWS_ACCESS_KEY_ID=AKIAEXAMPLE SEALPOST_AWS_SECRET_ACCESS_KEY=hush-aws';
     const deploy = async (secretVariables, code, ...patterns) => {
       const output = await assertCommand(`${secretVariables} npx sealpost deploy`, code, ...patterns);
       // Both secrets contain "hush", and must never be printed.
@@ -134,7 +134,7 @@ suite('a deployment', { concurrency: 2 }, () => {
     await deploy(
       `SMTP_URL=${smtpUrl}`,
       1,
-      /AWS_ACCESS_KEY_ID is missing.*\n {2}AWS_ACCESS_KEY_ID=… AWS_SECRET_ACCESS_KEY=… npx sealpost deploy/,
+      /AWS_ACCESS_KEY_ID is missing.*\n {2}SEALPOST_AWS_ACCESS_KEY_ID=… SEALPOST_AWS_SECRET_ACCESS_KEY=… npx sealpost deploy/,
     );
     await deploy(`${keys} SMTP_URL=${smtpUrl.replace('smtp:', 'http:')}`, 1, /SMTP_URL must .*Nothing was uploaded/);
     assert.deepEqual(account.writes, []);
@@ -177,7 +177,7 @@ suite('a deployment', { concurrency: 2 }, () => {
     const fallbackOutput = await assertCommand(
       'npx sealpost check',
       0,
-      /^fallback +the email went through smtp.*\n {2}AWS_ACCESS_KEY_ID=…/m,
+      /^fallback +the email went through smtp.*\n {2}SEALPOST_AWS_ACCESS_KEY_ID=…/m,
       /^delivered +is not known: smtp has no delivery events/m,
     );
     assert.deepEqual(passwords, ['hush-smtp']);

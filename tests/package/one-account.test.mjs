@@ -146,7 +146,7 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     assert.match(checked.output, /^domain +waiting up to 300 s.*\ndomain +not yet, after 15 s of 300 s/m);
     assert.deepEqual(account.notReady, { 'news.acme.example': 0 });
     assert.equal(checked.code, 0);
-    assertManualShows('npx sealpost deploy', output);
+    assertManualShows('ALARM_URL=none npx sealpost deploy', output);
     assertManualShows('npx sealpost check', checked.output);
 
     project.usesPool = true;
@@ -156,7 +156,9 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
 
   test('runs under sealpost dev and under a plain wrangler dev', async (context) => {
     const { home, assertCommand } = await newProject(context, { init: '--database cloudflare --provider cloudflare' });
-    const addedToken = (await assertCommand('npx sealpost token add shop --app 2>/dev/null', 0)).trim();
+    const addedToken = (
+      await assertCommand('npx sealpost token add shop --app --rules mails=shared 2>/dev/null', 0)
+    ).trim();
     for (const line of ['sealpost dev', 'wrangler dev --ip 127.0.0.1 --port $SEALPOST_PORT --inspector-port 0']) {
       const ports = { SEALPOST_PORT: await freePort(), SEALPOST_PROVIDER_PORT: await freePort() };
       const child = spawn('sh', ['-c', `exec ${line}`], {

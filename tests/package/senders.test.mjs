@@ -74,7 +74,10 @@ test("SES's policy allows each configured sender", async (context) => {
   await project.startEdge('sealpost');
   project.setVars({ SES_REGION: 'eu-west-1' });
   addFamily(project, 'invoice', 'mail@billing.example');
-  const output = await project.assertCommand('AWS_ACCESS_KEY_ID=AKIA AWS_SECRET_ACCESS_KEY=a npx sealpost deploy', 0);
+  const output = await project.assertCommand(
+    'SEALPOST_AWS_ACCESS_KEY_ID=AKIA SEALPOST_AWS_SECRET_ACCESS_KEY=a npx sealpost deploy',
+    0,
+  );
   assert.deepEqual(JSON.parse(suggestedCommand(output, 'Statement')).Statement[0].Condition, {
     StringLike: { 'ses:FromAddress': ['*@acme.example', '*@billing.example'] },
   });

@@ -9,7 +9,7 @@ import { newProject } from './project.mjs';
 
 const init = '--env staging --database cloudflare --provider cloudflare --from mail@acme.example';
 
-test("deploy reads wrangler's variables from .env files, and warns of settings that have no effect", async (context) => {
+test("deploy reads wrangler's variables from .env files, warns of what has no effect, and refuses a near miss", async (context) => {
   const project = await newProject(context, { init });
   const write = (file, text) => writeFileSync(join(project.home, file), text);
   // The wrong token and URL must be overridden, by .env.staging and by the shell. No "private" value may be printed.
@@ -19,21 +19,30 @@ test("deploy reads wrangler's variables from .env files, and warns of settings t
   );
   write('.env.staging', '\ufeffexport CLOUDFLARE_API_TOKEN="$OF_SHELL" # staging\nREDIRECT_TO=private@acme.example');
   write('wrangler.jsonc', '{}');
-  // Add a name with a zero-width space, a variable of the user's own, and a misspelled name.
-  project.editConfig('\nALLOWED_RECIPIENTS =', '\n"ALARM_URL\u200b" = ""\nOWN = { a = 1 }\nALLOWED_RECIPIENT =');
-  // At the end of the file, this setting lands in a table other than `vars`.
-  appendFileSync(join(project.home, 'wrangler.toml'), 'PERSONAL_DATA = "on_request"\n');
+  const deploy = `unset CLOUDFLARE_API_TOKEN; OF_SHELL=${API_TOKEN} npx sealpost deploy staging --dry-run`;
+  // A variable of the user's own only warns.
+  project.editConfig('\nALLOWED_RECIPIENTS =', '\nOWN = { a = 1 }\nALLOWED_RECIPIENTS =');
   const output = await project.assertCommand(
-    `unset CLOUDFLARE_API_TOKEN; OF_SHELL=${API_TOKEN} npx sealpost deploy staging --dry-run`,
+    deploy,
     0,
-    /ALLOWED_RECIPIENT under \[env\.staging\.vars\] .* Did you mean ALLOWED_RECIPIENTS\?/,
-    /ALARM_URL<U\+200B> under/,
-    /PERSONAL_DATA under \[env\.staging\.[\w.]+\] of wrangler\.toml has no effect/,
+    /^warning +OWN under \[env\.staging\.vars\] is not a setting/m,
     /does not use RESEND_API_KEY of \.env:/,
     /does not use REDIRECT_TO of \.env\.staging:/,
     /wrangler\.jsonc is not read/,
   );
   assert.doesNotMatch(output, /private/);
+
+  // Add a name with a zero-width space, and a misspelled name.
+  project.editConfig('\nALLOWED_RECIPIENTS =', '\n"ALARM_URL\u200b" = ""\nALLOWED_RECIPIENT =');
+  // At the end of the file, this setting lands in a table other than `vars`.
+  appendFileSync(join(project.home, 'wrangler.toml'), 'PERSONAL_DATA = "on_request"\n');
+  await project.assertCommand(
+    deploy,
+    1,
+    /^ {2}ALLOWED_RECIPIENT under \[env\.staging\.vars\] .* Did you mean ALLOWED_RECIPIENTS\?/m,
+    /^ {2}ALARM_URL<U\+200B> under/m,
+    /^ {2}PERSONAL_DATA under \[env\.staging\.[\w.]+\] of wrangler\.toml has no effect/m,
+  );
 });
 
 test('a configuration that cannot be read is refused with its cause', async (context) => {

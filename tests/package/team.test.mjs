@@ -16,7 +16,7 @@ import { until } from '../e2e/harness.mjs';
 import { MAIL_FROM, STAGING_VARS } from './deployed.mjs';
 import { newProject, suggestedCommand } from './project.mjs';
 
-const AWS = 'AWS_ACCESS_KEY_ID=AKIAEXAMPLE AWS_SECRET_ACCESS_KEY=secret';
+const AWS = 'SEALPOST_AWS_ACCESS_KEY_ID=AKIAEXAMPLE SEALPOST_AWS_SECRET_ACCESS_KEY=secret';
 const randomSecret = () => randomBytes(32).toString('base64');
 
 /** Wraps a shell line so that it runs as in a fresh clone, without the files that earlier commands have saved. */
@@ -210,6 +210,7 @@ suite('a team', { concurrency: 2 }, () => {
     // A queue that is outside the configured jurisdiction must cause a warning.
     delete queuesInEu[0].jurisdiction;
     await assertCommand('npx sealpost deploy production', 0, /^warning +the queue .* is not in the jurisdiction eu/m);
+    project.editConfig('\n[vars]', '\n[vars]\nALLOWED_RECIPIENTS = "*"');
     await assertCommand(
       'npx sealpost deploy',
       0,
