@@ -276,7 +276,7 @@ function tokenRefused(environment: Environment, url: string, kind: TokenKind): s
 }
 
 function howToAddToken({ title }: Environment, kind: TokenKind): string {
-  return `This makes a new one:\n  npx sealpost token add check ${kind === 'producer' ? '--app' : '--role admin'} --env ${title}`;
+  return `This makes a new one:\n  npx sealpost token add check ${kind === 'producer' ? '--app --rules mails=shared' : '--role admin'} --env ${title}`;
 }
 
 const NO_REPLY = /(?<![a-z])(no|do[-_.]?not|dont)[-_.]?(repl|respon)[^@]*@/;

@@ -233,7 +233,11 @@ const LOSES_HANDLER =
   /APP_EVENTS would no longer be the handler of shop.*rename that binding to APP_EVENTS_SHOP if shop has mails=own.*Otherwise keep it, and add a copy of it named APP_EVENTS_SHOP/s;
 
 test('a second app is refused while the first would lose its handler, and accepted with a copy of the binding', () => {
-  const twoApps = { deployedBinding: REAL_BINDING, shop: DEPLOYED_APP, vars: { BINDING_APPS: 'shop, blog' } };
+  const twoApps = {
+    deployedBinding: REAL_BINDING,
+    shop: DEPLOYED_APP,
+    vars: { BINDING_APPS: 'shop, blog', PRODUCER_RULES: 'blog: mails=own' },
+  };
   assert.throws(() => plan(twoApps), LOSES_HANDLER);
   assert.equal(
     stepSummary({ ...twoApps, events: [EVENTS_BINDING, { ...EVENTS_BINDING, binding: 'APP_EVENTS_SHOP' }] }),
@@ -248,7 +252,7 @@ test('an isolated app gets the same refusal, and is accepted with the binding re
     hasReadableApp: false,
     deployedVars: { PRODUCER_RULES: 'shop: mails=own' },
   };
-  const vars = { ...isolatedApp.deployedVars, BINDING_APPS: 'shop, blog' };
+  const vars = { PRODUCER_RULES: 'shop: mails=own; blog: mails=own', BINDING_APPS: 'shop, blog' };
   assert.throws(() => plan({ ...isolatedApp, vars }), LOSES_HANDLER);
   assert.equal(
     stepSummary({ ...isolatedApp, vars, events: [{ ...EVENTS_BINDING, binding: 'APP_EVENTS_SHOP' }] }),

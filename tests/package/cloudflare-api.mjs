@@ -40,6 +40,8 @@ export function accountEnv(account, home, hosts) {
     XDG_CONFIG_HOME: home,
     CLOUDFLARE_API_BASE_URL: account.url,
     CLOUDFLARE_API_TOKEN: API_TOKEN,
+    // A first deployment needs an address or this word. alarms.test.mjs tests that.
+    ALARM_URL: 'none',
   };
 }
 
