@@ -1,15 +1,15 @@
-// Finds the copies of wrangler and of Cloudflare's Vite plugin that run an app locally. If one is too old to reach the
-// local Sealpost through a service binding, the user gets instructions for upgrading it.
+// Finds the copies of wrangler and of Cloudflare's Vite plugin that run an app locally. If one is too old for the local
+// stack, the user gets instructions for upgrading it.
 import { createRequire } from 'node:module';
 import { join, relative } from 'node:path';
 import { dependenciesIn, installedFor, manifestIn, packageManager, TEST_POOLS, workspaceAround } from './packages.ts';
 import { CLOUDFLARE_PLUGIN } from './source.ts';
 
 /**
- * The oldest versions with which a service binding with `props` was seen to reach the local Sealpost. The plugin comes
- * first, because it depends on its own wrangler.
+ * The oldest versions that fire a cron trigger at /cdn-cgi/local/scheduled, as the manual's sweeps need. The plugin
+ * comes first, because it depends on its own wrangler.
  */
-const OLDEST_VERSIONS = { [CLOUDFLARE_PLUGIN]: '1.40.0', wrangler: '4.98.0' };
+const OLDEST_VERSIONS = { [CLOUDFLARE_PLUGIN]: '1.49.1', wrangler: '4.117.0' };
 
 interface Runtime {
   name: string;
@@ -61,7 +61,7 @@ export function upgradesFor(app: string): string[] {
     .filter(isTooOld)
     .map((old) => {
       const problem = `needs ${old.name} ${old.minimumVersion} or later, and ${old.parent ?? 'the app'} has ${old.version}`;
-      return `On this machine, the binding SEALPOST ${problem}. ${upgradeAdvice(old, app)}`;
+      return `On this machine, Sealpost ${problem}. ${upgradeAdvice(old, app)}`;
     });
 }
 

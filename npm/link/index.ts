@@ -134,7 +134,7 @@ export function remoteBinding(project: string, app: string, bindings = bindingsT
 }
 
 /**
- * Returns the final message of the start-up: "sealpost ready", or the reasons why the app's binding cannot reach this
+ * Returns the final message of the start-up: "sealpost ready", or the reasons why the app cannot work with this
  * stack. `conflicts` are the warnings of `syncAll`.
  */
 export function readiness(project: string, app: string, conflicts: string[] = []): string {
@@ -142,5 +142,5 @@ export function readiness(project: string, app: string, conflicts: string[] = []
   if (bindings.length === 0) return READY;
   const remoteWarning = remoteBinding(project, app, bindings) ?? devScriptOf(app).remoteWarning;
   const obstacles = new Set([upgradesFor(app), remoteWarning ?? [], conflicts].flat());
-  return obstacles.size === 0 ? READY : ['Sealpost runs, but the app cannot send through it.', ...obstacles].join('\n');
+  return obstacles.size === 0 ? READY : ['Sealpost runs, but the app is not ready for it.', ...obstacles].join('\n');
 }

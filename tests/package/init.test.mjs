@@ -134,13 +134,13 @@ test("in a monorepo, init binds a framework's app and lists the packages to upgr
   await assertCommand(
     `cd apps/web; ${INIT} --env local`,
     0,
-    /pnpm add -D "wrangler@\^4\.98\.0".*adapter>wrangler.*pnpm run types.*Next: SEALPOST_APP_PORT=8787 SEALPOST_PORT=8788 npx sealpost dev.*pnpm run dev/s,
+    /pnpm add -D "wrangler@\^4\.117\.0".*adapter>wrangler.*pnpm run types.*Next: SEALPOST_APP_PORT=8787 SEALPOST_PORT=8788 npx sealpost dev.*pnpm run dev/s,
   );
   for (const [name, text] of Object.entries(untouched)) assert.equal(read(`apps/web/${name}`), text);
   assert.equal(readWrangler(pathOf('apps/web/wrangler.json')).env.local.services[0].service, 'web-mail-local');
   assert.deepEqual(JSON.parse(read('apps/web/tsconfig.json')).files, ['mail/sealpost.d.ts']);
   assert.equal(read('apps/web/.assetsignore'), '/mail\n');
-  assert.match(readiness(pathOf('apps/web/mail'), pathOf('apps/web')), /^Sealpost runs, but the app cannot send/);
+  assert.match(readiness(pathOf('apps/web/mail'), pathOf('apps/web')), /^Sealpost runs, but the app is not ready/);
   await assertChangesNothing(`cd apps/web; ${INIT}`, 0, /Nothing was changed/);
 });
 
