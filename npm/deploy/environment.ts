@@ -2,6 +2,7 @@
 // `Environment` comes first; `findEnvironment` selects one by name, and `loadEnvFiles` loads its .env files.
 import { join, relative } from 'node:path';
 import type { Unstable_Config } from 'wrangler';
+import { isProductionName } from '../init/production.ts';
 import { findProject } from '../lib/folders.mjs';
 import { Failure } from '../lib/say.mjs';
 import { OF_WRANGLER, unreadFiles } from '../lib/unread.mjs';
@@ -74,6 +75,11 @@ export class Environment {
   /** Production is `[env.production]` if the file has one, and otherwise the top level. */
   get isProduction(): boolean {
     return this.title === 'production';
+  }
+
+  /** Whether it may serve real users. Such an environment goes first where a provider has events for only one. */
+  get servesUsers(): boolean {
+    return this.isProduction || isProductionName(this.name) || this.trimmedVariable('ALLOWED_RECIPIENTS') === '*';
   }
 
   /** The binding of the Durable Object that holds the database. Undefined if the database is at Turso. */

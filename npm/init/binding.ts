@@ -4,7 +4,14 @@
 import { join, relative } from 'node:path';
 import type { Service } from '../deploy/environment.ts';
 import type { WorkerApp } from './app.ts';
-import { bindingCode, splitByPreview, type Wanted, withBindings, withoutLiveInPreviews } from './cf/edit.ts';
+import {
+  bindingCode,
+  splitByPreview,
+  type Wanted,
+  withBindings,
+  withOwnSealpost,
+  withoutLiveInPreviews,
+} from './cf/edit.ts';
 import type { CfFile } from './cf/modes.ts';
 import type { Changes } from './changes.ts';
 import { bindingIn, environmentsOf, type RawConfig, readWrangler, workerOf } from './config.ts';
@@ -86,16 +93,27 @@ function bindCfFile(app: WorkerApp, file: CfFile, project: Project, changes: Cha
   for (const { env, modes, worker } of environments) {
     const label = env && `mode ${env}`;
     const existingBinding = bindingIn(worker, 'SEALPOST');
-    const format = (binding: Service) =>
-      `// In the Worker's \`env\`${label && `, for ${label}`}:\n${splitByPreview('isPreview', undefined, bindingCode(binding, ''))},`;
+    const format = (binding: Service) => formatForMode(file, env, binding);
     const place = { path, label, env: deployedEnvironment(app, config, env), existingBinding, format };
-    // Unlike an environment of wrangler, a new mode inherits the binding that was written for the top level.
-    const inherits = place.env && existingBinding?.service === workerOf(project.config, '');
-    if (inherits && tableOf(project.config, place.env)) {
-      changes.addManualStep(
-        `In ${label}, the app still sends through ${existingBinding.service}. Give that mode this binding in ${relative('', path)}:`,
-        format({ ...existingBinding, service: workerOf(project.config, place.env) }),
-      );
+    // Unlike an environment of wrangler, a new mode inherits the binding that was written for production.
+    const own = place.env && tableOf(project.config, place.env) && workerOf(project.config, place.env);
+    if (
+      own &&
+      existingBinding &&
+      existingBinding.service !== own &&
+      leadsToProduction(existingBinding, project.config)
+    ) {
+      const ownBinding = { ...existingBinding, service: own };
+      // A live app leaves its keys and suppressions behind with its Sealpost, so that change is the user's.
+      if (mayBeProduction(place.env))
+        changes.addManualStep(
+          `In ${label}, the app still sends through ${existingBinding.service}. Give that mode this binding in ${relative('', path)}:`,
+          format(ownBinding),
+        );
+      else
+        changes.add(path, describe(place, ownBinding), format(ownBinding), (text) =>
+          withOwnSealpost(file, text, env, own),
+        );
     }
     const binding = chooseBinding(app, place, project, changes);
     if (!binding) continue;
@@ -122,7 +140,6 @@ function bindCfFile(app: WorkerApp, file: CfFile, project: Project, changes: Cha
     added.push(describe({ label: 'Previews' }, forPreviews));
     lines.push(formatForPreviews(forPreviews));
   }
-  lines.push('// `isPreview` comes from defineConfig(({ isPreview }) => ({ … })).');
   if (added.length > 0)
     changes.add(path, added.join(', '), lines.join('\n'), (text) => withBindings(file, text, wanted, forPreviews));
   for (const { mode, fault } of failed) {
@@ -151,8 +168,18 @@ function unbindMigratedPreviews({ wranglerConfig }: WorkerApp, file: CfFile, pro
   return isPlanned ? isLive : () => false;
 }
 
+/** Writes a binding that only this environment's mode gets, wherever the user pastes it. `env` is '' for the top level. */
+function formatForMode({ environments }: CfFile, env: string, binding: Service): string {
+  const otherModes = env
+    ? [`mode !== '${env}'`]
+    : environments.flatMap((each) => (each.env ? `mode === '${each.env}'` : []));
+  const context = otherModes.length > 0 ? 'isPreview, mode' : 'isPreview';
+  const member = splitByPreview(['isPreview', ...otherModes].join(' || '), undefined, bindingCode(binding, ''));
+  return `// At the end of the Worker's \`env\`, within defineConfig(({ ${context} }) => ({ … })):\n${member},`;
+}
+
 const formatForPreviews = (binding: Service): string =>
-  `// In the Worker's \`env\`, for Previews:\n${splitByPreview('isPreview', bindingCode(binding, ''), undefined)},`;
+  `// For Previews, in the Worker's \`env\`, within defineConfig(({ isPreview }) => ({ … })):\n${splitByPreview('isPreview', bindingCode(binding, ''), undefined)},`;
 
 /** Returns the binding to staging for Previews that have none. Warns if there is no staging, or if they use production. */
 function choosePreviewBinding(app: WorkerApp, place: Place, project: Project, changes: Changes): Service | undefined {

@@ -9,7 +9,8 @@ import { MAIL_FOLDER } from '../lib/folders.mjs';
 import type { WorkerApp } from './app.ts';
 import { addBindings, type Project } from './binding.ts';
 import type { Changes } from './changes.ts';
-import { bindingIn, environmentsOf, type RawConfig, readLeniently } from './config.ts';
+import { bindingIn, environmentsOf, type RawConfig, readLeniently, workerOf } from './config.ts';
+import { missingHandler } from './events.ts';
 import { addHandler } from './handler.ts';
 import { excludeProject } from './linters.ts';
 import { poolConfigsIn } from './packages.ts';
@@ -32,11 +33,22 @@ export function connect(app: WorkerApp, project: Project, changes: Changes): voi
   if (app.main && bindingIn(project.config, 'APP_EVENTS')?.entrypoint === HANDLER_CLASS)
     addHandler(app.folder, app.main, changes);
   exportFromOtherModes(app, project, changes);
+  addMissingHandlers(app, project, changes);
   includeTypes(app, relativeProject, changes);
   // BINDING_APPS lists the apps that may send through a binding. Their tests need an in-memory Sealpost behind it.
   if (project.config.vars?.BINDING_APPS) bindInTests(app.folder, relativeProject, changes);
   excludeProject(app.folder, project.folder, changes);
   excludeFromAssets(app, project.folder, changes);
+}
+
+/** Sends an environment's events to the app, if that has got its Worker for the environment only later. */
+function addMissingHandlers(app: WorkerApp, { folder, config }: Project, changes: Changes): void {
+  for (const env of Object.keys(app.config.env ?? {})) {
+    const handler = missingHandler(config, env, workerOf(app.config, env));
+    if (!handler) continue;
+    const what = `the binding APP_EVENTS in env.${env} to ${handler.service}`;
+    changes.addItem(join(folder, 'wrangler.toml'), what, ['env', env, 'services'], handler);
+  }
 }
 
 /** A mode of cloudflare.config.ts may have a main module of its own, which needs the handler too. */

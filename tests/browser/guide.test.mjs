@@ -4,7 +4,7 @@
 //
 // 1. The pages of docs/guide/ that build its app with `cf`, up to the deployment.
 // 2. better-auth.md, which adds sign-in to the same app.
-// 3. The deployment of docs/guide/deploying.md.
+// 3. The deployment of docs/guide/deploying.md, and the staging of docs/init.md.
 // 4. The same pages and their deployment, in an app with a wrangler file.
 //
 // With SEALPOST_GUIDE_NEWEST set, the app of `cf` gets React Router's real template and the newest of every package,
@@ -343,37 +343,54 @@ test('the typecheck passes, also for the code of events.md and the README', asyn
   await reader.run('npm run typecheck');
 });
 
+async function signInAndOrder(url, sentBatches) {
+  const headers = { origin: url, 'content-type': 'application/json', 'cf-connecting-ip': '192.0.2.1' };
+  const postAuth = (path, body) =>
+    fetch(`${url}/api/auth/${path}`, { method: 'POST', headers, body: JSON.stringify({ email: ADA, ...body }) });
+  const placeOrder = (cookie) =>
+    fetch(`${url}/?index`, {
+      method: 'POST',
+      headers: { origin: url, cookie },
+      body: new URLSearchParams({ orderId: 'A-1' }),
+      redirect: 'manual',
+    });
+  const waitForMailText = (pattern) =>
+    until(() => {
+      const mail = sentBatches.flat().find(({ to, text }) => String(to) === ADA && pattern.test(text));
+      return mail?.text.match(pattern)[0];
+    });
+
+  // Better Auth's rate limit refuses the fourth request from one IP address.
+  for (const status of [200, 200, 200, 429])
+    assert.equal((await postAuth('email-otp/send-verification-otp', { type: 'sign-in' })).status, status);
+  const signedIn = await postAuth('sign-in/email-otp', { otp: await waitForMailText(/\b\d{6}\b/) });
+  // Without a session cookie, the order is redirected.
+  assert.equal((await placeOrder('')).status, 302);
+  assert.equal((await placeOrder(signedIn.headers.get('set-cookie').split(';')[0])).status, 200);
+  await waitForMailText(/for order A-1/);
+}
+
+const signInApp = () => ({ folder: reader.app, env, send: signInAndOrder, bounceLog: /Bounced: \w+/, crons: CRONS });
+
 test('the deployed app and Sealpost sign a user in, send a receipt and handle a bounce', async (context) => {
   const command = await reach('npx sealpost deploy');
   assert.deepEqual(steps, []);
-  async function send(url, sentBatches) {
-    const headers = { origin: url, 'content-type': 'application/json', 'cf-connecting-ip': '192.0.2.1' };
-    const postAuth = (path, body) =>
-      fetch(`${url}/api/auth/${path}`, { method: 'POST', headers, body: JSON.stringify({ email: ADA, ...body }) });
-    const placeOrder = (cookie) =>
-      fetch(`${url}/?index`, {
-        method: 'POST',
-        headers: { origin: url, cookie },
-        body: new URLSearchParams({ orderId: 'A-1' }),
-        redirect: 'manual',
-      });
-    const waitForMailText = (pattern) =>
-      until(() => {
-        const mail = sentBatches.flat().find(({ to, text }) => String(to) === ADA && pattern.test(text));
-        return mail?.text.match(pattern)[0];
-      });
-
-    // Better Auth's rate limit refuses the fourth request from one IP address.
-    for (const status of [200, 200, 200, 429])
-      assert.equal((await postAuth('email-otp/send-verification-otp', { type: 'sign-in' })).status, status);
-    const signedIn = await postAuth('sign-in/email-otp', { otp: await waitForMailText(/\b\d{6}\b/) });
-    // Without a session cookie, the order is redirected.
-    assert.equal((await placeOrder('')).status, 302);
-    assert.equal((await placeOrder(signedIn.headers.get('set-cookie').split(';')[0])).status, 200);
-    await waitForMailText(/for order A-1/);
-  }
   // Deploys to a mock of Cloudflare, calls `send`, bounces the first mail, and expects `bounceLog` in the app's log.
-  await deployBoth(context, { folder: reader.app, env, command, send, bounceLog: /Bounced: \w+/, crons: CRONS });
+  await deployBoth(context, { ...signInApp(), command });
+});
+
+test('staging works with events, although the app got its mode only after `init --env staging`', async (context) => {
+  await reader.run('npx sealpost init --env staging');
+  reader.edit('cloudflare.config.ts', '({ isPreview })', '({ isPreview, mode })');
+  reader.edit('cloudflare.config.ts', "name: 'my-app',", "name: mode === 'staging' ? 'my-app-staging' : 'my-app',");
+  reader.edit(
+    'cloudflare.config.ts',
+    "-preview' : 'my-app'",
+    "-preview' : mode === 'staging' ? 'my-app-staging' : 'my-app'",
+  );
+  assert.match(await reader.run('npx sealpost init --env staging'), /SEALPOST in mode staging.*APP_EVENTS/s);
+  reader.edit('mail/wrangler.toml', '@nobody.invalid', `${ADA}, @resend.dev`);
+  await deployBoth(context, { ...signInApp(), command: 'npx sealpost deploy staging', environment: 'staging' });
 });
 
 testPages('wrangler');

@@ -8,6 +8,7 @@ import { openApp } from '../../npm/init/app.ts';
 import { Changes } from '../../npm/init/changes.ts';
 import { parseConfig } from '../../npm/init/config.ts';
 import { connect } from '../../npm/init/connect.ts';
+import { missingHandler } from '../../npm/init/events.ts';
 import { addSetupSteps, firstMailInstructions } from '../../npm/init/next-steps.ts';
 import { wranglerToml } from '../../npm/init/template.ts';
 
@@ -59,6 +60,22 @@ test('Previews get staging or a warning', (context) => {
     assert.equal(staged.project.env.staging.services, undefined);
   }
   assert.throws(() => plan(context, worker(), ['staging']), /no such environment/);
+});
+
+test('an environment lacks a handler only if production has one, and its own app gets no events', () => {
+  const live = { binding: 'APP_EVENTS', service: 'shop', entrypoint: 'MailEvents' };
+  const missing = (staging, appWorker, services = [live]) =>
+    missingHandler({ services, env: { staging } }, 'staging', appWorker);
+  assert.deepEqual(missing({}, 'trial'), { ...live, service: 'trial' });
+  for (const args of [
+    [{}, undefined],
+    [{}, 'shop'],
+    [{}, 'trial', []],
+    [{ services: [{ binding: 'APP_EVENTS_SHOP' }] }, 'trial'],
+    [{ services: [{ binding: 'APP_WEBHOOK' }] }, 'trial'],
+    [{ vars: { APP_WEBHOOK_URL: 'https://trial.example' } }, 'trial'],
+  ])
+    assert.equal(missing(...args), undefined, JSON.stringify(args));
 });
 
 test("Previews that have production's binding are reported", (context) => {

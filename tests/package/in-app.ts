@@ -21,6 +21,8 @@ export interface App {
   env: Record<string, string | undefined>;
   /** The shell command that deploys both Workers. */
   command: string;
+  /** The environment that it deploys, unless that is the top level. */
+  environment?: string;
   /** Makes the deployed app send a mail. Its static files are not served. `sent` collects the provider's requests. */
   send(url: string, sent: unknown[]): Promise<void>;
   /** Matches the line that the app's event handler logs for a bounce. */
@@ -49,14 +51,15 @@ export async function deployBoth(context: TestContext, app: App): Promise<void> 
 }
 
 /** Prepares the app's folder, and starts the mocks of Cloudflare and Resend. `edge` runs the uploaded Workers. */
-async function startScenario(context: TestContext, { folder, env, command }: App) {
+async function startScenario(context: TestContext, { folder, env, command, environment = '' }: App) {
   const read = (file: string): string => readFileSync(join(folder, file), 'utf8');
   const edit = (file: string, pattern: RegExp, text: string): void =>
     writeFileSync(join(folder, file), read(file).replace(pattern, text));
-  edit('mail/wrangler.toml', /^MAIL_FROM = .*/m, `MAIL_FROM = "${MAIL_FROM}"`);
+  edit('mail/wrangler.toml', /^MAIL_FROM = .*/gm, `MAIL_FROM = "${MAIL_FROM}"`);
   edit('vite.config.ts', /$/, `\n${SEES_NO_SECRET}\n`);
-  const sealpostWorker = /^name = "(.*)"/m.exec(read('mail/wrangler.toml'))?.[1] ?? '';
-  const appWorker = /^service = "(.*)"/m.exec(read('mail/wrangler.toml'))?.[1] ?? '';
+  const suffix = environment && `-${environment}`;
+  const sealpostWorker = /^name = "(.*)"/m.exec(read('mail/wrangler.toml'))?.[1] + suffix;
+  const appWorker = /^service = "(.*)"/m.exec(read('mail/wrangler.toml'))?.[1] + suffix;
 
   const home = mkdtempSync(join(tmpdir(), 'sealpost-both-'));
   const account = await startAccount();
@@ -98,21 +101,23 @@ async function startScenario(context: TestContext, { folder, env, command }: App
     assert.match(stdout, pattern);
     return stdout;
   };
-  const readSaved = () => JSON.parse(read('mail/.sealpost/deployed.json'));
-  return { account, resend, edge, sealpostWorker, appWorker, secret, assertCommand, readSaved };
+  const readSaved = () => JSON.parse(read(`mail/.sealpost/deployed${suffix}.json`));
+  const check = `npx sealpost check ${environment}`;
+  return { check, account, resend, edge, sealpostWorker, appWorker, secret, assertCommand, readSaved };
 }
 
 /**
  * The uploads are Sealpost, the app, and Sealpost again with its binding to the app. `sealpost check` sends a mail just
  * before the third upload, when its events cannot be delivered yet.
  */
-async function deployWithEarlyCheck({ account, sealpostWorker, appWorker, assertCommand }: Scenario, command: string) {
+async function deployWithEarlyCheck(scenario: Scenario, command: string) {
+  const { account, sealpostWorker, appWorker, assertCommand, check } = scenario;
   const uploads: string[] = [];
   let earlyCheck = Promise.resolve('');
   account.beforeUpload = async (worker: string) => {
     uploads.push(worker);
     if (uploads.length === 3)
-      earlyCheck = assertCommand('npx sealpost check', 1, /stopped at "app".*handler_missing.*has not bound it yet/);
+      earlyCheck = assertCommand(check, 1, /stopped at "app".*handler_missing.*has not bound it yet/);
     // A failure must not break the upload. It is thrown below, where `earlyCheck` is awaited again.
     await earlyCheck.catch(() => {});
   };
@@ -131,14 +136,14 @@ async function assertNoSecretLeaked({ account, appWorker, secret, readSaved }: S
     assert.ok(!(uploaded + output).includes(value), 'a secret is out');
 }
 
-async function retryEarlyEvents({ edge, assertCommand, readSaved }: Scenario, earlyCheckOutput: string) {
+async function retryEarlyEvents({ edge, assertCommand, readSaved, check }: Scenario, earlyCheckOutput: string) {
   const { operatorToken } = readSaved();
   const getAsOperator = async (path: string) =>
     (await request(edge.url + path, { headers: { authorization: `Bearer ${operatorToken}` } })).body;
   // The failed check printed its mail's id and a command that retries the events.
   const [, id, retry] = /^recorded +(\w+).*`(npx sealpost retry-events.*?)`/ms.exec(earlyCheckOutput) ?? [];
   await assertCommand(`unset SEALPOST_OPERATOR_TOKEN; ${retry} --yes`, 0, /\d/);
-  await assertCommand('npx sealpost check', 0, /^app +The app's endpoint accepted/m);
+  await assertCommand(check, 0, /^app +The app's endpoint accepted/m);
   // The app must accept both events of that mail: sent and delivered.
   await until(async () => {
     const { timeline } = await getAsOperator(`/v1/intents/${id}/timeline`);

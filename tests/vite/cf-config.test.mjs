@@ -155,14 +155,42 @@ test('a binding that Previews would share is not written, and an existing one is
   assert.match(connectTo(newFolder(context, { [FILE]: bound })), /^Previews of .* send through mail,/);
 });
 
-test("a mode that only a script names is bound once it has a Sealpost, and a later one is told that it uses production's", (context) => {
+test("a mode that only a script names is bound once it has a Sealpost, and a later one leaves production's", (context) => {
   const folder = newFolder(context, {
     [FILE]: named("mode ? 'shop-' + mode : 'shop'"),
     'package.json': JSON.stringify({ scripts: { stage: 'cf deploy --mode staging' } }),
   });
   assert.match(connectTo(folder), /mode staging has no binding.*init --env staging/s);
-  assert.match(connectTo(folder, ['staging', 'qa']), /^In mode qa, the app still sends through mail\..*'mail-qa'/s);
-  assert.equal(summary(openApp(folder).config), ':shop>mail staging:shop-staging>mail-staging');
+  assert.equal(connectTo(folder, ['staging', 'qa']), '');
+  const { config } = openApp(folder, ['qa']);
+  assert.equal(summary(config), ':shop>mail staging:shop-staging>mail-staging qa:shop-qa>mail-qa');
+});
+
+const liveBinding = (worker = "'mail'") =>
+  `env: { ...(isPreview ? {} : { SEALPOST: bindings.worker({ worker: ${worker}, exportName: 'SealpostBinding', props: { app: 'shop' } }) }) }`;
+const STAGED_NAME = "name: mode === 'staging' ? 'trial' : 'shop'";
+
+test("a mode that has inherited production's binding gets its own, and no other mode changes", (context) => {
+  for (const worker of [
+    `({ ${STAGED_NAME}, ${liveBinding()} })`,
+    `mode !== 'staging' ? { name: 'shop', ${liveBinding()} } : { name: 'trial', ${liveBinding()} }`,
+  ]) {
+    const text = `${IMPORT}export default defineConfig({ worker: ({ isPreview, mode }) => ${worker} });`;
+    const folder = newFolder(context, { [FILE]: text, ...VITE });
+    assert.equal(connectTo(folder, ['staging']), '', worker);
+    assert.equal(summary(openApp(folder).config), ':shop>mail staging:trial>mail-staging', worker);
+  }
+});
+
+test('the binding that is printed for a mode leaves production alone', (context) => {
+  const withEnv = (env) =>
+    `${IMPORT}const live = 'mail'; export default defineConfig(({ isPreview, mode }) => ({ worker: { ${STAGED_NAME}, ${env} } }));`;
+  const env = liveBinding('live');
+  const [, printed] = /cannot be edited safely.*\n.*\n(.*)/.exec(
+    connectTo(newFolder(context, { [FILE]: withEnv(env) }), ['staging']),
+  );
+  const pasted = newFolder(context, { [FILE]: withEnv(env.replace(/\}$/, `, ${printed} }`)) });
+  assert.equal(summary(openApp(pasted).config), ':shop>mail staging:trial>mail-staging');
 });
 
 test('with both kinds of file, a Worker gets the same Sealpost in each', (context) => {
@@ -220,7 +248,16 @@ test("the app's script runs only if it deploys the wanted mode, and does nothing
     [{ deploy: 'cf deploy --prebuilt' }, 'production', undefined],
     [{ deploy: 'cf deploy', predeploy: 'node migrate.js' }, 'production', undefined],
   ])
-    assert.equal(deployCommands(scripts, mode, true).script, expected, scripts.deploy);
+    assert.equal(deployCommands({ scripts, usesVite: true, dependencies: [] }, mode).script, expected, scripts.deploy);
+});
+
+test('React Router builds a mode itself, since cf refuses to, but never in place of a script that does more', () => {
+  const commands = (deploy, mode) =>
+    deployCommands({ scripts: { deploy }, usesVite: true, dependencies: ['@react-router/dev'] }, mode);
+  const byHand = 'npx react-router build --mode staging && npx cf deploy --prebuilt --mode staging';
+  assert.deepEqual(commands('cf deploy', 'staging'), { script: byHand, byHand });
+  assert.deepEqual(commands('node migrate.js && cf deploy', 'staging'), { script: undefined, byHand });
+  assert.deepEqual(commands('cf deploy', 'production'), { script: 'npm run deploy', byHand: 'npx cf deploy' });
 });
 
 test('types that no tsconfig covers are asked for until they are imported', (context) => {

@@ -2,14 +2,15 @@
 // Workers then bind each other, so the plan needs the app's configuration and its deployed state.
 import { relative } from 'node:path';
 import { buildsWithVite, readApp } from '../../init/app.ts';
-import { type CfCommands, deployCommands } from '../../init/cf/commands.ts';
+import { type Build, type CfCommands, deployCommands } from '../../init/cf/commands.ts';
 import { readCfFile } from '../../init/cf/modes.ts';
-import { scriptsIn } from '../../init/packages.ts';
+import { missingHandler } from '../../init/events.ts';
+import { dependenciesIn, scriptsIn } from '../../init/packages.ts';
 import { appAround } from '../../lib/folders.mjs';
 import { project } from '../../lib/paths.mjs';
 import { loadWrangler, readRawConfig } from '../../lib/wrangler.mjs';
 import type { Api, Deployed } from '../api.ts';
-import type { Config, Environment } from '../environment.ts';
+import { type Config, configFile, type Environment } from '../environment.ts';
 
 /** One environment of the app; `env` is '' for its top level. */
 export type AppConfig = Config & {
@@ -43,6 +44,8 @@ export interface AppFacts {
    * Empty when production itself is being deployed.
    */
   productionWorkers: string[];
+  /** Set if the app's Worker for this environment would get no events: says so, and what to run. */
+  unheardApp?: string;
 }
 
 export async function readAppFacts(environment: Environment, api: Api): Promise<AppFacts> {
@@ -60,7 +63,20 @@ export async function readAppFacts(environment: Environment, api: Api): Promise<
     workers,
     accountId: (await api.accountId()).result,
     productionWorkers: production?.handlers.map(({ service }) => service) ?? [],
+    unheardApp: describeUnheardApp(environment, local),
   };
+}
+
+/** `unheardApp`, for `check`. Reading the app may run its configuration, so that is done only where it can matter. */
+export function readUnheardApp(environment: Environment): string | undefined {
+  if (environment.servesUsers || environment.handlers.length > 0 || !environment.usesBindings) return undefined;
+  return describeUnheardApp(environment, readLocalApp().local);
+}
+
+function describeUnheardApp({ name, servesUsers }: Environment, local: LocalApp | undefined): string | undefined {
+  const worker = local?.configs.find(({ env }) => env === name)?.name;
+  if (servesUsers || !missingHandler(readRawConfig(), name, worker)) return undefined;
+  return `The app ${worker} would get no events, because [env.${name}] of ${configFile()} lacks production's binding APP_EVENTS. Run \`npx sealpost init --env ${name}\``;
 }
 
 /**
@@ -85,7 +101,8 @@ function readLocalApp(): Pick<AppFacts, 'local' | 'localFault'> {
     const path = app?.usesCf ? app.cfConfig : app?.wranglerConfig;
     if (!app || !path) return { localFault: app?.wranglerFault ?? 'its wrangler file was not found' };
     const scripts = scriptsIn(folder);
-    const read = app.usesCf ? cfConfigs(path, buildsWithVite(app), scripts) : { configs: wranglerConfigs(path) };
+    const build = { scripts, usesVite: buildsWithVite(app), dependencies: dependenciesIn(folder) };
+    const read = app.usesCf ? cfConfigs(path, build) : { configs: wranglerConfigs(path) };
     const { hasCloudflarePlugin } = app;
     return { local: { folder: relative('', folder), file: relative('', path), ...read, scripts, hasCloudflarePlugin } };
   } catch (error) {
@@ -101,23 +118,19 @@ function wranglerConfigs(config: string): AppConfig[] {
   return names.map((env) => ({ ...wrangler.unstable_readConfig({ config, env }, { hideWarnings: true }), env }));
 }
 
-function cfConfigs(
-  path: string,
-  usesVite: boolean,
-  scripts: LocalApp['scripts'],
-): Pick<LocalApp, 'configs' | 'unreadModes'> {
+function cfConfigs(path: string, build: Build): Pick<LocalApp, 'configs' | 'unreadModes'> {
   // `isProductionUnclear`: without Vite, the mode `production` may fail or have other settings although neither the
   // file nor a script names it. `init` then guesses from the Workers' names whether it is used, and `deploy` does not
   // deploy the app.
   const { environments, failed, isProductionUnclear } = readCfFile(
     path,
-    usesVite,
+    build.usesVite,
     Object.keys(readRawConfig().env ?? {}),
   );
   const configs = environments.map(({ env, modes: [mode = ''], worker }) => {
     // A mode that could not be read may be the real production, so no script deploys the top level then.
     const isUnclear = (!env && failed.length > 0) || (isProductionUnclear && ['', 'production'].includes(env));
-    const cf = deployCommands(isUnclear ? {} : scripts, mode, usesVite);
+    const cf = deployCommands(isUnclear ? { ...build, scripts: {} } : build, mode);
     if (isUnclear) cf.byHand = 'npx cf deploy --mode YOUR_MODE';
     const config: Partial<AppConfig> = { ...worker, env, cf };
     return config as AppConfig;

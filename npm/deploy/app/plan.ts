@@ -37,12 +37,13 @@ export function planApp(facts: Facts): AppPlan {
       lacksHandler(workers[handler.service], handler) && !(workers[handler.service] && isBound(facts, handler)),
   );
   const faults = [...handlerFaults(facts, deferred), ...(config ? appFaults(facts, local, config) : [])];
+  if (facts.app.unheardApp) faults.push(`${facts.app.unheardApp}.`);
   if (faults.length > 0) throw new Failure(`${faults.join('\n')}\nNothing was uploaded.`);
   const warnings = checkRemovedBindings(facts);
   if (localFault !== undefined && environment.usesBindings)
     warnings.push(`the app around this project is neither checked nor deployed: ${localFault}`);
   if (config && environment.usesBindings) warnings.push(...appWarnings(facts, local, config));
-  if (local) warnings.push(...previewWarnings(facts, local));
+  if (local) warnings.push(...previewWarnings(facts, local), ...inheritedBindingWarnings(facts, local, config));
   return { deferred, pendingApp: findPendingApp(facts), warnings };
 }
 
@@ -97,6 +98,19 @@ function previewWarnings({ environment: { name, workerName } }: Facts, { file, c
   return isUsed && mayBeProduction(name) ? [previewWarning(file, workerName)] : [];
 }
 
+/** A mode of cloudflare.config.ts that was added after `init` inherits production's binding. */
+function inheritedBindingWarnings({ environment }: Facts, { file, configs }: LocalApp, live?: AppConfig): string[] {
+  const { name, workerName } = environment;
+  if (!live || !mayBeProduction(name)) return [];
+  return configs
+    .filter((each) => each.cf && !mayBeProduction(each.env) && each.name !== live.name)
+    .filter((each) => sendersOf(each).some(({ service }) => service === workerName))
+    .map(
+      ({ env }) =>
+        `the mode ${env} of ${file} sends through ${workerName}, so it emails real people. To give it a Sealpost of its own, run \`npx sealpost init --env ${env}\``,
+    );
+}
+
 /**
  * Finds two mistakes in the Worker that a handler names:
  *
@@ -130,10 +144,13 @@ function appFaults(
   // Without a sender that names this Sealpost, the app is still meant to use it if Sealpost is set up for bound apps.
   const shouldSendThroughUs = ourSenders.length > 0 || environment.usesBindings;
   if (!senders[0] || !shouldSendThroughUs) return [];
-  if (!ourSenders[0])
-    return [
-      `${theApp} sends through ${senders[0].service}, and this would deploy ${name} for it. Correct \`service\` there, or the names in wrangler.toml.`,
-    ];
+  if (!ourSenders[0]) {
+    const remedy =
+      config.cf && config.env && config.env === environment.name
+        ? `Run \`npx sealpost init --env ${config.env}\`, which binds that mode`
+        : 'Correct `service` there, or the names in wrangler.toml';
+    return [`${theApp} sends through ${senders[0].service}, and this would deploy ${name} for it. ${remedy}.`];
+  }
   if (config.account_id && config.account_id !== accountId)
     return [
       `${theApp} has another account_id than ${name}, and a binding stays within one account. Put the same one ${environment.name ? `under [env.${environment.name}] in` : 'at the top of'} ${configFile()}.`,

@@ -4,16 +4,32 @@
 const PLAIN_SCRIPT =
   /^(?:(?:tsc(?: -b)?|(?:cf|vite|react-router) build) && )*cf deploy(?: (?:--mode|-m)[= ]([\w-]+))?$/;
 
+/** The frameworks for which `cf` refuses to build with `--mode`, by their package, each with its own build command. */
+const OWN_BUILDS: Record<string, string> = {
+  '@react-router/dev': 'react-router build',
+  '@tanstack/react-start': 'vite build',
+  '@tanstack/solid-start': 'vite build',
+  vike: 'vike build',
+};
+
 export interface CfCommands {
-  /** Runs the app's own script, if that is known to deploy this mode and do nothing else. */
+  /** Deploys this mode. It is set only if the app's own script is known to do nothing but build and deploy. */
   script: string | undefined;
   byHand: string;
 }
 
+/** How an app is built. `dependencies` are the names of its packages. */
+export interface Build {
+  scripts: Record<string, string>;
+  usesVite: boolean;
+  dependencies: string[];
+}
+
 /** `mode` is '' for no mode. */
-export function deployCommands(scripts: Record<string, string>, mode: string, usesVite: boolean): CfCommands {
+export function deployCommands({ scripts, usesVite, dependencies }: Build, mode: string): CfCommands {
   const flag = mode === (usesVite ? 'production' : '') ? '' : ` --mode ${mode}`;
-  const byHand = `npx cf deploy${flag}`;
+  const ownBuild = flag && Object.entries(OWN_BUILDS).find(([name]) => dependencies.includes(name))?.[1];
+  const byHand = ownBuild ? `npx ${ownBuild}${flag} && npx cf deploy --prebuilt${flag}` : `npx cf deploy${flag}`;
   const hasHooks = (name: string) => Boolean(scripts[`pre${name}`] || scripts[`post${name}`]);
   const line = String(scripts.deploy).replace(/^npm run build(?= &&)/, () =>
     hasHooks('build') ? '' : (scripts.build ?? ''),
@@ -21,6 +37,7 @@ export function deployCommands(scripts: Record<string, string>, mode: string, us
   const match = PLAIN_SCRIPT.exec(line);
   if (!match || hasHooks('deploy') || !/^[\w-]*$/.test(mode)) return { script: undefined, byHand };
   const [, scriptMode] = match;
-  if (scriptMode) return { script: scriptMode === mode ? 'npm run deploy' : undefined, byHand };
-  return { script: `npm run deploy${flag && ` --${flag}`}`, byHand };
+  if (scriptMode && scriptMode !== mode) return { script: undefined, byHand };
+  if (ownBuild) return { script: byHand, byHand };
+  return { script: `npm run deploy${scriptMode || !flag ? '' : ` --${flag}`}`, byHand };
 }

@@ -1,4 +1,4 @@
-// Adds the binding SEALPOST to an app's cloudflare.config.ts, and takes production's away from Previews.
+// Adds the binding SEALPOST to an app's cloudflare.config.ts, and takes production's away from Previews and other modes.
 //
 // The file may have one definition of its Worker for all modes, or one for each. So every *site*, an object that looks
 // like a Worker, first gets a marker, and running that text shows which modes use which site. The final text is run
@@ -128,6 +128,43 @@ export function withoutLiveInPreviews(
   for (const previews of expected.flatMap((worker) => worker?.previews ?? []))
     previews.services = previews.services.filter((each) => each.binding !== 'SEALPOST' || !isLive(each));
   return expected.length > 0 && isDeepStrictEqual(run(changed), expected) ? changed : undefined;
+}
+
+/**
+ * Gives `mode` the Sealpost `own` in place of the one that it has inherited. Returns the new text, or undefined unless
+ * that is the only difference in every mode.
+ */
+export function withOwnSealpost(
+  { path, environments }: CfFile,
+  text: string,
+  mode: string,
+  own: string,
+): string | undefined {
+  const program = programOf(text);
+  if (!program) return undefined;
+  const parents = parentsIn(program);
+  const modes = environments.flatMap((each) => each.modes);
+  const run = (source: string) => evaluate({ path, text: source, modes }).filter((each) => modes.includes(each.mode));
+  const outcomes = run(text);
+  const inherited = bindingIn(outcomes.find((each) => each.mode === mode)?.worker, 'SEALPOST')?.service;
+  // The Previews of that mode may share its binding.
+  const comparable = (all: Outcome[]) =>
+    all.map((each) => (each.mode === mode ? { ...each.worker, previews: undefined } : each.worker));
+  const expected = structuredClone(comparable(outcomes));
+  const binding = bindingIn(expected[outcomes.findIndex((each) => each.mode === mode)], 'SEALPOST');
+  if (!binding) return undefined;
+  binding.service = own;
+  // The name may stand in several branches, of which the mode uses one.
+  for (const node of parents.keys()) {
+    if (node.type !== 'StringLiteral' || node.value !== inherited) continue;
+    let site: Node | undefined = node;
+    while (site && !isSite(site)) site = parents.get(site);
+    if (!site) continue;
+    const code = `${comparisonAt(site, parents, text, outcomes)('===', mode)} ? ${quoted(own)} : `;
+    const changed = insert(text, [[node.start ?? 0, inStyleOf(text, code)]]);
+    if (isDeepStrictEqual(comparable(run(changed)), expected)) return changed;
+  }
+  return undefined;
 }
 
 function isSite(node: Node): node is ObjectExpression {
