@@ -15,7 +15,7 @@ import { rereadWhile } from './reread.ts';
 /** How long one response may take. */
 const TIMEOUT_MS = 15_000;
 
-/** A queue has a subscription for each sender's domain, and the API lists only 20 unless it is asked for more. */
+/** The API lists only 20 subscriptions at a time, unless it is asked for more. */
 const SUBSCRIPTIONS_PER_PAGE_MAX = 100;
 
 /** The output of `wrangler auth token --json`. */
@@ -112,6 +112,15 @@ export interface Queue {
   jurisdiction?: string;
   settings?: { delivery_delay?: number; message_retention_period?: number };
   consumers?: { script?: string; script_name?: string }[];
+}
+
+/** An event subscription, which writes the `events` of one source into one queue. */
+export interface Subscription {
+  id: string;
+  enabled?: boolean;
+  events?: string[];
+  source: { type: string; domain?: string };
+  destination: { type?: string; queue_id: string };
 }
 
 /** The API's codes for a bucket that does not exist, an account without R2, and a token that may not use R2. */
@@ -211,6 +220,10 @@ export class Api {
     );
   }
 
+  queue(id: string): Promise<Reply<Queue>> {
+    return this.#accountRequest(`queues/${id}`, { notFoundCodes: [] });
+  }
+
   /** Sets how long a queue keeps its messages, with the request of `wrangler queues update`. */
   setRetention({ queue_id: id, queue_name: name, settings: present }: Queue, seconds: number): Promise<Reply<Queue>> {
     const settings = { delivery_delay: present?.delivery_delay, message_retention_period: seconds };
@@ -221,33 +234,22 @@ export class Api {
     return this.#accountRequest(`r2/buckets/${name}`, { jurisdiction, notFoundCodes: NO_BUCKET });
   }
 
-  /**
-   * The id of the subscription that brings the events of Cloudflare Email Service for this domain into this queue. One
-   * that names no domain is taken to be that of `mainDomain`.
-   */
-  async emailSubscription(queue: string, domain: string, mainDomain: string): Promise<Reply<string>> {
-    type Subscription = { id: string; source: { type: string; domain?: string }; destination: { queue_id: string } };
-    const id = (await this.queues([queue]))[0]?.queue_id;
-    if (!id) return {};
-    const { result: subscriptions, fault } = await this.#accountRequest<Subscription[]>(
-      `event_subscriptions/subscriptions?queue_id=${id}&per_page=${SUBSCRIPTIONS_PER_PAGE_MAX}`,
-    );
-    const found = subscriptions?.find(
-      ({ source, destination }) =>
-        source.type === 'email.sending' &&
-        destination.queue_id === id &&
-        (source.domain?.toLowerCase() ?? mainDomain) === domain,
-    );
-    return { result: found?.id, fault };
+  /** The account's subscriptions to the events of Cloudflare Email Service, whichever queue has them. */
+  async emailSubscriptions(): Promise<Reply<Subscription[]>> {
+    const all: Subscription[] = [];
+    for (let page = 1; ; page += 1) {
+      const { result, fault } = await this.#accountRequest<Subscription[]>(
+        `event_subscriptions/subscriptions?page=${page}&per_page=${SUBSCRIPTIONS_PER_PAGE_MAX}`,
+      );
+      if (!result) return { fault };
+      all.push(...result);
+      if (result.length < SUBSCRIPTIONS_PER_PAGE_MAX)
+        return { result: all.filter(({ source }) => source.type === 'email.sending') };
+    }
   }
 
-  /**
-   * Points an event subscription at another queue. This is safer than deleting and recreating it: a domain can have
-   * only one, and Cloudflare may refuse a new one even after the old one was deleted.
-   */
-  async redirect(subscription: string, queue: string): Promise<void> {
-    const destination = { type: 'queues.queue', queue_id: (await this.queues([queue]))[0]?.queue_id };
-    await this.#accountRequest(`event_subscriptions/subscriptions/${subscription}`, { patch: { destination } });
+  changeSubscription(id: string, change: Partial<Subscription>): Promise<Reply<Subscription>> {
+    return this.#accountRequest(`event_subscriptions/subscriptions/${id}`, { patch: change });
   }
 
   /** The tag of the last of wrangler.toml's `[[migrations]]` that a Worker has had. */
@@ -275,7 +277,11 @@ export class Api {
     type Domain = { name: string; enabled?: boolean; preview_enabled?: boolean };
     const { result: domains, fault } = await this.#request<Domain[]>(`zones/${zoneId}/email/sending/subdomains`);
     if (!domains) return { fault };
-    const found = domains.find(({ name, enabled }) => name === domain && enabled !== false);
+    const sending = domains.filter(({ enabled }) => enabled !== false);
+    // `*.acme.example` stands for its subdomains.
+    const found =
+      sending.find(({ name }) => name === domain) ??
+      sending.find(({ name }) => name.startsWith('*.') && domain.endsWith(name.slice(1)));
     return { result: { sends: Boolean(found), keepsPreviews: Boolean(found?.preview_enabled) } };
   }
 

@@ -13,17 +13,20 @@ import { root } from '../lib/paths.mjs';
 import { Failure, sayPart, seconds } from '../lib/say.mjs';
 import { withVariables } from '../lib/shell.mjs';
 import { explainMissingEvent } from './cloudflare-email.ts';
-import { deployedFilePath } from './deployed-file.ts';
+import { type DeployedFile, deployedFilePath } from './deployed-file.ts';
 import { domainsOf, type Sender } from './dns/senders.ts';
 import type { Environment } from './environment.ts';
 import { exampleValues, PROVIDER_SETUPS } from './provider-setups.ts';
 import { howToAllow } from './recipients.ts';
+import { explainWebhook } from './resend-webhooks.ts';
+import { policyStep } from './ses.ts';
 import { OVER_LIMIT, OVER_LIMIT_ADVICE, reasonOf, requestJson } from './worker.ts';
 
 export interface Deployment {
   environment: Environment;
   url: string;
   operatorToken: string;
+  deployedFile: DeployedFile;
   /** The provider that is configured for the test mail. */
   provider: string;
   /** `MAIL_FROM`. */
@@ -151,11 +154,6 @@ export async function followMail(deployment: Deployment, id: string, recipient: 
         continue;
       }
       const mustGiveUp = Date.now() - started >= waitMs || isWaitingFutile(deployment, mail, pause);
-      if (mustGiveUp && lacksCloudflareEvent(deployment, mail))
-        throw new StageFailure(
-          stage.name,
-          `The email went out, but no event came. ${await explainMissingEvent(deployment)}`,
-        );
       if (mustGiveUp) throw new StageFailure(stage.name, await advice(deployment, mail, recipient));
       if (Date.now() - lastProgressAt > PROGRESS_MS) {
         lastProgressAt = Date.now();
@@ -180,10 +178,6 @@ export async function followMail(deployment: Deployment, id: string, recipient: 
         );
     }
   }
-}
-
-function lacksCloudflareEvent({ provider }: Deployment, mail: Mail): boolean {
-  return mail.status === 'sent' && !mail.delivery && (mail.provider ?? provider) === 'cloudflare';
 }
 
 async function sayFallback(deployment: Deployment): Promise<void> {
@@ -301,7 +295,12 @@ async function advice(deployment: Deployment, mail: Mail, recipient: string): Pr
   if (mail.status === 'enqueued' && mail.claimCount === 0)
     return `No consumer took the email from ${queue}. See in Cloudflare's dashboard whether that queue is paused, has a backlog or lacks its consumer, which \`${environment.deployCommand}\` adds; ${tailCommand} shows the Worker's log.`;
   if (mail.status === 'sent' && !mail.delivery) {
-    const steps = PROVIDER_SETUPS[provider]?.eventSteps?.(environment, url, domainsOf(provider, deployment.senders));
+    if (provider === 'cloudflare')
+      return `The email went out, but no event came. ${await explainMissingEvent(deployment)}`;
+    const steps =
+      provider === 'resend'
+        ? await explainWebhook(environment, url, deployment.deployedFile)
+        : PROVIDER_SETUPS[provider]?.eventSteps?.(environment, url, domainsOf(provider, deployment.senders));
     return `The email went out, but no event came, so nobody would learn of a bounce. ${steps}\nIf that is done, see under Security in Cloudflare's dashboard whether a bot challenge blocks the provider's requests.`;
   }
   if (mail.status === 'sent' && ON_ITS_WAY.includes(mail.delivery ?? ''))
@@ -358,7 +357,10 @@ async function pauseAdvice(deployment: Deployment, scope: string, knownReason?: 
   const explanation = cause
     ? `${cause.title}. ${cause.text}`
     : `Sending through ${pausedProvider} is paused${reason && ` (${reason})`}.`;
-  return [explanation, ...commands].join('\n  ');
+  const text = [explanation, ...commands].join('\n  ');
+  // SES refuses a wrong key and a policy that lacks something with the same code.
+  if (pausedProvider !== 'ses' || reason !== 'unauthorized') return text;
+  return `${text}\nIf the key is right, its policy is too narrow, as for a default configuration set. ${policyStep(environment, domainsOf('ses', deployment.senders))}`;
 }
 
 /**

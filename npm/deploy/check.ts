@@ -24,6 +24,7 @@ import { compileProject } from '../lib/project.mjs';
 import { Failure, sayPart } from '../lib/say.mjs';
 import { lacksAddress } from './address.ts';
 import { sayWhoGetsAlarms } from './alarms.ts';
+import { readUnheardApp } from './app/facts.ts';
 import { dnsLines } from './check-dns.ts';
 import { type Deployment, followEvents, followMail, mainProviderPause, StageFailure } from './check-mail.ts';
 import { projectLine } from './check-project.ts';
@@ -117,6 +118,7 @@ export async function checkStages(
     environment,
     url,
     operatorToken,
+    deployedFile,
     provider,
     fallback,
     // The providers that send delivery events have `eventSteps`.
@@ -148,6 +150,8 @@ export async function checkStages(
       `sending was not checked, nor was the queue, because an email to ${settings.team} would probably bounce. Run:\n  ${command}`,
     );
   }
+  const unheardApp = readUnheardApp(environment);
+  if (unheardApp) throw new StageFailure('app', `${unheardApp}, and then \`${environment.deployCommand}\`.`);
   checkRelay(environment, health);
 }
 

@@ -7,17 +7,24 @@
 import { compileProject } from '../lib/project.mjs';
 import { Failure, sayPart } from '../lib/say.mjs';
 import { Account } from './account.ts';
-import { type Api, type Reply, throwUnreadable } from './api.ts';
+import type { Reply } from './api.ts';
 import type { Deployment } from './check-mail.ts';
 import type { ProviderRecords } from './dns/provider-records.ts';
 import { asciiDomainOf, domainsOf, type FamilySender } from './dns/senders.ts';
 import { type Environment, loadEnvFiles } from './environment.ts';
 import { agrees } from './prompts.ts';
-import { UNREADABLE_ADDRESS } from './settings.ts';
 import type { Deploying } from './steps.ts';
-
-/** The events of Cloudflare Email Service. */
-const EVENTS = 'message.delivered,message.deferred,message.bounced,message.rejected,message.failed,message.complained';
+import {
+  allEventsOf,
+  defectOf,
+  describeHolder,
+  EVENTS,
+  findSubscription,
+  type Held,
+  mainDomainOf,
+  priceOfMoving,
+  takenSteps,
+} from './subscriptions.ts';
 
 /**
  * Subscribes to the events of each domain that Cloudflare Email Service sends for. Returns instructions for those where
@@ -44,7 +51,7 @@ export async function connectCloudflare(deploying: Deploying): Promise<string[]>
 
 /** Returns instructions if the user has to act. */
 async function connectDomain(deploying: Deploying, domain: string): Promise<string | undefined> {
-  const { environment, account, api } = deploying;
+  const { environment, api } = deploying;
   const queue = environment.eventsQueue;
   const zone = await api.zoneOf(domain);
   const zoneId = zone.result;
@@ -58,26 +65,92 @@ async function connectDomain(deploying: Deploying, domain: string): Promise<stri
     return stepAfterEvents;
   }
   if (!queue || isProductions) return cloudflareSteps(environment, domain, zoneId);
-  const takeoverSteps = environment.isProduction && (await takeOverSubscription(deploying, queue, domain));
-  if (takeoverSteps) return takeoverSteps;
-  if (!(await subscriptionOf(api, environment, domain)).result) {
-    if (!zoneId || !(await account.succeeds(subscribeArguments(queue, domain, zoneId))))
-      return cloudflareSteps(environment, domain, zoneId);
-    sayPart('events', `those of ${domain} come through ${queue}`);
+  try {
+    const step = await subscribe(deploying, queue, domain, zoneId);
+    return step ?? stepAfterEvents;
+  } catch (error) {
+    if (!(error instanceof Failure)) throw error;
+    // The Worker is uploaded by now, and sends without its events.
+    return `The events of ${domain} may not be connected. ${error.message}`;
   }
-  return stepAfterEvents;
+}
+
+/** Brings all events of a domain into `queue`. Returns instructions if the user has to act. */
+async function subscribe(
+  deploying: Deploying,
+  queue: string,
+  domain: string,
+  zoneId: string | undefined,
+): Promise<string | undefined> {
+  const { environment, account, api } = deploying;
+  let held = await findSubscription(api, environment, domain);
+  if (held && held.holder !== environment) {
+    if (!(await mayTakeOver(environment, domain, held))) return takenSteps(environment, domain, held);
+    held = await takeOver(deploying, queue, domain, held);
+    if (held && held.holder !== environment) return takenSteps(environment, domain, held);
+  }
+  if (held) return repair(deploying, queue, domain, held);
+  if (!zoneId || !(await account.succeeds(subscribeArguments(queue, domain, zoneId))))
+    return cloudflareSteps(environment, domain, zoneId);
+  sayPart('events', `those of ${domain} come through ${queue}`);
+  return undefined;
+}
+
+/** Production takes a subscription from an environment for tests unasked, and from anybody else if the user agrees. */
+async function mayTakeOver(environment: Environment, domain: string, held: Held): Promise<boolean> {
+  if (!environment.servesUsers) return false;
+  if (held.holder?.servesUsers === false) return true;
+  return agrees(
+    `Cloudflare allows one event subscription for ${domain}, and ${describeHolder(held)} has it. Move it to Sealpost? ${priceOfMoving(domain)}`,
+  );
+}
+
+/** Returns the domain's subscription as it is afterwards, or undefined if it had to be deleted. */
+async function takeOver(
+  { environment, account, api }: Deploying,
+  queue: string,
+  domain: string,
+  before: Held,
+): Promise<Held | undefined> {
+  const { subscription, holder } = before;
+  const [{ queue_id = '' } = {}] = await api.queues([queue]);
+  // Moving is safer than deleting, after which Cloudflare may refuse a new subscription.
+  await api.changeSubscription(subscription.id, { destination: { type: 'queues.queue', queue_id } });
+  let held = await findSubscription(api, environment, domain);
+  if (held && held.holder !== environment) {
+    // So only the subscription of an environment for tests is put at that risk.
+    if (!holder?.eventsQueue || holder.servesUsers) return held;
+    const remove = ['queues', 'subscription', 'delete', holder.eventsQueue, '--id', subscription.id, '--force'];
+    if (!(await account.succeeds(remove))) return held;
+    held = undefined;
+  }
+  const remedy = holder && domain === mainDomainOf(holder) ? ': give it a sender at a subdomain of its own' : '';
+  sayPart('events', `those of ${domain} no longer go to ${holder?.title ?? describeHolder(before)}${remedy}`);
+  return held;
+}
+
+/** Enables the environment's own subscription, and adds the events that it lacks. */
+async function repair(
+  { environment, api }: Deploying,
+  queue: string,
+  domain: string,
+  { subscription }: Held,
+): Promise<string | undefined> {
+  const defect = defectOf(subscription);
+  if (!defect) return undefined;
+  const events = allEventsOf(subscription);
+  const { result, fault } = await api.changeSubscription(subscription.id, { enabled: true, events });
+  if (result && !defectOf(result)) {
+    sayPart('events', `the subscription of ${domain} is now enabled, with all events`);
+    return undefined;
+  }
+  const update = `queues subscription update ${queue} --id ${subscription.id} --enabled --events ${events.join(',')}`;
+  return `The event subscription of ${domain} ${defect}, and Cloudflare did not change it${fault ? ` (${fault.why})` : ''}. With a login that may, run:
+  ${environment.wrangler(update)}`;
 }
 
 /** "The top level" is the unnamed environment of wrangler.toml. */
 const nameOf = ({ name }: Environment): string => name || 'the top level';
-
-const mainDomainOf = (environment: Environment): string =>
-  asciiDomainOf(environment.variable('MAIL_FROM') ?? UNREADABLE_ADDRESS);
-
-async function subscriptionOf(api: Api, environment: Environment, domain: string): Promise<Reply<string>> {
-  const queue = environment.eventsQueue;
-  return queue ? api.emailSubscription(queue, domain, mainDomainOf(environment)) : {};
-}
 
 /** Offers to enable sending from a domain. Returns true if sending is known to be still off. */
 async function offerToEnableSending(
@@ -106,45 +179,24 @@ async function offerToEnableSending(
   return isOff;
 }
 
-/**
- * A domain can have only one subscription, so production takes it over from any other environment. Returns
- * instructions if the user has to act.
- */
-async function takeOverSubscription(
-  { environment, account, api }: Deploying,
-  queue: string,
-  domain: string,
-): Promise<string | undefined> {
-  for (const other of environment.others()) {
-    const otherQueue = other.eventsQueue;
-    const id = otherQueue && (await subscriptionOf(api, other, domain)).result;
-    if (!id) continue;
-    const remove = ['queues', 'subscription', 'delete', otherQueue, '--id', id, '--force'];
-    // Moving the subscription is tried first, because Cloudflare may refuse a new one even after a deletion.
-    await api.redirect(id, queue);
-    // If the redirect did not work, delete the subscription. The caller creates a new one.
-    if ((await subscriptionOf(api, other, domain)).result && !(await account.succeeds(remove)))
-      return `${other.title} has the events of ${domain}. Run this, and deploy again:\n  ${environment.wrangler(remove.join(' '))}`;
-    const remedy = domain === mainDomainOf(other) ? ': give it a sender at a subdomain of its own' : '';
-    sayPart('events', `those of ${domain} no longer go to ${other.title}${remedy}`);
-  }
-  return undefined;
-}
-
 /** The arguments with which wrangler subscribes a queue to those events. */
 function subscribeArguments(queue: string, domain: string, zoneId: string): string[] {
   const source = ['--source', 'email.sending', '--domain', domain, '--zone-id', zoneId];
-  return ['queues', 'subscription', 'create', queue, ...source, '--events', EVENTS];
+  return ['queues', 'subscription', 'create', queue, ...source, '--events', EVENTS.join(',')];
 }
 
 /**
  * Whether production uses this domain's events. A domain has only one subscription, so `environment` then gets none.
  */
 function leavesEventsToProduction(environment: Environment, domain: string): boolean {
-  const production = environment.others().find((other) => other.isProduction && other.eventsQueue);
-  if (!production) return false;
+  const productions = environment.others().filter((other) => other.servesUsers && other.eventsQueue);
+  // The top level yields to [env.production], whomever it emails.
+  if ((environment.servesUsers && !environment.isBesideProduction) || productions.length === 0) return false;
   const families: FamilySender[] = compileProject().families;
-  return mainDomainOf(production) === domain || families.some(({ from }) => from && asciiDomainOf(from) === domain);
+  return (
+    productions.some((production) => mainDomainOf(production) === domain) ||
+    families.some(({ from }) => from && asciiDomainOf(from) === domain)
+  );
 }
 
 /** The warning that follows an instruction to enable sending for `domain` at Cloudflare. */
@@ -199,11 +251,13 @@ export async function explainMissingEvent({ environment, domain }: Deployment): 
   try {
     loadEnvFiles(environment.name);
     const api = await new Account(environment, { isDeploying: false }).api();
-    const { result: subscription, fault } = await subscriptionOf(api, environment, domain);
-    if (fault) throwUnreadable('its subscriptions', fault);
-    if (!subscription)
+    const held = await findSubscription(api, environment, domain);
+    if (!held)
       return `The events of ${domain} are not subscribed. Run \`${environment.deployCommand}\`, or connect them by hand. ${unconnected}`;
-    return `The events of ${domain} are subscribed. See in Cloudflare's dashboard whether that subscription or the queue ${queue} is paused, or give the email more time with --wait.`;
+    if (held.holder !== environment) return takenSteps(environment, domain, held);
+    const defect = defectOf(held.subscription);
+    if (defect) return `The event subscription of ${domain} ${defect}. \`${environment.deployCommand}\` mends that.`;
+    return `The events of ${domain} are subscribed. See in Cloudflare's dashboard whether the queue ${queue} is paused, or give the email more time with --wait.`;
   } catch (error) {
     if (!(error instanceof Failure)) throw error;
     return `If the events are not connected, \`${environment.deployCommand}\` connects them.

@@ -5,46 +5,31 @@
 // `secrets.upload` goes to the Worker, and `secrets.nextFile` is saved on this machine for later deployments.
 // `secrets.has` is true if the Worker has a secret already, or gets it with this upload.
 import { sayPart } from '../lib/say.mjs';
-import { withVariables } from '../lib/shell.mjs';
 import { writeDeployedFile } from './deployed-file.ts';
 import type { ProviderRecords } from './dns/provider-records.ts';
 import type { Environment } from './environment.ts';
-import type { SecretPlan } from './secret-plan.ts';
+import {
+  holderOf,
+  type Listing,
+  listWebhooks,
+  missingEventsOf,
+  RESEND_EVENTS,
+  resendEndpoint,
+  resendSteps,
+  takenSteps,
+  type Webhook,
+  webhooksApiUrl,
+  webhookTo,
+} from './resend-webhooks.ts';
 import type { Deploying } from './steps.ts';
 import { pollHealth } from './upload.ts';
 import { hostOf, trimUrl } from './url.ts';
-import { requestJson } from './worker.ts';
+import { type JsonResponse, requestJson } from './worker.ts';
 
-/** The events of Resend that Sealpost reads. */
-const RESEND_EVENTS = [
-  'sent',
-  'delivered',
-  'delivery_delayed',
-  'bounced',
-  'complained',
-  'failed',
-  'suppressed',
-  'opened',
-  'clicked',
-].map((kind) => `email.${kind}`);
+export { resendSteps };
 
-interface Webhook {
-  id: string;
-  endpoint: string;
-  status: string;
-  events: string[] | null;
-  signing_secret: string;
-}
-
-const resendEndpoint = (workerUrl: string): string => `${workerUrl}/v1/receipts/resend`;
-
-/** The instructions for connecting the events by hand. */
-export function resendSteps(environment: Environment, workerUrl: string): string {
-  return `At https://resend.com/webhooks add a webhook to
-  ${resendEndpoint(workerUrl)}
-with all events that begin with "email.", and run this with the signing secret that it shows:
-  ${withVariables({ WEBHOOK_SECRETS: 'whsec_…' }, environment.deployCommand)}`;
-}
+/** A response of Resend, which has a `message` if it is an error. */
+type Response = JsonResponse<Webhook & { message: string }>;
 
 /** Returns undefined if `PROVIDER_URL` names another service with Resend's API, which has records of its own. */
 export function resendRecords(environment: Environment, domain: string): ProviderRecords | undefined {
@@ -60,90 +45,120 @@ export function resendRecords(environment: Environment, domain: string): Provide
   };
 }
 
-const webhooksApiUrl = (environment: Environment): string =>
-  `${trimUrl(environment.variable('PROVIDER_URL'))}/webhooks`;
-
 /**
- * Finds or creates Resend's webhook, and adds its signing secret (WEBHOOK_SECRETS) to the upload. This needs a Resend
- * API key with full access, so the key for sending is tried first, and then the optional RESEND_ACCOUNT_KEY.
+ * Finds or creates Resend's webhook, and adds its signing secret (WEBHOOK_SECRETS) to the upload. That needs an API key
+ * with full access. After any failure the secret stays unset, and `moveResend` returns the instructions.
  */
-export async function connectResend({ environment, secrets, running, url: workerUrl }: Deploying): Promise<void> {
-  if (secrets.has('WEBHOOK_SECRETS')) {
+export async function connectResend(deploying: Deploying): Promise<void> {
+  const { environment, secrets, running, url: workerUrl } = deploying;
+  const { nextFile } = secrets;
+  const hasSecret = secrets.has('WEBHOOK_SECRETS');
+  const listing = hasSecret && !nextFile.webhookId ? undefined : await listWebhooks(environment, nextFile);
+  // Production may have taken over the webhook that this environment made.
+  const isLost = listing?.webhooks.some((each) => each.id === nextFile.webhookId && holderOf(environment, each));
+  if (hasSecret && !isLost) {
     // A webhook exists already. `moveResend` needs its URL, to notice a change of the Worker's address. If none was
     // saved, as when the user added the webhook by hand, assume that it leads to the Worker that is running now.
     const previousWorkerUrl = trimUrl(running?.vars.PUBLIC_URL);
-    if (previousWorkerUrl) secrets.nextFile.webhookEndpoint ??= resendEndpoint(previousWorkerUrl);
+    if (previousWorkerUrl) nextFile.webhookEndpoint ??= resendEndpoint(previousWorkerUrl);
     return;
   }
-  const apiUrl = webhooksApiUrl(environment);
+  if (!listing) return;
+  // An interrupted deployment may have created the webhook already, or the user may have pointed one here.
+  const existing = webhookTo(resendEndpoint(workerUrl), listing.webhooks);
+  await (existing ? adoptWebhook(deploying, listing, existing) : createWebhook(deploying, listing));
+}
+
+/** Resend does not show how many webhooks a plan allows, so only its refusal tells that there is no room. */
+async function createWebhook(deploying: Deploying, listing: Listing): Promise<void> {
+  const { environment, url: workerUrl } = deploying;
+  const { key, webhooks } = listing;
   const endpoint = resendEndpoint(workerUrl);
-  for (const key of [secrets.nextFile.RESEND_API_KEY, secrets.nextFile.RESEND_ACCOUNT_KEY]) {
-    if (!key) continue;
-    const listed = await requestJson<{ data: Webhook[] }>(`${apiUrl}?limit=100`, key);
-    if (listed.status !== 200) continue;
-    // An interrupted deployment may have created the webhook already.
-    const existingWebhook = listed.body.data?.find(
-      (webhook) => webhook.endpoint === endpoint && webhook.status !== 'disabled',
-    );
-    return setUpWebhook(secrets, { apiUrl, key }, endpoint, existingWebhook);
+  const response: Response = await requestJson(webhooksApiUrl(environment), key, { endpoint, events: RESEND_EVENTS });
+  const { status, body } = response;
+  if (body.signing_secret) return keepWebhook(deploying, body.signing_secret, body.id, 'was made');
+  const mayBeFull = webhooks.length > 0 && status >= 400 && status < 500 && status !== 429;
+  if (!mayBeFull) return noteFailure(deploying, response);
+  const ofTests = webhooks.find((each) => holderOf(environment, each)?.servesUsers === false);
+  if (ofTests && environment.servesUsers) return adoptWebhook(deploying, listing, ofTests);
+  const steps = takenSteps(environment, workerUrl, webhooks, `Then ${environment.deployAgain}.`);
+  deploying.webhookRefusal = `Resend refused a further webhook (${reasonOf(response)}), so ${environment.title} learns of no bounce. ${steps}`;
+}
+
+/** Takes an existing webhook's secret, and makes sure that it is enabled, has all events, and leads to the Worker. */
+async function adoptWebhook(deploying: Deploying, { key }: Listing, webhook: Webhook): Promise<void> {
+  const { environment } = deploying;
+  const address = `${webhooksApiUrl(environment)}/${webhook.id}`;
+  const read: Response = await requestJson(address, key);
+  if (!read.body.signing_secret) return noteFailure(deploying, read);
+  const endpoint = resendEndpoint(deploying.url);
+  const missingEvents = missingEventsOf(read.body);
+  const change = {
+    ...(webhook.endpoint !== endpoint && { endpoint }),
+    ...(webhook.status === 'disabled' && { status: 'enabled' }),
+    ...(missingEvents.length > 0 && { events: [...(read.body.events ?? []), ...missingEvents] }),
+  };
+  if (Object.keys(change).length > 0) {
+    const changed: Response = await requestJson(address, key, change, 'PATCH');
+    if (changed.status !== 200) return noteFailure(deploying, changed);
   }
+  const former = change.endpoint && holderOf(environment, webhook)?.title;
+  const notes = [
+    former ? `was taken from ${former}, which gets no more events, since Resend refused a further one` : 'is there',
+    change.status && 'is enabled again',
+    change.events && `now also has ${missingEvents.join(', ')}`,
+  ];
+  keepWebhook(
+    deploying,
+    read.body.signing_secret,
+    former ? webhook.id : undefined,
+    notes.filter(Boolean).join(', and '),
+  );
 }
 
 /**
- * Creates the webhook, or adds the events that an existing one lacks, and takes its signing secret. After any failure
- * the secret stays unset, and `moveResend` then returns the manual instructions.
+ * Saving the `id` allows `moveResend` to change the webhook's URL later. That is safe only if `deploy` has given it this
+ * URL: if PUBLIC_URL is wrong, an existing one may belong to another deployment.
  */
-async function setUpWebhook(
-  secrets: SecretPlan,
-  { apiUrl, key }: { apiUrl: string; key: string },
-  endpoint: string,
-  existingWebhook?: Webhook,
-): Promise<void> {
-  const { body } = await (existingWebhook
-    ? requestJson<Webhook>(`${apiUrl}/${existingWebhook.id}`, key)
-    : requestJson<Webhook>(apiUrl, key, { endpoint, events: RESEND_EVENTS }));
-  if (!body.signing_secret) return;
-  const missingEvents = existingWebhook ? RESEND_EVENTS.filter((event) => !body.events?.includes(event)) : [];
-  if (missingEvents.length > 0) {
-    const events = [...(body.events ?? []), ...missingEvents];
-    const { status } = await requestJson(`${apiUrl}/${existingWebhook?.id}`, key, { events }, 'PATCH');
-    if (status !== 200) return;
-  }
-  // Saving the id allows `moveResend` to change the webhook's URL later. That is safe only for a webhook created here:
-  // if PUBLIC_URL is wrong, an existing one may belong to another deployment.
-  Object.assign(secrets.nextFile, {
-    WEBHOOK_SECRETS: body.signing_secret,
-    webhookId: existingWebhook ? undefined : body.id,
-    webhookEndpoint: endpoint,
-  });
-  secrets.upload.WEBHOOK_SECRETS = body.signing_secret;
-  const added = missingEvents.length > 0 ? `, and now also has ${missingEvents.join(', ')}` : '';
-  sayPart('events', `Resend's webhook to ${endpoint} ${existingWebhook ? 'is there' : 'was made'}${added}`);
+function keepWebhook({ secrets, url }: Deploying, secret: string, id: string | undefined, outcome: string): void {
+  const endpoint = resendEndpoint(url);
+  Object.assign(secrets.nextFile, { WEBHOOK_SECRETS: secret, webhookId: id, webhookEndpoint: endpoint });
+  secrets.upload.WEBHOOK_SECRETS = secret;
+  sayPart('events', `Resend's webhook to ${endpoint} ${outcome}`);
+}
+
+const reasonOf = ({ status, body, error }: Response): string =>
+  error ?? `status ${status}${body.message ? `: ${body.message}` : ''}`;
+
+function noteFailure(deploying: Deploying, response: Response): void {
+  const { environment, url } = deploying;
+  deploying.webhookRefusal = `Resend did not set up the webhook (${reasonOf(response)}). If that may pass, ${environment.deployAgain}. Otherwise do it by hand. ${resendSteps(environment, url)}`;
 }
 
 /**
  * Makes sure that the webhook leads to the uploaded Worker, and returns instructions for whatever the user must do:
  *
- * - Without a signing secret, `connectResend` could not set up a webhook, so the user must create it.
+ * - If Resend has refused `connectResend`, or there is no signing secret, the user must see to the webhook.
  * - If the Worker's address is not known to have changed, there is nothing to do.
  * - If it has changed, a webhook that `deploy` created is moved. The user must move any other, or one that the API keys
  *   fail to move.
  */
 export async function moveResend(deploying: Deploying): Promise<string | undefined> {
-  const { environment, secrets, url: workerUrl } = deploying;
+  const { environment, secrets, url: workerUrl, webhookRefusal } = deploying;
+  if (webhookRefusal) return webhookRefusal;
   if (!secrets.has('WEBHOOK_SECRETS')) return resendSteps(environment, workerUrl);
-  const { webhookId: id, webhookEndpoint: previousEndpoint, RESEND_API_KEY, RESEND_ACCOUNT_KEY } = secrets.nextFile;
+  const { webhookId: id, webhookEndpoint: previousEndpoint } = secrets.nextFile;
   const endpoint = resendEndpoint(workerUrl);
   if (!previousEndpoint || previousEndpoint === endpoint) return undefined;
   // A webhook that works must not be moved to an address that does not.
   await pollHealth(deploying);
-  let isMoved = false;
-  for (const key of [RESEND_API_KEY, RESEND_ACCOUNT_KEY]) {
-    if (!id || !key) continue;
-    const { status } = await requestJson(`${webhooksApiUrl(environment)}/${id}`, key, { endpoint }, 'PATCH');
-    isMoved = status === 200;
-    if (isMoved) break;
-  }
+  const listing = id ? await listWebhooks(environment, secrets.nextFile) : undefined;
+  // One that leads elsewhere by now has been given to somebody else.
+  const isOurs = listing?.webhooks.some(
+    (each) => each.id === id && [previousEndpoint, endpoint].includes(each.endpoint),
+  );
+  const address = `${webhooksApiUrl(environment)}/${id}`;
+  const isMoved = isOurs && (await requestJson(address, listing?.key, { endpoint }, 'PATCH')).status === 200;
   secrets.nextFile.webhookEndpoint = endpoint;
   writeDeployedFile(environment, secrets.nextFile);
   if (!isMoved)

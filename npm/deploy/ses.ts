@@ -13,9 +13,27 @@ const RETRIES = {
 };
 
 /** What is left to do at AWS. Nothing shows whether the user has subscribed the Worker, so that is asked only once. */
-export async function newSesSteps({ environment, secrets, url, senders }: Deploying): Promise<string[]> {
-  const wasAsked = environment.trimmedVariable('SES_TOPIC_ARN') && !secrets.nextFile.addressSteps;
-  return wasAsked ? [] : sesSteps(environment, url, domainsOf('ses', senders));
+export async function newSesSteps({ environment, secrets, url, senders, running }: Deploying): Promise<string[]> {
+  const hasTopic = environment.trimmedVariable('SES_TOPIC_ARN');
+  if (hasTopic && !secrets.nextFile.addressSteps) return [];
+  const domains = domainsOf('ses', senders);
+  // An account in use may have its topic before the first deployment.
+  const policy = hasTopic && !running ? [policyStep(environment, domains)] : [];
+  return [...policy, ...sesSteps(environment, url, domains)];
+}
+
+export function policyStep(environment: Environment, domains: string[]): string {
+  const region = environment.trimmedVariable('SES_REGION');
+  const statement = {
+    Effect: 'Allow',
+    Action: ['ses:SendEmail', 'ses:SendRawEmail'],
+    // In the sandbox, SES also asks for the recipient's identity. And it asks for the default configuration set of the
+    // sender's identity, whose name is not known here.
+    Resource: ['identity/*', 'configuration-set/*'].map((resource) => `arn:aws:ses:${region}:*:${resource}`),
+    Condition: { StringLike: { 'ses:FromAddress': domains.map((domain) => `*@${domain}`) } },
+  };
+  return `Give the IAM user of the Worker's key this policy, which is all that it needs. Add the domain of any sender that an app names, or that you configure later:
+  ${JSON.stringify({ Version: '2012-10-17', Statement: [statement] })}`;
 }
 
 export function sesSteps(environment: Environment, workerUrl: string, domains: string[]): string[] {
@@ -35,20 +53,14 @@ export function sesSteps(environment: Environment, workerUrl: string, domains: s
   }
   const { name } = environment.config;
   const set = givenSet || name;
-  const statement = {
-    Effect: 'Allow',
-    Action: ['ses:SendEmail', 'ses:SendRawEmail'],
-    // In the sandbox, SES also asks for the recipient's identity.
-    Resource: ['identity/*', `configuration-set/${set}`].map((resource) => `arn:aws:ses:${region}:*:${resource}`),
-    Condition: { StringLike: { 'ses:FromAddress': domains.map((domain) => `*@${domain}`) } },
-  };
-  const policy = `Give the IAM user of the Worker's key this policy, which is all that it needs. Add the domain of any sender that an app names, or that you configure later:
-  ${JSON.stringify({ Version: '2012-10-17', Statement: [statement] })}`;
-  const events = `For SES's events, run these with your own AWS login:
+  const setNotice = givenSet
+    ? `Leave out the first if ${set} exists`
+    : `If your domain has a default configuration set, use its name in place of the set ${set}, and leave out the first, or Sealpost's emails lose its settings and events`;
+  const events = `For SES's events, run these with your own AWS login. ${setNotice}:
   aws sesv2 create-configuration-set --region ${region} --configuration-set-name ${set}
   TOPIC=$(aws sns create-topic --region ${region} --name ${name}-events --attributes SignatureVersion=2 --query TopicArn --output text); echo "$TOPIC"
   aws sesv2 create-configuration-set-event-destination --region ${region} --configuration-set-name ${set} --event-destination-name sealpost --event-destination "Enabled=true,MatchingEventTypes=[${EVENTS}],SnsDestination={TopicArn=$TOPIC}"
 Under [${environment.varsTable}] in wrangler.toml, set SES_CONFIGURATION_SET = "${set}", and SES_TOPIC_ARN to what was printed. Run \`${environment.deployCommand}\`, and only then:
 ${subscribe('"$TOPIC"')}`;
-  return [policy, events];
+  return [policyStep(environment, domains), events];
 }

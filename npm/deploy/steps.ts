@@ -44,6 +44,8 @@ export interface Deploying extends Facts, Plan {
   url: string;
   /** Instructions for what the user still has to do at the providers. */
   manualSteps: string[];
+  /** Set if Resend did not give the Worker a webhook: says why, and what to do. */
+  webhookRefusal?: string;
   /** Whether a step has changed wrangler.toml, which the user then has to commit. */
   hasEditedConfig?: true;
   /** Set once the bucket has been asked for. */

@@ -24,7 +24,7 @@ const FAST_TESTS = ['paths', 'docs', 'layout'];
 const LONG_TESTS = ['ten_minute_outage', 'over_200_days', 'five_hundred_mails', 'two_thousand_bulk_mails'];
 
 /** The files of tests/package/ and tests/browser/ that are stages of their own. */
-const DEPLOYMENTS = ['advice', 'alarms', 'deploy', 'deploy-first', 'deploy-more', 'init', 'live', 'one-account', 'placement', 'removal', 'settings', 'team', 'tokens', 'upgrade'].map((name) => `${name}.test.mjs`);
+const DEPLOYMENTS = ['advice', 'alarms', 'deploy', 'deploy-first', 'deploy-more', 'in-use', 'init', 'live', 'one-account', 'placement', 'removal', 'settings', 'team', 'tokens', 'upgrade'].map((name) => `${name}.test.mjs`);
 const GUIDE = 'guide.test.mjs';
 
 /** The files of tests/e2e/ that change their process, and so get one each. */

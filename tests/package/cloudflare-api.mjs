@@ -162,8 +162,12 @@ async function respond(account, method, path, query, body) {
       };
       return account.queues[name];
     }
-    case 'GET /event_subscriptions/subscriptions':
-      return account.subscriptions.filter(({ destination }) => destination.queue_id === query.get('queue_id'));
+    case 'GET /event_subscriptions/subscriptions': {
+      const [page, size] = [Number(query.get('page') ?? 1), Number(query.get('per_page') ?? 20)];
+      return account.subscriptions
+        .filter(({ destination }) => !query.has('queue_id') || destination.queue_id === query.get('queue_id'))
+        .slice((page - 1) * size, page * size);
+    }
     case 'POST /event_subscriptions/subscriptions': {
       const subscription = await body.json();
       if (account.subscriptions.some(({ source }) => source.domain === subscription.source.domain))
@@ -199,7 +203,12 @@ async function respond(account, method, path, query, body) {
       return { subdomain: account.subdomain };
   }
   if (method === 'PATCH' && path.startsWith('/event_subscriptions/'))
-    return Object.assign(account.subscriptions[path.split('/')[3]], await body.json());
+    return Object.assign(
+      account.subscriptions.find(({ id }) => id === path.split('/')[3]),
+      await body.json(),
+    );
+  const queueById = Object.values(account.queues).find(({ queue_id: id }) => path === `/queues/${id}`);
+  if (method === 'GET' && queueById) return queueById;
   if (method === 'PATCH' && path.startsWith('/queues/')) return updateQueue(account, path.split('/')[2], body);
   if (path.startsWith('/d1/database/')) throw new ApiError(404, 7404, 'The database could not be found');
   if (path.startsWith('/r2/buckets')) return handleBucket(account, method, path.split('/')[3], body);

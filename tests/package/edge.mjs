@@ -148,12 +148,12 @@ export async function startEdge({ account, name, app, home, resendUrl, hosts, is
         payload: { eventId: randomUUID(), messageId, recipient },
         metadata: { eventTimestamp: new Date().toISOString() },
       };
-      for (const { source, destination, events } of account.subscriptions) {
+      for (const { source, destination, events, enabled } of account.subscriptions) {
         // A message's id ends with the sender's domain.
         if (messageId.split('_').at(-1).toLowerCase() !== source.domain) continue;
         // In the mock API, a queue's id is `id-` and its name.
         const queue = await (await runtime()).getQueueProducer(destination.queue_id.replace('id-', ''), HELPER_NAME);
-        if (events.includes('message.delivered')) await queue.send(event);
+        if (enabled && events.includes('message.delivered')) await queue.send(event);
       }
     },
     /** Deletes the Worker with its secrets and its Durable Object. Its queues stay. */
