@@ -18,7 +18,7 @@ import type { Health } from './worker.ts';
 const POST_TIMEOUT_MS = 5_000;
 const RESPONSE_BYTES_MAX = 1_000_000;
 
-const CHATS = 'an incoming webhook of Slack, Mattermost, Google Chat, Discord or Teams';
+const CHATS = 'a webhook of Slack, Mattermost, Google Chat, Discord or Teams';
 
 /** A secret cannot have the name of a variable, even of an empty one. */
 const isVariable = (environment: Environment): boolean => environment.variable('ALARM_URL') !== undefined;
