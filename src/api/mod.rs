@@ -23,6 +23,7 @@ mod resubscribe;
 mod routes;
 #[cfg(feature = "schemas")]
 pub mod schemas;
+mod table_mark;
 mod unsubscribe;
 mod unsubscribe_page;
 mod uploads;

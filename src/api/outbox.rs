@@ -1,10 +1,12 @@
 //! `POST /v1/outbox`: an app hands over the rows of the outbox in its own database, and learns which it can delete.
-//! Its header `Sealpost-Sweep` says that the app will report its sweeps, or is such a report.
+//! Its header `Sealpost-Sweep` says that the app will report its sweeps, or is such a report. `table_mark.rs`
+//! decides whether the table is the caller's.
 
 use futures_util::future::join;
 use serde_json::Value;
 
 use super::refusals::{RefusedMails, code_of, count_refusals};
+use super::table_mark;
 use crate::config::Config;
 use crate::db::monitoring::refusals::Refusal;
 use crate::db::monitoring::sweeps;
@@ -52,6 +54,7 @@ request! {
 pub(super) async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Result<Response, Failure> {
     request.require_json("Send the rows as application/json.")?;
     let rows = parse(request.require_body("Send fewer rows: a request holds 4 MiB.")?)?;
+    table_mark::check(world, config, request).await?;
     let (recorded, watched) = join(record(world, config, &rows), watch_sweeps(world, config, request)).await;
     match watched {
         Err(error) if rows.is_empty() => return Err(error.into()),

@@ -84,6 +84,9 @@ responses! {
         /// The mail of that decision.
         #[serde(skip_serializing_if = "Option::is_none")]
         mail_id: Option<OrNull<String>>,
+        /// With `table_unmarked`: the mark to store in the app's outbox.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        mark: Option<String>,
     }
 }
 
@@ -100,6 +103,7 @@ impl ProblemDocument {
             cause: None,
             decision: None,
             mail_id: None,
+            mark: None,
         }
     }
 

@@ -33,6 +33,7 @@ const ELSEWHERE = {
   'tests/object and tests/paths/backups.rs': 'no_letterbox database_full database_plan_used_up backup_replaced database_in_use database_moved restore_incomplete job_over_budget',
   'SNS does not answer: tests/providers/ses.test.mjs': 'provider_not_reached',
   'tests/paths/recipient_limit.rs': 'recipient_limit',
+  'tests/paths/table_marks.rs': 'table_taken table_unmarked',
   'tests/paths/roles.rs': 'role_too_low',
   'tests/paths/support.rs': 'file_withheld',
   'R2 fails: tests/paths/file_store.rs': 'files_unavailable',

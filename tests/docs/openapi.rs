@@ -196,6 +196,8 @@ fn route_parameters(route: &Route, has_body: bool) -> Vec<Value> {
     if route.path == "/v1/outbox" {
         let values = json!({ "type": "string", "examples": ["expected", "done"] });
         parameters.push(json!({ "name": "Sealpost-Sweep", "in": "header", "schema": values }));
+        let mark = json!({ "type": "string", "examples": ["none"] });
+        parameters.push(json!({ "name": "Sealpost-Mark", "in": "header", "schema": mark }));
     }
     parameters
 }

@@ -115,6 +115,7 @@ mod stalls;
 mod support;
 mod suppressions;
 mod sweeps;
+mod table_marks;
 mod thundering_herd;
 mod time;
 mod troubles;

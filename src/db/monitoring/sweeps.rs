@@ -1,11 +1,11 @@
-//! Stores and reads when each app last swept its outbox, which `mail::trouble::sweeps` judges.
+//! Stores and reads when each app last swept its outbox or was shut out of it, which `mail::trouble::sweeps` judges.
 
 use core::time::Duration;
 
-use crate::db::row::row;
+use crate::db::row::{derive_with, row};
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
-use crate::mail::trouble::sweeps::Sweep;
+use crate::mail::trouble::sweeps::{SILENT_MS_MAX, ShutOut, Sweep};
 use crate::ports::database::{Database, DatabaseError, Statement};
 
 /// The most apps that are read.
@@ -14,8 +14,35 @@ const APPS_MAX: i64 = 1_000;
 /// from shortening its interval.
 const BETWEEN_REPORTS_MIN: Duration = Duration::from_secs(45);
 
-#[rustfmt::skip]
-row!(Sweep { app, swept_at, earlier_at });
+/// A [`Sweep`] or a [`ShutOut`].
+#[derive_with(row)]
+pub(super) struct SweepRow {
+    app: String,
+    is_shut_out: bool,
+    last_at: i64,
+    earlier_at: i64,
+}
+
+/// Sorts the rows of [`all`] into their two kinds.
+pub(super) fn sorted(rows: Vec<SweepRow>) -> (Vec<Sweep>, Vec<ShutOut>) {
+    let (mut sweeps, mut shut_out) = (Vec::new(), Vec::new());
+    for row in rows {
+        if row.is_shut_out {
+            shut_out.push(ShutOut {
+                app: row.app,
+                since: row.earlier_at,
+                last_at: row.last_at,
+            });
+        } else {
+            sweeps.push(Sweep {
+                app: row.app,
+                swept_at: (row.last_at > 0).then_some(row.last_at),
+                earlier_at: row.earlier_at,
+            });
+        }
+    }
+    (sweeps, shut_out)
+}
 
 /// The statement that reads them.
 pub(super) fn all() -> Statement {
@@ -39,4 +66,11 @@ pub async fn note(database: &impl Database, app: &str, now: Millis) -> Result<()
     TransactionBuilder::write()
         .execute(database, query!("monitoring/note_sweep", app, now, noted_since))
         .await
+}
+
+/// Notes that a table's mark has shut this app out.
+pub async fn note_shut_out(database: &impl Database, app: &str, now: Millis) -> Result<(), DatabaseError> {
+    let (noted_since, ended_before) = (now.minus(BETWEEN_REPORTS_MIN), now.get().saturating_sub(SILENT_MS_MAX));
+    let note = query!("monitoring/note_shut_out", app, now, noted_since, ended_before);
+    TransactionBuilder::write().execute(database, note).await
 }

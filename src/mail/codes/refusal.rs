@@ -62,6 +62,10 @@ codes! {
         409 => DecidedOtherwise = "decided_otherwise";
         /// The [letterbox](flows.md#the-letterbox) needs Turso, because no app can write into a Durable Object. Send the intents to `/v1/intents`.
         409 => NoLetterbox = "no_letterbox";
+        /// The app's outbox has [the mark](outbox.md#productions-table) of a production or an app with other keys, so its rows stay. `detail` says how to take the table over.
+        409 => TableTaken = "table_taken";
+        /// Store this response's `mark` in the app's outbox, and [repeat the request with it](outbox.md#marking-from-your-own-code). The client does that by itself.
+        409 => TableUnmarked = "table_unmarked";
         /// A step of a [backup or restore](backups.md) does not fit the state of the database. `detail` says what to do.
         409 => BackupReplaced = "backup_replaced", DatabaseInUse = "database_in_use", RestoreIncomplete = "restore_incomplete";
         /// A backup or restore does not fit into [the free plan's rows for the day](free-plan.md#backups-and-restores-on-the-free-plan). `detail` says what to do.

@@ -155,8 +155,7 @@ troubles! {
     UrgentMailHeld = "urgent_mail_held" {
         title: "Urgent emails are held back",
         health: Health::Fails, post: Post::Never, unit: Unit::None,
-        advice: "People are waiting for them. The list of waiting emails says what holds each.",
-        page: WAITING,
+        advice: "People are waiting for them. The list of waiting emails says what holds each.", page: WAITING,
     }
     /// An email is more than ten minutes late. Run `sealpost causes`.
     RowsLate = "rows_late" {
@@ -234,8 +233,7 @@ troubles! {
     InputQuarantined = "input_parked" {
         title: "Some input could not be read",
         health: Health::Fails, post: Post::AtOnce, unit: Unit::Count("input"),
-        advice: "Run `sealpost parking` to see the unreadable input.",
-        page: "parking",
+        advice: "Run `sealpost parking` to see the unreadable input.", page: "parking",
     }
     /// `PRODUCER_RULES` or `APP_WEBHOOK_URL` names an app that has no token and is not in `BINDING_APPS`. All apps still work, but if the name is misspelt, the real app lacks its rules or its events. Compare it with `sealpost token list`, and correct it or add the [token](tokens.md#tokens).
     AppWithoutToken = "app_without_token" {
@@ -274,8 +272,7 @@ troubles! {
         title: "Emails are missing from the database",
         health: Health::Passes, post: Post::AtOnce, unit: Unit::Count("email"),
         advice: "Compare the database with a backup before you replay anything.",
-        news: "Something other than Sealpost has deleted {} from the database.",
-        page: "reconciliation",
+        news: "Something other than Sealpost has deleted {} from the database.", page: "reconciliation",
     }
     /// Emails were [lost](monitoring.md#late-and-lost-emails) to their [deadline](scheduling.md#deadlines), tried or not. An email's page says what it waited for. Fix that; only the app can send them anew.
     MailsExpired = "mails_expired" {
@@ -300,6 +297,14 @@ troubles! {
         advice: "Have the app call handOver after the commit, and sweep at least every five minutes. If it does, its log says why that failed.",
         news: "{} waited in an app's outbox for more than ten minutes. Likely cause, unless Sealpost was down or the rows were corrected by hand: the request did not hand them over, and the sweep came too late.",
         may_dismiss: true,
+    }
+    /// An app's outbox has [the mark](outbox.md#productions-table) of a production or an app with other keys, so this app's rows stay there. Give it its own table, or take that one over.
+    SweepShutOut = "hand_over_late" {
+        title: "An app is shut out of its outbox",
+        health: Health::Passes, post: Post::AtOnce, unit: Unit::None,
+        advice: "Read the error table_taken in the app's log. Give the app a table of its own, or, if this one is rightly its own, take it over with the statement in that error.",
+        news: "An app cannot hand over any email of its outbox, because the table is marked by another environment or by an app with other keys.",
+        level: Level::Sweep, may_dismiss: true,
     }
     /// An app has [stopped reporting its sweeps](outbox.md#monitoring-the-sweep). Check its cron trigger, and read its log.
     SweepStopped = "hand_over_late" {
@@ -394,8 +399,7 @@ troubles! {
         title: "An app has reached its daily limit",
         health: Health::Passes, post: Post::AtOnce, unit: Unit::Count("app"),
         advice: "Raise the app's per_day if its emails are wanted. If they are not, see A leaked token in docs/runbook.md.",
-        news: "An app's emails wait, because it has reached its daily limit.",
-        page: "mails?cause=app_limit",
+        news: "An app's emails wait, because it has reached its daily limit.", page: "mails?cause=app_limit",
     }
     /// Emails other than bulk email have waited for ten minutes in a [quota's backlog](quotas.md#quotas). Buy more, cancel some, or let them leave in their turns.
     QuotaBacklog = "rows_late" {
@@ -418,16 +422,14 @@ troubles! {
         title: "The complaint rate is high",
         health: Health::Passes, post: Post::AtOnce, unit: Unit::Rate,
         advice: "Run `sealpost rates` to see which family puts the account at risk.",
-        news: "{} were marked as spam, which is {%} of the recent emails.",
-        page: "rates",
+        news: "{} were marked as spam, which is {%} of the recent emails.", page: "rates",
     }
     /// 3 % of the sent emails, and at least 3, have bounced. `sealpost rates` shows which family causes it. Unless `mails_bounced` blames the sender, check where its addresses come from.
     BouncesHigh = "bounces_high" {
         title: "The bounce rate is high",
         health: Health::Passes, post: Post::AtOnce, unit: Unit::Rate,
         advice: "Run `sealpost rates` to see which family puts the account at risk.",
-        news: "{} have bounced, which is {%} of the recent emails.",
-        page: "rates",
+        news: "{} have bounced, which is {%} of the recent emails.", page: "rates",
     }
     /// On the free plan, today's work needs more than 85 % of [the day's rows](free-plan.md#the-days-rows), or a request did not fit. It ends at 00:00 UTC.
     DayRowsLow = "day_rows_low" {
@@ -456,8 +458,7 @@ troubles! {
         title: "An app has used most of its daily limit",
         health: Health::Passes, post: Post::AtOnce, unit: Unit::Count("app"),
         advice: "Raise the app's per_day if its emails are wanted.",
-        news: "An app has used at least 80% of its daily limit, so its bulk emails wait from now on.",
-        page: "mails",
+        news: "An app has used at least 80% of its daily limit, so its bulk emails wait from now on.", page: "mails",
     }
     /// The Durable Object has reached `DATABASE_ALARM_MB`. [Free some space](runbook.md#a-full-database).
     DatabaseLarge = "database_large" {

@@ -4,7 +4,7 @@ use super::alarm::Alarm;
 use super::arrival::Arrivals;
 use super::results::Latest;
 use super::stall::Stall;
-use super::sweeps::Sweep;
+use super::sweeps::{ShutOut, Sweep};
 use super::{Stop, Subject, Trouble};
 use crate::mail::blame::Blame;
 use crate::mail::codes::{Cause, FieldCode};
@@ -261,6 +261,8 @@ pub struct Facts {
     pub late_hand_overs: Vec<LateHandOver>,
     /// The apps whose sweeps are watched.
     pub sweeps: Vec<Sweep>,
+    /// The apps that the mark of an outbox has ever shut out.
+    pub shut_out: Vec<ShutOut>,
     /// The last mails that have gone out.
     pub acceptances: Vec<Acceptance>,
     /// Whether those have arrived.

@@ -42,7 +42,8 @@
 //!   family has its 1 % here too.
 //! - Whatever the cause, it is trouble if half of the latest mails of an app, a family or a domain have not arrived
 //!   (`results.rs`). The commonest outcome chooses the code. Neither rule is a stop, or fails `/health`.
-//! - An app's *sweep* (`sweeps.rs`) is `hand_over_late` too if its reports have stopped, or have never begun.
+//! - An app's *sweep* (`sweeps.rs`) is `hand_over_late` too if its reports have stopped or have never begun, or if
+//!   its table's mark shuts it out.
 //! - `counts.rs` has the rest, such as one dead letter, one unknown mail that needs a decision, or a stuck queue.
 //!   `recipient_limit` takes twelve stopped mails or three people within an hour.
 //!

@@ -1,11 +1,11 @@
-//! Decides whether an app's sweep has stopped. Sealpost cannot see the rows in an app's outbox, so it watches for the
-//! report that each full sweep makes.
+//! Decides whether an app's sweep has stopped, or is shut out. Sealpost cannot see the rows in an app's outbox, so
+//! it watches for the report that each full sweep makes.
 
-use super::{Facts, Finding, Rules, Subject, Trouble};
+use super::{Facts, Finding, Level, Rules, Subject, Trouble};
 use crate::mail::time::Millis;
 
 /// For how long an app may be silent: three times the longest interval that the guide allows.
-const SILENT_MS_MAX: i64 = 15 * 60_000;
+pub const SILENT_MS_MAX: i64 = 15 * 60_000;
 /// An app that sweeps seldom may be silent for so many of its own intervals.
 const SILENT_INTERVALS_MAX: i64 = 2;
 /// For how long after its first hand-over an app need not have swept. A new cron trigger takes up to 15 minutes.
@@ -37,28 +37,59 @@ impl Sweep {
 
     /// Whether one of these findings is about it.
     pub fn is_overdue(&self, findings: &[Finding]) -> bool {
-        let (trouble, subject) = (self.silence().0, Subject::App(self.app.clone()));
+        let subject = Subject::App(self.app.clone());
         findings
             .iter()
-            .any(|own| own.trouble == trouble && own.subject == subject)
+            .any(|own| own.level == Level::Sweep && own.subject == subject)
+    }
+}
+
+/// An app whose request was refused for the mark in its table. Times are Unix ms.
+#[derive(Clone, Debug)]
+pub struct ShutOut {
+    /// Its name.
+    pub app: String,
+    /// When that began.
+    pub since: i64,
+    /// When it last happened.
+    pub last_at: i64,
+}
+
+impl ShutOut {
+    /// A report alone does not end it, since the app may have a second table. Nor does time alone if the app is watched,
+    /// since it may sweep seldom.
+    fn lasts(&self, sweeps: &[Sweep], now: i64) -> bool {
+        let lacks_report =
+            |sweep: &Sweep| sweep.app == self.app && sweep.swept_at.unwrap_or(sweep.earlier_at) < self.last_at;
+        now < self.last_at.saturating_add(SILENT_MS_MAX) || sweeps.iter().any(lacks_report)
     }
 }
 
 /// A dismissal takes the silences that were too long by then, and so lasts until each app's next report.
 pub(super) fn find(facts: &Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
-    let finding = |sweep: &Sweep| {
-        let (trouble, since, overdue_at) = sweep.silence();
-        // With its time, a second silence is a new cause, also while late rows keep the alarm standing.
-        let name = match sweep.swept_at {
-            Some(at) => format!("the app {} (last sweep {})", sweep.app, Millis::new(at).to_minute()),
-            None => format!("the app {}", sweep.app),
-        };
+    let finding = |app: &str, note: Option<String>, (trouble, since, overdue_at): (Trouble, i64, i64)| {
         (rules.watches_sweeps && overdue_at <= now && !facts.is_dismissed(trouble, overdue_at)).then(|| Finding {
-            subject: Subject::App(sweep.app.clone()),
-            name,
+            subject: Subject::App(app.to_owned()),
+            // With its time, a second silence is a new cause, also while late rows keep the alarm standing.
+            name: format!("the app {app}{}", note.unwrap_or_default()),
             last_at: now,
             ..Finding::new(trouble, 0, since)
         })
     };
-    facts.sweeps.iter().filter_map(finding).collect()
+    let shut_out = Vec::from_iter(facts.shut_out.iter().filter(|own| own.lasts(&facts.sweeps, now)));
+    let mut found = Vec::from_iter(shut_out.iter().filter_map(|own| {
+        let note = format!(" (since {})", Millis::new(own.since).to_minute());
+        finding(&own.app, Some(note), (Trouble::SweepShutOut, own.since, own.since))
+    }));
+    // An app that is shut out cannot report.
+    let may_report = |sweep: &&Sweep| shut_out.iter().all(|own| own.app != sweep.app);
+    found.extend(facts.sweeps.iter().filter(may_report).filter_map(|sweep| {
+        let last = sweep.swept_at.map(|at| Millis::new(at).to_minute());
+        finding(
+            &sweep.app,
+            last.map(|at| format!(" (last sweep {at})")),
+            sweep.silence(),
+        )
+    }));
+    found
 }

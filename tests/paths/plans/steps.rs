@@ -114,6 +114,7 @@ impl Tour {
         crate::app_outbox::hand_over(&world, MINUTE, &[report_intent("late", json!(null))]).await;
         crate::sweeps::hand_over_with(&world, "expected", 99).await;
         crate::sweeps::report(&world).await;
+        crate::table_marks::shut_out(&world).await;
         let usual = std::mem::replace(&mut self.world, world);
         self.collect_statements().await;
         self.world = usual;

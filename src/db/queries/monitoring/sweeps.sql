@@ -1,9 +1,9 @@
--- Lists the apps whose sweeps are watched, as `Sweep`.
+-- Lists the apps whose sweeps are watched, and those that a table's mark has shut out, as `SweepRow`.
 --
--- Each has a row of `tallies`, with its name as the `family`. `value` is the time of the last report or 0, and
--- `request` the earlier time.
-SELECT family AS app, nullif(value, 0) AS swept_at, CAST(request AS INTEGER) AS earlier_at
+-- Each has a row of `tallies`, with its name as the `family`. For a watched app, `value` is the time of the last report
+-- or 0, and `request` the earlier time. For one that was shut out, they are the last time and the first.
+SELECT family AS app, name = 'shut_out' AS is_shut_out, value AS last_at, CAST(request AS INTEGER) AS earlier_at
 FROM tallies
-WHERE name = 'sweep'
-ORDER BY family
+WHERE name IN ('shut_out', 'sweep')
+ORDER BY name, family
 LIMIT :rows_max

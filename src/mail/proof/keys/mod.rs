@@ -33,6 +33,7 @@ const REVISIONLESS_CALLER_LABEL: &str = "sealpost/fact/caller/1";
 const CODES_LABEL: &str = "sealpost/fingerprint/2";
 const SEND_ID_LABEL: &str = "sealpost/send-id/1";
 const INVITATION_LABEL: &str = "sealpost/invitation/1";
+const SEALPOST_ID_LABEL: &str = "sealpost/table-mark/1";
 
 /// The length of an invitation's id in hexadecimal digits: 128 bits, unguessable yet short enough for a link.
 const INVITATION_DIGITS: usize = 32;
@@ -184,6 +185,11 @@ pub fn domain_hash(secret: &Secret, address: &Address) -> String {
     // The domain of a parsed address is lower-case ASCII already; the last @ is the one before it.
     let domain = address.email.rsplit('@').next().unwrap_or_default();
     Parts::new(secret, DOMAIN_LABEL, &[&domain.to_ascii_lowercase()]).finish()
+}
+
+/// Identifies this Sealpost in the mark of an app's outbox. `secret` is `RECIPIENT_SECRET`, which never changes.
+pub fn sealpost_id(secret: &Secret) -> String {
+    Parts::new(secret, SEALPOST_ID_LABEL, &[]).finish()
 }
 
 /// Returns the [`revisionless_key`] of each of a key's spellings, under every active secret.
