@@ -18,6 +18,7 @@ export { isMoving } from './moving.js';
 export type { Known } from './moving.js';
 export { createOutbox, createSqlOutbox, handOver, outboxRow } from './outbox.js';
 export type { D1Outbox, OutboxDatabase, OutboxSettings, OutboxStatement, SqlOutbox, SqlOutboxSettings } from './outbox.js';
+export type { SqliteDriver } from './outbox-drivers.js';
 export type { SweepResult } from './outbox-poster.js';
 export { OUTBOX_SCHEMA_POSTGRES } from './outbox-postgres.js';
 export { OUTBOX_SCHEMA } from './outbox-sqlite.js';

@@ -9,6 +9,7 @@ import { adviceForRefusal } from './advice.js';
 import { type Problem, SealpostError } from './error.js';
 import type { Options } from './exchange.js';
 import { keyedOf, rangeOfRow } from './outbox-ids.js';
+import { isTableTaken } from './outbox-mark.js';
 import type { OutboxTable, PageRow, Refusal, StoredRow } from './outbox-table.js';
 import type { World } from './world.js';
 
@@ -63,7 +64,7 @@ export class Poster {
   }
 
   get isOver(): boolean {
-    return this.failuresInARow >= FAILURES_MAX || this.elapsedMs >= SWEEP_MS;
+    return this.failuresInARow >= FAILURES_MAX || this.elapsedMs >= SWEEP_MS || isTableTaken(this.result.error);
   }
 
   /** Asks for `settings` unless they are known, and returns whether they are. */

@@ -25,8 +25,10 @@ const FAULTS: Record<string, string> = {
     "Sealpost: row-level security hides rows of sealpost_outbox from this role's UPDATE or DELETE, so no row is handed over. Connect as the table's owner, or add the policy in Sealpost's docs/postgres.md and drop any restrictive one.",
   hidden:
     "Sealpost: the policies do not open all of sealpost_outbox to this role, and a row that row-level security hides is never sent. Connect as the table's owner, or add the policy in Sealpost's docs/postgres.md and drop any restrictive one.",
+  writable:
+    "Sealpost: a role of your database's public API can write to sealpost_outbox, so strangers could send email, and no row is handed over. Delete any waiting row that is not your app's. Then run `ALTER TABLE sealpost_outbox ENABLE ROW LEVEL SECURITY`, and let each of its policies name only your app's role after TO.",
   exposed:
-    "Sealpost: a role of your database's public API can reach sealpost_outbox, so strangers may read codes and send email. Run `ALTER TABLE sealpost_outbox ENABLE ROW LEVEL SECURITY`, and let each of its policies name only your app's role after TO.",
+    "Sealpost: a role of your database's public API can reach sealpost_outbox, so strangers may read codes or delete emails. Run `ALTER TABLE sealpost_outbox ENABLE ROW LEVEL SECURITY`, and let each of its policies name only your app's role after TO.",
 };
 
 /** The policies of the table `t` for a role that meet a condition. The grantee 0 is PUBLIC. */
@@ -35,8 +37,8 @@ const policies = (role: string, condition: string): string => `SELECT polcmd FRO
 /** A policy without USING shows no row. */
 const OPENS_ROWS = 'polpermissive AND polqual IS NOT NULL';
 const OPENS_ALL_ROWS = "polpermissive AND pg_get_expr(polqual, polrelid) = 'true'";
-const OPENS_OR_TAKES_ALL_ROWS =
-  "polpermissive AND 'true' IN (pg_get_expr(polqual, polrelid), pg_get_expr(polwithcheck, polrelid))";
+/** A policy without WITH CHECK checks new rows by its USING. */
+const NEW_ROWS = 'pg_get_expr(coalesce(polwithcheck, polqual), polrelid)';
 const RESTRICTS_ROWS = "NOT polpermissive AND pg_get_expr(polqual, polrelid) <> 'true'";
 /** Whether one of these commands has no such policy for the current role. */
 const lacksPolicy = (commands: string, condition: string): string => `EXISTS (
@@ -44,11 +46,27 @@ const lacksPolicy = (commands: string, condition: string): string => `EXISTS (
   WHERE NOT EXISTS (${policies('current_user', condition)} AND polcmd::text IN ('*', command))
 )`;
 
-// It runs in the same statement as each read, because a pool may give the next one another connection. The named roles
-// are Supabase's and Neon's. A sweep reads (r), updates (w) and deletes (d), and a lock counts as an update.
+/** Whether a role of Supabase's or Neon's public API, `r`, has a privilege that row-level security leaves open. */
+const isPublic = (hasPrivilege: string, isOpened: string): string => `EXISTS (
+  SELECT 1 FROM pg_roles r WHERE rolname IN ('anon', 'anonymous', 'authenticated') AND ${hasPrivilege}
+    AND (NOT t.relrowsecurity OR rolbypassrls OR pg_has_role(r.oid, t.relowner, 'USAGE') OR ${isOpened})
+)`;
+/** A stranger may meet any condition but `false`, such as being signed in. */
+function publicMayWrite(privilege: string, command: string): string {
+  const has = (condition: string): string =>
+    `EXISTS (${policies('r.oid', condition)} AND polcmd IN ('*', '${command}'))`;
+  return isPublic(
+    `has_any_column_privilege(r.oid, t.oid, '${privilege}')`,
+    `${has(`polpermissive AND ${NEW_ROWS} <> 'false'`)} AND NOT ${has(`NOT polpermissive AND ${NEW_ROWS} = 'false'`)}`,
+  );
+}
+
+// It runs in the same statement as each read, because a pool may give the next one another connection.
+// A sweep reads (r), updates (w) and deletes (d), and a lock counts as an update.
 // Hyperdrive does not cache a query that calls `now()`.
 const CHECKS = `SELECT now() AS uncached, CASE
   WHEN pg_current_xact_id_if_assigned() IS NOT NULL THEN 'transaction'
+  WHEN ${publicMayWrite('INSERT', 'a')} OR ${publicMayWrite('UPDATE', 'w')} THEN 'writable'
   WHEN row_security_active(t.oid) AND (
     ${lacksPolicy('w,d', OPENS_ROWS)}
     OR (${lacksPolicy('w,d', OPENS_ALL_ROWS)} AND NOT ${lacksPolicy('r', OPENS_ALL_ROWS)})
@@ -57,11 +75,8 @@ const CHECKS = `SELECT now() AS uncached, CASE
   WHEN row_security_active(t.oid) AND (
     ${lacksPolicy('r,w,d', OPENS_ALL_ROWS)} OR EXISTS (${policies('current_user', RESTRICTS_ROWS)})
   ) THEN 'hidden'
-  WHEN EXISTS (
-    SELECT 1 FROM pg_roles r
-    WHERE rolname IN ('anon', 'anonymous', 'authenticated') AND has_table_privilege(r.oid, t.oid, 'SELECT, INSERT, UPDATE')
-      AND (NOT t.relrowsecurity OR EXISTS (${policies('r.oid', OPENS_OR_TAKES_ALL_ROWS)}))
-  ) THEN 'exposed'
+  WHEN ${isPublic("has_table_privilege(r.oid, t.oid, 'SELECT, DELETE')", `EXISTS (${policies('r.oid', OPENS_ALL_ROWS)})`)}
+    THEN 'exposed'
 END AS fault
 FROM pg_class t WHERE t.oid = 'sealpost_outbox'::regclass`;
 
@@ -69,6 +84,8 @@ FROM pg_class t WHERE t.oid = 'sealpost_outbox'::regclass`;
 export function postgresEngine(run: RunSql): Engine {
   const engine: Engine = {
     seq: 'o.seq',
+    seqColumn: 'seq',
+    never: "'9999-12-30'",
     // The cast is for a column that an ORM has created without a time zone.
     committedMs: 'floor(extract(epoch FROM committed_at::timestamptz) * 1000)::float8',
     nowMs: '(extract(epoch FROM now()) * 1000)::float8',
@@ -81,7 +98,7 @@ export function postgresEngine(run: RunSql): Engine {
       const rows = await engine.write(checked, values);
       const fault = rows[0]?.fault;
       // A row that stays after its hand-over would be sent again once Sealpost has deleted its mail.
-      if (fault === 'transaction' || fault === 'undeletable') throw new Error(FAULTS[fault]);
+      if (fault === 'transaction' || fault === 'writable' || fault === 'undeletable') throw new Error(FAULTS[fault]);
       engine.warning = fault ? new Error(FAULTS[String(fault)]) : undefined;
       // Under a policy with a condition, also an additional one `AS RESTRICTIVE`, each sweep reports an error, and
       // `statusByKey` and `cancelByKey` throw. The sweep cannot compare two different conditions, so it may hand over a

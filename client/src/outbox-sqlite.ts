@@ -13,14 +13,22 @@ export const OUTBOX_SCHEMA: readonly [table: string, index: string] = [
   'CREATE INDEX IF NOT EXISTS sealpost_outbox_sweep ON sealpost_outbox (refused_by)',
 ];
 
+const PENDING = Symbol('pending');
+
 export function sqliteEngine(run: RunSql): Engine {
   const query: Engine['read'] = async (sql, values) => {
     // A synchronous transaction, as in a Durable Object, ends first. Its rows could still be rolled back.
     await undefined;
-    return rowsOf(await run(sql, values));
+    const result = Promise.resolve(run(sql, values));
+    // In a Worker, only a Durable Object's own storage responds at once. No other environment can reach that table, and
+    // the object's alarm would take a mark for a waiting row, and never sleep.
+    if ('WebSocketPair' in globalThis) engine.isPrivate = (await Promise.race([result, PENDING])) !== PENDING;
+    return rowsOf(await result);
   };
-  return {
+  const engine: Engine = {
     seq: 'o.rowid',
+    seqColumn: 'rowid',
+    never: '253402214400000',
     // An app's own insert may have written the time as text.
     committedMs:
       "coalesce(CAST(iif(typeof(committed_at) = 'text', unixepoch(committed_at) * 1000, committed_at) AS INTEGER), 0)",
@@ -31,4 +39,5 @@ export function sqliteEngine(run: RunSql): Engine {
     read: query,
     write: query,
   };
+  return engine;
 }

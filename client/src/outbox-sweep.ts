@@ -56,6 +56,7 @@ export class Sweep {
       const { entries } = firstPage(await this.table.newest(PAGE_ROWS_MAX), PAGE_ROWS_MAX);
       for await (const page of this.pages(entries, PAGE_ROWS_MAX)) await this.poster.offerByFamily(page);
     }
+    await this.table.putMarkBack();
   }
 
   /**

@@ -6,6 +6,9 @@
 // - A hash of Sealpost's settings: those settings refused it, and others may accept it.
 // - '': no settings would accept it.
 //
+// One row is no mail, but production's *mark*, with Sealpost's text as its `intent`. Its `seq` is 0, its state NULL and
+// its time far ahead, so that no statement for waiting, refused or old rows finds it, in any client.
+//
 // Drivers differ, so each parameter is a text, each result column is named by one word in lower case, and a number may
 // arrive as a string or a bigint.
 import type { KeyRange } from './outbox-ids.js';
@@ -21,6 +24,10 @@ type Columns = Record<string, unknown>;
 export interface Engine {
   /** A number that rises with each insert. In Postgres, a lower one may be committed later. */
   seq: string;
+  /** The column behind `seq`. */
+  seqColumn: string;
+  /** A value for `committed_at` in the year 9999. */
+  never: string;
   committedMs: string;
   nowMs: string;
   /** A table with a `value` for each item of a JSON list. */
@@ -36,6 +43,8 @@ export interface Engine {
   warning?: Error | undefined;
   /** Whether that fault may keep rows out of a read. */
   mayHideRows?: boolean;
+  /** Whether a read has shown that only this program can reach the table, which then needs no mark. */
+  isPrivate?: boolean;
 }
 
 /** The columns that an app fills. The database adds the time of the commit. */
@@ -83,6 +92,8 @@ export interface PageChoice {
   except: string[];
 }
 
+const MARK_ID = "'sealpost-mark'";
+
 /** A page has at most this many bytes for each row that it may have, unless its first row alone is larger. */
 export const PAGE_BYTES_PER_ROW = 10_000;
 
@@ -93,34 +104,69 @@ export function rowsOf(result: Rows): Columns[] {
   throw new TypeError("Sealpost: the outbox's function for SQL must return the rows, as a list of objects.");
 }
 
+/** It lasts for one sweep or call. */
 export class OutboxTable {
   private readonly engine: Engine;
+  private lastMark: string | null | undefined;
+  private isMarkDisplaced = false;
 
   constructor(engine: Engine) {
     this.engine = engine;
   }
 
-  /** Lists the newest waiting rows, the newest first. */
+  /** The mark that came with the last rows, or null if there was none. Undefined if it is unknown or not needed. */
+  get mark(): string | null | undefined {
+    return this.engine.isPrivate ? undefined : this.lastMark;
+  }
+
+  /** Lists the newest waiting rows, the newest first, and reads the mark. */
   async newest(rowsMax: number): Promise<Entry[]> {
-    return (await this.list('DESC', null, 0, rowsMax)).reverse();
+    const sql = `SELECT *, NULL AS mark FROM (${this.listQuery('DESC', 'IS NULL', rowsMax)}) listed
+      UNION ALL SELECT id, ${this.engine.seq}, 0, 0, intent FROM sealpost_outbox o WHERE id = ${MARK_ID}`;
+    const found = await this.read(sql, '0');
+    const mark = found.find((row) => typeof row.mark === 'string');
+    this.lastMark = (mark?.mark as string) ?? null;
+    this.isMarkDisplaced = Number(mark?.seq) > 0;
+    const rows = found.filter((row) => row !== mark);
+    return rows.map(entryOf).reverse();
   }
 
   /** Lists the oldest rows of a state after a `seq`. */
-  oldest(refusedBy: string | null, after: number, rowsMax: number): Promise<Entry[]> {
-    return this.list('ASC', refusedBy, after, rowsMax);
+  async oldest(refusedBy: string | null, after: number, rowsMax: number): Promise<Entry[]> {
+    const sql = this.listQuery('ASC', refusedBy === null ? 'IS NULL' : '= ?', rowsMax);
+    return (await this.read(sql, String(after), ...(refusedBy === null ? [] : [refusedBy]))).map(entryOf);
   }
 
-  /** Reads the rows of these keys page by page, the oldest first. */
+  /** Reads the rows of these keys page by page, the oldest first, and with them the mark. */
   async *pages(keys: KeyRange[], choose: () => PageChoice): AsyncGenerator<PageRow[]> {
     const ranges = JSON.stringify([...new Map(keys)]);
     let after = 0;
     for (let hasMore = keys.length > 0; hasMore; ) {
       const choice = choose();
       const found = await this.read(this.pageQuery(choice), ranges, String(after), ...choice.except);
+      if (found[0]) this.lastMark = (found[0].mark as string) ?? null;
       hasMore = Number(found[0]?.matches) > found.length;
       after = Number(found.at(-1)?.seq);
       yield found.map((row) => ({ ...stored(row), seq: Number(row.seq), refusedBy: (row.state as string) ?? null }));
     }
+  }
+
+  /** Stores a mark, unless the table has another than `former` by now. Either is `mark` afterwards. */
+  async replaceMark(former: string, mark: string): Promise<void> {
+    const { seqColumn, never } = this.engine;
+    const sql = `INSERT INTO sealpost_outbox (id, ${seqColumn}, committed_at, intent) VALUES (${MARK_ID}, 0, ${never}, ?)
+      ON CONFLICT (id) DO UPDATE
+      SET intent = CASE sealpost_outbox.intent WHEN ? THEN excluded.intent ELSE sealpost_outbox.intent END
+      RETURNING id, intent`;
+    this.lastMark = (await this.engine.write(sql, [mark, former]))[0]?.intent as string;
+  }
+
+  /** A dump of SQLite has no rowids, so its import puts the mark among the mails. */
+  async putMarkBack(): Promise<void> {
+    if (!this.isMarkDisplaced) return;
+    const sql = `UPDATE sealpost_outbox SET ${this.engine.seqColumn} = 0, refused_by = NULL, refusal = NULL
+      WHERE id = ${MARK_ID} RETURNING id`;
+    await this.engine.write(sql, []);
   }
 
   /** Throws if a row that the last read did not find may be there all the same. */
@@ -166,18 +212,11 @@ export class OutboxTable {
     return this.engine.lock(`SELECT value ->> 'id' FROM ${this.engine.items}`);
   }
 
-  private async list(order: 'ASC' | 'DESC', state: string | null, after: number, rowsMax: number): Promise<Entry[]> {
+  private listQuery(order: 'ASC' | 'DESC', state: 'IS NULL' | '= ?', rowsMax: number): string {
     const { seq, committedMs, nowMs } = this.engine;
-    const sql = `SELECT id, ${seq} AS seq, octet_length(intent) AS bytes, ${nowMs} - ${committedMs} AS age
-      FROM sealpost_outbox o WHERE ${seq} > CAST(? AS bigint) AND refused_by ${state === null ? 'IS NULL' : '= ?'}
+    return `SELECT id, ${seq} AS seq, octet_length(intent) AS bytes, ${nowMs} - ${committedMs} AS age
+      FROM sealpost_outbox o WHERE ${seq} > CAST(? AS bigint) AND refused_by ${state} AND id <> ${MARK_ID}
       ORDER BY refused_by ${order}, ${seq} ${order} LIMIT ${rowsMax}`;
-    const found = await this.read(sql, String(after), ...(state === null ? [] : [state]));
-    return found.map((row) => ({
-      id: row.id as string,
-      seq: Number(row.seq),
-      bytes: Number(row.bytes),
-      ageMs: Number(row.age),
-    }));
   }
 
   /**
@@ -186,7 +225,8 @@ export class OutboxTable {
    */
   private pageQuery({ rowsMax, except }: PageChoice): string {
     const { seq, committedMs, items, rowsById } = this.engine;
-    return `SELECT id, seq, state, committed, matches, (SELECT intent FROM sealpost_outbox WHERE id = page.id) AS intent
+    return `SELECT id, seq, state, committed, matches, (SELECT intent FROM sealpost_outbox WHERE id = page.id) AS intent,
+      (SELECT intent FROM sealpost_outbox WHERE id = ${MARK_ID}) AS mark
     FROM (
       SELECT *, count(*) OVER () AS matches,
         sum(bytes) OVER (ORDER BY seq) AS total
@@ -209,6 +249,10 @@ export class OutboxTable {
 
 function stored({ id, committed, intent }: Columns): StoredRow {
   return { id: id as string, committedAt: Number(committed), intent: intent as string };
+}
+
+function entryOf({ id, seq, bytes, age }: Columns): Entry {
+  return { id: id as string, seq: Number(seq), bytes: Number(bytes), ageMs: Number(age) };
 }
 
 function idList(rows: { id: string }[]): string {

@@ -5,13 +5,15 @@ import { connect, type Settings } from './connection.js';
 import type { OutboxMail } from './intent.js';
 import { toJson } from './json.js';
 import { outboxByKey } from './outbox-by-key.js';
+import { runnerOf, type SqliteDriver } from './outbox-drivers.js';
 import { newRowId } from './outbox-ids.js';
-import { type Post, Poster, type SweepResult } from './outbox-poster.js';
+import { MarkedPost } from './outbox-mark.js';
+import { Poster, type SweepResult } from './outbox-poster.js';
 import { postgresEngine } from './outbox-postgres.js';
 import { sqliteEngine } from './outbox-sqlite.js';
 import { Sweep } from './outbox-sweep.js';
 import { type Engine, type OutboxRow, OutboxTable, type RefusedRow, type RunSql } from './outbox-table.js';
-import { NO_WATCH, watchOf } from './outbox-watch.js';
+import { watchOf } from './outbox-watch.js';
 import { checkTimes } from './times.js';
 import { platform, type World } from './world.js';
 
@@ -47,7 +49,7 @@ export interface OutboxSettings<Statement extends OutboxStatement = OutboxStatem
 }
 
 export type SqlOutboxSettings = SweepSettings &
-  ({ postgres: RunSql; sqlite?: never } | { sqlite: RunSql; postgres?: never });
+  ({ postgres: RunSql; sqlite?: never } | { sqlite: SqliteDriver | RunSql; postgres?: never });
 
 /** A result of `outboxRow`, or of an outbox's `statement`. */
 type OwnRow = OutboxRow | OutboxStatement;
@@ -121,15 +123,19 @@ export function createOutbox<Statement extends OutboxStatement>(
   return { ...outboxIn(engine, settings, world, 'createOutbox'), statement };
 }
 
-/** Like `createOutbox`, for Postgres or any SQLite. */
+/**
+ * Like `createOutbox`, for Postgres or any SQLite. Pass SQLite's driver itself if you can: a function hides from the
+ * outbox whether a transaction is open.
+ */
 export function createSqlOutbox(settings: SqlOutboxSettings, world: World = platform): SqlOutbox {
-  const run = settings.postgres ?? settings.sqlite;
+  const { postgres, sqlite } = settings;
+  const run = postgres ?? (typeof sqlite === 'object' ? runnerOf(sqlite) : sqlite);
   if (typeof run !== 'function') {
     throw new TypeError(
-      "createSqlOutbox needs a function that runs SQL, as postgres or sqlite: see Sealpost's docs/outbox.md.",
+      "createSqlOutbox needs a function that runs SQL, as postgres or sqlite. As sqlite, it also takes a database of node:sqlite (from Node.js 22.16), better-sqlite3 or Bun, a libSQL client, or ctx.storage.sql, but no transaction or ORM: see Sealpost's docs/outbox.md.",
     );
   }
-  const engine = settings.postgres ? postgresEngine(run) : sqliteEngine(run);
+  const engine = postgres ? postgresEngine(run) : sqliteEngine(run);
   return outboxIn(engine, settings, world, 'createSqlOutbox');
 }
 
@@ -143,37 +149,42 @@ export function handOver(outbox: SqlOutbox, rows: OwnRow | readonly OwnRow[]): P
 
 function outboxIn(engine: Engine, settings: SweepSettings, world: World, caller: string): SqlOutbox {
   const connection = connect(settings, world, caller);
-  const watch = settings.watchSweep === false ? NO_WATCH : watchOf(settings, connection, world);
-  const table = new OutboxTable(engine);
-  const post: Post = (rows, options) => {
-    const body = { rows: rows.map(({ committedAt, intent, canceled }) => ({ committedAt, intent, canceled })) };
-    const holds = { list: 'rows', length: rows.length };
-    return connection.post('/v1/outbox', holds, JSON.stringify(body), options, watch.headers);
-  };
+  const watch = watchOf(settings, settings.watchSweep !== false, world);
 
-  async function run(work: (sweep: Sweep) => Promise<void>): Promise<SweepResult> {
-    const poster = new Poster(table, post, world);
-    const { result } = poster;
-    await work(new Sweep(table, poster)).catch((error) => Object.assign(result, { error }));
-    if (engine.warning) result.error ??= engine.warning;
+  /** Each call reads the mark anew, so that taking a table over needs no restart. */
+  function open(): { table: OutboxTable; marked: MarkedPost } {
+    const table = new OutboxTable(engine);
+    return { table, marked: new MarkedPost(table, connection) };
+  }
+
+  /** Takes these rows, or else all. */
+  async function run(rows?: { id: string }[]): Promise<SweepResult> {
+    const { table, marked } = open();
+    const poster = new Poster(table, marked.with(watch.headers), world);
+    const [sweep, { result }] = [new Sweep(table, poster), poster];
+    const fault = (): unknown => result.error ?? engine.warning ?? marked.warning;
+    try {
+      await (rows ? sweep.own(rows) : sweep.all());
+      if (!rows && !fault()) await watch.report(table, marked);
+    } catch (error) {
+      result.error = error;
+    }
+    if (fault()) result.error = fault();
     if (result.error) console.error(adviceForSweep(result.error), result.error);
     return result;
   }
 
-  async function sweepAll(): Promise<SweepResult> {
-    const result = await run((sweep) => sweep.all());
-    if (!result.error) await watch.report();
-    return result;
+  function byKey(): KeySource {
+    const { table, marked } = open();
+    return outboxByKey(table, marked.with(watch.headers), connection);
   }
 
   return {
-    ...outboxByKey(table, post, connection),
-    handOver(own) {
-      const rows = ownRows(own);
-      return rows ? run((sweep) => sweep.own(rows)) : sweepAll();
-    },
-    sweep: sweepAll,
-    refused: ({ limit = REFUSED_ROWS_DEFAULT } = {}) => table.refused(limit),
+    statusByKey: (mail, options) => byKey().statusByKey(mail, options),
+    cancelByKey: (mail, options) => byKey().cancelByKey(mail, options),
+    handOver: (own) => run(ownRows(own)),
+    sweep: () => run(),
+    refused: ({ limit = REFUSED_ROWS_DEFAULT } = {}) => open().table.refused(limit),
   };
 }
 

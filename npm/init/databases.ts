@@ -14,7 +14,7 @@ const POSTGRES_DRIVERS = [
 ];
 
 export const SHARED_DATABASE =
-  "Previews and staging must not share production's database: their sweep would take production's emails.";
+  "Previews and staging must not share production's database: production would send the emails in their outbox.";
 
 const d1Of = (table?: RawConfig) => [table?.d1_databases ?? []].flat();
 const hyperdrivesOf = (table?: RawConfig) => [table?.hyperdrive ?? []].flat();

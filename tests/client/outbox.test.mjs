@@ -1,6 +1,7 @@
 // Tests the outbox on workerd's real D1, against a Sealpost that responds as it is told. tests/package/testing.test.mjs
 // has the real one.
 import assert from 'node:assert/strict';
+import { DatabaseSync } from 'node:sqlite';
 import { after, mock, test } from 'node:test';
 import { openD1 } from '../e2e/d1.ts';
 import { answer, client, HandWorld, problem, SILENCE } from './hand.mjs';
@@ -67,6 +68,25 @@ test('10,000 refused rows make a sweep no more expensive', async () => {
 test('a function for SQL that returns no rows as objects is an error, and not an empty table', async () => {
   for (const result of [undefined, 1, { changes: 1 }, [['a', 1]]])
     assert.match((await setUp({}, { sqlite: () => result }).sweep()).error.message, /must return the rows/);
+});
+
+test('a driver hands nothing over from an open transaction, and one that cannot tell is refused', async () => {
+  const node = new DatabaseSync(':memory:');
+  node.exec(client.OUTBOX_SCHEMA.join(';'));
+  const prepare = (sql) => node.prepare(sql);
+  const likeBetterSqlite = Object.defineProperty({ prepare }, 'inTransaction', { get: () => node.isTransaction });
+  for (const sqlite of [node, likeBetterSqlite]) {
+    const { sealpost, handOver, sweep } = setUp({}, { sqlite });
+    for (const [key, end] of ['ROLLBACK', 'COMMIT'].entries()) {
+      const row = client.outboxRow({ key });
+      node.exec('BEGIN');
+      prepare('INSERT INTO sealpost_outbox (id, intent) VALUES (?, ?)').run(row.id, row.intent);
+      for (const { error } of [await handOver(row), await sweep()]) assert.match(error.message, /transaction is open/);
+      node.exec(end);
+    }
+    assert.deepEqual([await sweep(), sealpost.requests], [{ handedOver: 1, refused: 0 }, [[1]]]);
+  }
+  for (const sqlite of [{ prepare }, db, null]) assert.throws(() => setUp({}, { sqlite }), /Node\.js 22\.16/);
 });
 
 test('a key that came out as undefined or null is not replaced by a random one', () => {

@@ -63,7 +63,8 @@ function mailNamed(env: Env, name: string) {
 async function countRowsAfter(env: Env, step: (env: Env) => Promise<void>): Promise<object> {
   try {
     await step(env);
-    return { outboxRows: (await env.DB.prepare('SELECT id FROM sealpost_outbox').bind().all()).results.length };
+    const emails = env.DB.prepare("SELECT id FROM sealpost_outbox WHERE id <> 'sealpost-mark'");
+    return { outboxRows: (await emails.bind().all()).results.length };
   } catch (error) {
     return { failure: `${error} ${(error as Error).cause ?? ''}` };
   }

@@ -24,7 +24,7 @@ const { openOutbox } = await importApp(join(app, 'outbox.ts'));
 const { placeOrder } = await importApp(join(app, 'shop.ts'));
 
 const TABLES = `CREATE TABLE orders (id, email);
-CREATE TABLE sealpost_outbox (seq INTEGER PRIMARY KEY AUTOINCREMENT, id, committed_at, refused_by, refusal, intent)`;
+CREATE TABLE sealpost_outbox (seq INTEGER PRIMARY KEY AUTOINCREMENT, id UNIQUE, committed_at, refused_by, refusal, intent)`;
 
 suite('the recipe of docs/mysql.md', () => {
   let db, pool, sealpost, outbox, posted;
@@ -39,7 +39,7 @@ suite('the recipe of docs/mysql.md', () => {
     db = new DatabaseSync(':memory:');
     db.exec(TABLES);
     pool = {
-      query: async (sql, values) => [db.prepare(sql).all(...values)],
+      query: async (sql, values) => [db.prepare(sql.replace('INSERT IGNORE', 'INSERT OR IGNORE')).all(...values)],
       getConnection: () => pool,
       beginTransaction: () => db.exec('BEGIN'),
       commit: () => db.exec('COMMIT'),
@@ -112,6 +112,25 @@ suite('the recipe of docs/mysql.md', () => {
     db.exec('DROP TRIGGER crash');
     await outbox.sweep();
     assert.deepEqual([requests, left()], [['expected 0', 'expected 1', 'done 0'], 0]);
+  });
+
+  test('the mark that production names is stored, and shown to whoever comes later', async () => {
+    const marks = [];
+    const production = openOutbox(pool, (request) => {
+      const found = request.headers['sealpost-mark'];
+      marks.push(found);
+      if (found === 'none') return Response.json({ code: 'table_unmarked', mark: 'ours' }, { status: 409 });
+      const headers = { ...request.headers, 'sealpost-mark': 'none' };
+      return sealpost.binding.fetch('https://sealpost.invalid/v1/outbox', { ...request, headers });
+    });
+    await production.sweep();
+    assert.deepEqual(marks, ['none', 'ours']);
+    const row = await placeOrder(pool, { id: '7', email: 'ada@example.com' });
+    await assert.rejects(outbox.handOver([row]), /table_taken/);
+    await assert.rejects(outbox.sweep(), /table_taken/);
+    assert.deepEqual([subjects(sealpost), left()], [[], 2]);
+    await production.sweep();
+    assert.deepEqual([subjects(sealpost), left()], [['Order 7'], 1]);
   });
 
   test('a sweep without a token logs that while the table is empty, and fails once a row waits', async (context) => {

@@ -122,10 +122,11 @@ suite('the traps of Postgres', () => {
       "TO shop USING (true); CREATE POLICY tenant ON sealpost_outbox AS RESTRICTIVE USING (id = 'tenant')",
       /row-level security hides/,
     ],
-    ['USING (true)', /strangers may read codes/],
+    ['USING (true)', /strangers could send email/],
+    ['TO shop USING (true); CREATE POLICY look ON sealpost_outbox FOR SELECT USING (true)', /strangers may read codes/],
     [
       'TO shop USING (true); CREATE POLICY form ON sealpost_outbox TO anon USING (false) WITH CHECK (true)',
-      /strangers may read codes and send email/,
+      /strangers could send email/,
     ],
   ]) {
     test(`the policy ${policy} is reported`, async () => {
@@ -168,13 +169,46 @@ suite('the traps of Postgres', () => {
   });
 
   for (const role of ['anon', 'anonymous', 'authenticated']) {
-    test(`a table that ${role} can reach is reported, and holds no mail back`, async () => {
-      await db.query(`ALTER TABLE sealpost_outbox DISABLE ROW LEVEL SECURITY; GRANT ALL ON sealpost_outbox TO ${role}`);
+    test(`a table that ${role} can only read is reported, and holds no mail back`, async () => {
+      await db.query(
+        `ALTER TABLE sealpost_outbox DISABLE ROW LEVEL SECURITY; GRANT SELECT ON sealpost_outbox TO ${role}`,
+      );
       const { error, ...counts } = await handOver(outbox, await insert(notice('exposed')));
       assert.match(error.message, /strangers may read codes/);
       assert.deepEqual(counts, ONE_SENT);
       await db.query(OUTBOX_SCHEMA_POSTGRES[2]);
       assert.deepEqual(await outbox.sweep(), { handedOver: 0, refused: 0 });
+    });
+  }
+
+  const OFF = 'ALTER TABLE sealpost_outbox DISABLE ROW LEVEL SECURITY';
+  const policyFor = (rest) =>
+    `GRANT ALL ON sealpost_outbox TO anon, authenticated; CREATE POLICY open ON sealpost_outbox ${rest}`;
+  for (const opening of [
+    `${OFF}; GRANT ALL ON sealpost_outbox TO anon`,
+    `${OFF}; GRANT INSERT ON sealpost_outbox TO PUBLIC`,
+    `${OFF}; GRANT UPDATE (intent) ON sealpost_outbox TO anonymous`,
+    policyFor("FOR INSERT TO authenticated WITH CHECK (current_user <> 'anon')"),
+    policyFor('FOR UPDATE USING (refused_by IS NULL)'),
+  ]) {
+    test(`no row leaves a table that the public can write, until it is closed: ${opening}`, async () => {
+      await db.query(opening);
+      const row = await insert(notice('held'));
+      for (const { error } of [await handOver(outbox, row), await outbox.sweep()])
+        assert.match(error.message, /strangers could send email/);
+      assert.deepEqual(subjects(sealpost), []);
+      await db.query(`${OUTBOX_SCHEMA_POSTGRES[2]}; DROP POLICY IF EXISTS open ON sealpost_outbox`);
+      assert.deepEqual(await outbox.sweep(), ONE_SENT);
+    });
+  }
+
+  for (const policy of [
+    'USING (false)',
+    "FOR INSERT WITH CHECK (id <> ''); CREATE POLICY shut ON sealpost_outbox AS RESTRICTIVE TO anon, authenticated USING (false)",
+  ]) {
+    test(`a policy that lets no stranger write holds no mail back: ${policy}`, async () => {
+      await db.query(policyFor(policy));
+      assert.deepEqual(await handOver(outbox, await insert(notice('own'))), ONE_SENT);
     });
   }
 

@@ -32,7 +32,7 @@ INSERT INTO stock VALUES ('7'), ('8');
 CREATE TABLE orders (id TEXT REFERENCES stock DEFERRABLE INITIALLY DEFERRED);`;
 
 /** The page's object, with methods for the tests. Its clock stands in the future, so no alarm runs by itself. */
-const TEST_WORKER = `import { handOver, outboxRow } from 'sealpost';
+const TEST_WORKER = `import { createSqlOutbox, handOver, outboxRow } from 'sealpost';
 import { Shop } from './object.js';
 let now = ${Date.now() + 86_400_000};
 Date.now = () => now;
@@ -46,6 +46,11 @@ export class TestShop extends Shop {
   async orderAndCrash(id, mail) {
     this.outbox = { handOver: () => this.crash() };
     await this.order(id, mail);
+  }
+  useFunction(isAsync) {
+    const run = (sql, values) => this.ctx.storage.sql.exec(sql, ...values).toArray();
+    const sqlite = isAsync ? async (sql, values) => run(sql, values) : run;
+    this.outbox = createSqlOutbox({ fetcher: this.env.SEALPOST, watchSweep: false, sqlite });
   }
   async crashInAlarm() {
     await this.ctx.storage.deleteAlarm();
@@ -138,9 +143,10 @@ const app = writeApp({
 });
 
 const monitor = await startMonitor();
-let sealpost, isLockedOut, sweepHeaders;
+let sealpost, isLockedOut, sweepHeaders, marks;
 function toSealpost(url, init) {
   sweepHeaders.push(sweepHeader(init));
+  marks.push(new Headers(init.headers).get('sealpost-mark'));
   // Without a token, `sealpost.fetch` fails each request, and the client does not pause to retry.
   return (isLockedOut ? sealpost : sealpost.binding).fetch(url, init);
 }
@@ -151,6 +157,7 @@ beforeEach(async (context) => {
   sealpost = await newSealpost();
   isLockedOut = false;
   sweepHeaders = [];
+  marks = [];
   monitor.calls = 0;
 });
 
@@ -164,9 +171,10 @@ for (const [place, url] of Object.entries({ 'a file': `file:${join(app, 'shop.db
     const db = createClient({ url });
     context.after(() => db.close());
     await db.executeMultiple(TABLES);
-    const outbox = createSqlOutbox({ fetcher: sealpost.binding, sqlite: (sql, args) => db.execute({ sql, args }) });
+    const outbox = createSqlOutbox({ fetcher: sealpost.binding, sqlite: db });
     const row = outboxRow(notice('uncommitted'));
     const transaction = await db.transaction('write');
+    assert.throws(() => createSqlOutbox({ fetcher: sealpost.binding, sqlite: transaction }), /no transaction/);
     await transaction.execute({ sql: INSERT, args: [row.id, row.intent] });
     await Promise.all([handOver(outbox, row), outbox.sweep()]);
     await transaction.rollback();
@@ -225,6 +233,7 @@ suite('the React Router app with a libSQL server', () => {
     isLockedOut = false;
     await worker.call('', null);
     assert.deepEqual([subjects(sealpost), sweepHeaders], [['left behind'], ['expected', 'expected', 'done']]);
+    assert.deepEqual(marks, Array(3).fill('none'));
   });
 });
 
@@ -270,6 +279,16 @@ suite('a Durable Object', () => {
     await shop('ring');
     assert.match((await shop('refused'))[0].refusal, /to \(address_at_missing\)/);
     assert.deepEqual([subjects(sealpost), await shop('secondsToAlarm')], [['committed'], null]);
+  });
+
+  test('asks for no mark, which would keep it awake, also if it passes a function', async () => {
+    await shop('order', '7', notice('driver'));
+    for (const isAsync of [false, true]) {
+      await shop('useFunction', isAsync);
+      await shop('order', `${isAsync}`, notice('function'));
+      await shop('ring');
+    }
+    assert.deepEqual([marks, await shop('secondsToAlarm')], [[null, null, null], null]);
   });
 
   test('keeps an alarm through crashes and a failed sweep, which it reports, until the mail is handed over', async () => {

@@ -72,9 +72,8 @@ test("one tenant's failed sweep stops the heartbeat and no other tenant, and Sea
     return sealpost.binding.fetch(url, init);
   }
   const databases = [new DatabaseSync(':memory:'), new DatabaseSync(':memory:')];
-  const outboxes = databases.map((db) =>
-    createSqlOutbox({ fetcher: { fetch }, watchSweep: false, sqlite: (sql, values) => db.prepare(sql).all(...values) }),
-  );
+  const fetcher = { fetch };
+  const outboxes = databases.map((sqlite) => createSqlOutbox({ fetcher, watchSweep: false, sqlite }));
   const [withoutTable, good] = databases;
   good.exec(OUTBOX_SCHEMA.join(';'));
   const { id, intent } = outboxRow(notice('left behind'));
