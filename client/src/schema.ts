@@ -330,6 +330,8 @@ export type AnswerCode =
   | 'signature_missing'
   | 'still_not_understood'
   | 'suppression_changed'
+  | 'table_taken'
+  | 'table_unmarked'
   | 'token_required'
   | 'too_late'
   | 'too_many_for_address'
