@@ -12,8 +12,7 @@ use crate::config::SettingError;
 use crate::config::timing::interval_ms;
 use crate::mail::facts::WITH_UNSUBSCRIBE;
 pub use crate::mail::family::FamilyVersion;
-use crate::mail::family::{Family, Mode, families};
-use crate::mail::message::content::MailContent;
+use crate::mail::family::{Family, HiddenFrom, Mode, families};
 use crate::mail::time::Millis;
 use crate::render::template;
 
@@ -132,20 +131,18 @@ impl Policy {
         Ok(())
     }
 
-    /// Whether the entire content of this family's mails is secret. An unknown family counts as sensitive, because it
-    /// may have been so before it was removed from the settings.
-    pub fn is_sensitive(&self, family: &str) -> bool {
-        self.family(family).is_none_or(|family| family.sensitive)
+    /// From whom a mail's whole content is hidden: what it was `stored` with, or what its family says today, whichever
+    /// hides more. An unknown family counts as sensitive, because it may have been so before it was removed.
+    pub fn hidden_from(&self, family: &str, stored: Option<HiddenFrom>) -> Option<HiddenFrom> {
+        let today = self
+            .family(family)
+            .map_or(Some(HiddenFrom::Everybody), Family::hidden_from);
+        today.max(stored)
     }
 
-    /// Whether the family is sensitive, or the content has one-time codes or links.
-    pub fn has_secrets(&self, family: &str, content: &MailContent) -> bool {
-        self.is_sensitive(family) || !content.secrets().is_empty()
-    }
-
-    /// JSON array of the names of the families that are not [sensitive](Self::is_sensitive).
+    /// JSON array of the names of the families that are hidden from nobody.
     pub fn readable_families(&self) -> String {
-        let readable = self.families().filter(|family| !family.sensitive);
+        let readable = self.families().filter(|family| family.hidden_from().is_none());
         json!(Vec::from_iter(readable.map(|family| family.name))).to_string()
     }
 

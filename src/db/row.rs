@@ -8,6 +8,7 @@ use libsql::Value;
 use crate::mail::attempt::Outcome;
 use crate::mail::blame::Blame;
 use crate::mail::delivery::{BounceType, EventKind};
+use crate::mail::family::HiddenFrom;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::database::{DatabaseError, Rows};
@@ -155,6 +156,7 @@ words!(Outcome);
 words!(EventKind);
 words!(BounceType);
 words!(Blame);
+words!(HiddenFrom);
 
 /// A text, where the column holds one.
 pub(crate) fn text_of(value: &Value) -> Option<&str> {

@@ -3,6 +3,7 @@
 use crate::db::query::json;
 use crate::db::row::{derive_with, json_lists, parts, row};
 use crate::db::transaction::read_first;
+use crate::mail::family::HiddenFrom;
 use crate::mail::recipient_results::{RecipientEvent, RecipientResults};
 use crate::ports::database::{Database, DatabaseError};
 use crate::provider;
@@ -40,6 +41,8 @@ pub struct StoredMail {
     pub revision: u32,
     /// The positions of the recipients who were left out when it was sent.
     pub left_out: Vec<usize>,
+    /// From whom its content was hidden when it was stored. `Policy::hidden_from` adds what holds today.
+    pub hidden_from: Option<HiddenFrom>,
     /// The content as JSON, unless it has been deleted. Lists read it without HTML and text.
     pub content: Option<String>,
 }

@@ -24,6 +24,17 @@ string_enum! {
     }
 }
 
+string_enum! {
+    /// From whom a mail's whole content is hidden. The greater value hides more, and `None` nothing.
+    #[derive(PartialOrd, Ord)]
+    pub enum HiddenFrom {
+        /// Operators can neither read nor redirect it. The app gets it in events and from `GET /emails`.
+        Operators = "operators",
+        /// Nor does the app get it back: the mail is *sensitive*.
+        Everybody = "everybody",
+    }
+}
+
 /// A family's `max_per_recipient`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 pub struct RecipientLimit {
@@ -98,10 +109,9 @@ pub struct Family {
     /// provider, once, at the risk of a duplicate.
     #[serde(default)]
     pub at_least_once: bool,
-    /// Whether the whole content is hidden from operators. Use `Policy::is_sensitive`, which also covers removed
-    /// families.
-    #[serde(default)]
-    pub sensitive: bool,
+    /// Whether the whole content is hidden, if the project has said so. Use `Policy::hidden_from`, which also covers the
+    /// default, removed families and stored mails.
+    pub sensitive: Option<bool>,
     /// The language to use if a request names none, or one that the template lacks.
     #[serde(default, deserialize_with = "static_optional_text")]
     pub locale: Option<&'static str>,
@@ -114,6 +124,17 @@ pub struct Family {
 }
 
 impl Family {
+    /// From whom the content of its mails is hidden.
+    ///
+    /// An app that was written for Resend sends its sign-in links and its invoices alike through [`EMAILS`]. So that
+    /// family is closed to operators until the project opens it.
+    pub fn hidden_from(&self) -> Option<HiddenFrom> {
+        match self.sensitive {
+            Some(is_sensitive) => is_sensitive.then_some(HiddenFrom::Everybody),
+            None => (self.name == EMAILS.name).then_some(HiddenFrom::Operators),
+        }
+    }
+
     /// The deadline of a mail that has none of its own, and may first go out at `due`.
     pub fn default_deadline(&self, due: Millis) -> Option<Millis> {
         Some(due.plus(Duration::from_secs(self.expires_after_s?.into())))
@@ -161,7 +182,7 @@ pub const EMAILS: Family = Family {
     requested: false,
     urgent: false,
     at_least_once: false,
-    sensitive: false,
+    sensitive: None,
     locale: None,
     title: None,
     link_schemes: &[],

@@ -38,7 +38,7 @@ pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<MailFile
         .await?
         .ok_or_else(gone)?;
     if MailView::of(&mail, context.config).ok_or_else(gone)?.has_secrets() {
-        let detail = "This email has one-time codes or links, which its files may contain. Send it again instead.";
+        let detail = "This email is hidden from operators, or has one-time codes or links, which its files may contain. Send it again instead.";
         return Err(Failure::refused(RefusalCode::FileWithheld, detail));
     }
     // The parser expects a list, hence the brackets. An attachment that is only a URL has no bytes to return.

@@ -13,6 +13,7 @@ use crate::db::stored_mail::StoredMail;
 use crate::http::responses::{Time, responses};
 use crate::mail::blame::Blame;
 use crate::mail::delivery::Details;
+use crate::mail::family::HiddenFrom;
 use crate::pipeline::view::{MailView, ShownHead, Wording, mailbox};
 use crate::ports::World;
 
@@ -31,7 +32,7 @@ pub(crate) enum TextSource {
     Gone,
     /// This version cannot read or render it.
     Unreadable,
-    /// Nobody may read it: its family is sensitive, or the project no longer has that family.
+    /// No operator may read it: its family is or was sensitive, is gone, or is `emails` and has not been opened.
     Sensitive,
 }
 
@@ -48,14 +49,17 @@ impl TextSource {
         }
     }
 
-    const fn notice(self) -> Option<&'static str> {
+    fn notice(self, hidden_from: Option<HiddenFrom>) -> Option<&'static str> {
         match self {
             Self::Stored | Self::Rendered => None,
             Self::TemplateChanged => Some(
                 "The template has changed since this email was written. This is today's template with the email's data, so the words may differ.",
             ),
+            Self::Sensitive if hidden_from == Some(HiddenFrom::Operators) => Some(
+                "Subject, text, files and tags are hidden from operators, because an email from Resend's API may have a sign-in link. To show later ones, set sensitive = false under [family.emails] in families.toml. On the local stack, the inbox shows every email whole.",
+            ),
             Self::Sensitive => Some(
-                "Subject, text, files and tags are hidden from everybody: this email's family is sensitive, or the project no longer has it.",
+                "Subject, text, files and tags are hidden from everybody: this email's family is or was sensitive, or the project no longer has it.",
             ),
             Self::Gone => Some(
                 "The text and the addresses are not stored: the email is past its retention, its recipient was forgotten, another system sent it, or it was a refused row that the app canceled.",
@@ -111,7 +115,7 @@ pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<ShownMes
     Ok(ShownMessage {
         history,
         content,
-        notice: content.notice(),
+        notice: content.notice(view.and_then(MailView::hidden_from)),
         from: view.map(|_| from),
         to,
         cc,

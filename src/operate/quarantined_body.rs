@@ -1,14 +1,15 @@
 //! Redacts quarantined input before an operator sees it.
 //!
 //! The quarantine holds input that Sealpost could not read: queue messages, provider events and apps' intents. One-time
-//! codes and links in it are masked. If it may belong to a *sensitive* family, whose mails no operator may read, only
-//! its *outline* is shown: its family, recipient, type and time.
+//! codes and links in it are masked. If it may belong to a family whose mails no operator may read, only its *outline*
+//! is shown: its family, recipient, type and time.
 
 use serde_json::Value;
 
 use crate::config::Config;
 use crate::db::stored_mail::named_by as find_mail_by_any_id;
 use crate::mail::envelope::Envelope;
+use crate::mail::family::{Family, HiddenFrom};
 use crate::mail::id::is_provider_message_id;
 use crate::mail::message::content::SECRET;
 use crate::mail::message::secrets::{HIDDEN_CODE, Secrets, values_in};
@@ -39,13 +40,15 @@ pub(super) async fn without_secrets(
     if has_no_mail_text {
         return Ok(mask_secret_field(body));
     }
-    // Input whose family cannot be determined is treated as sensitive if any family is.
-    let has_sensitive_family = config.policy.families().any(|family| family.sensitive);
+    let most_hidden = config.policy.families().filter_map(Family::hidden_from).max();
     if source != PROVIDER_EVENT {
         let intent: Value = serde_json::from_str(body).unwrap_or_default();
         let family = intent.get("family").and_then(Value::as_str);
-        let is_sensitive = family.map_or(has_sensitive_family, |family| config.policy.is_sensitive(family));
-        return Ok(if is_sensitive {
+        // Input without a family may be of any, but has not come through Resend's API, which quarantines nothing.
+        let is_hidden = family.map_or(most_hidden == Some(HiddenFrom::Everybody), |family| {
+            config.policy.hidden_from(family, None).is_some()
+        });
+        return Ok(if is_hidden {
             outline(body)
         } else {
             mask_secret_field(body)
@@ -61,7 +64,8 @@ pub(super) async fn without_secrets(
             // The mail is withheld from operators, or it is unreadable and so its secrets are unknown.
             Some(_) | None => outline(body),
         },
-        None if has_sensitive_family => outline(body),
+        // The event may be about a mail of any family.
+        None if most_hidden.is_some() => outline(body),
         // Without a mail, the only known secrets are the Worker's own.
         None => config.credentials.secrets.hide(body),
     })

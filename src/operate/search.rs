@@ -165,7 +165,7 @@ pub(super) async fn exact_matches(
     let terms = SearchTerms {
         ids: &ids,
         provider_ids: &provider_ids(text, &spellings),
-        // Keys find no mails of sensitive families, where a match could confirm a guessed one-time code.
+        // Keys find no mails that are hidden from operators, where a match could confirm a guessed one-time code.
         readable: &config.policy.readable_families(),
         recipient_hash: hash.as_deref(),
         keys: spellings

@@ -12,7 +12,7 @@ use serde::Deserialize;
 
 use super::handler::{Context, Done, Failure, no_such_intent};
 use super::second_mail;
-use super::sendable::{CONTENT_GONE, Obstacle, check_sendable};
+use super::sendable::{CONTENT_GONE, Obstacle, check_sendable, has_secrets};
 use crate::config::Config;
 use crate::db::facts::read_for_mails;
 use crate::db::intake::record::NewIntent;
@@ -23,7 +23,7 @@ use crate::db::operate::send_again::{
 use crate::http::lists::note;
 use crate::http::responses::{ProblemDocument, responses};
 use crate::mail::codes::{Cause, RefusalCode};
-use crate::mail::family::Family;
+use crate::mail::family::{Family, HiddenFrom};
 use crate::mail::id::{UUID, is_uuid, request_id};
 use crate::mail::intent::{Intent, Window};
 use crate::mail::message::address::{self, Address};
@@ -103,7 +103,7 @@ pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Done<New
 
     let now = world.now();
     let (family, mut content) = check_sendable(world, config, &source_mail, now).map_err(refused)?;
-    let has_new_address = readdress(&mut content, audience, family, config).map_err(refused)?;
+    let has_new_address = readdress(&mut content, audience, &source_mail, config).map_err(refused)?;
     let recipients = predict_recipients(world, config, id, &content, now).await?;
     let getters = recipients
         .iter()
@@ -221,7 +221,7 @@ fn went_to(copy: &CopyRow, audience: &Audience, source_mail: &Original) -> bool 
 fn readdress(
     content: &mut MailContent,
     audience: Audience,
-    family: &Family,
+    source_mail: &Original,
     config: &Config,
 ) -> Result<bool, Obstacle> {
     let Audience::OnePerson { hash, address } = audience else {
@@ -237,7 +237,7 @@ fn readdress(
     let address = match address {
         // A mail with secrets, such as a login code, goes only to the address as it is stored, because another spelling
         // with the same hash could be another mailbox.
-        Some(_) if config.policy.has_secrets(family.name, content) => stored_address.ok_or(HAS_SECRET)?,
+        Some(_) if has_secrets(config, source_mail, content) => stored_address.ok_or(HAS_SECRET)?,
         Some(address) => address,
         None => stored_address.ok_or(NO_RECIPIENT)?,
     };
@@ -342,7 +342,13 @@ pub(super) fn new_row(
     let file_bytes = source_mail
         .content_bytes
         .saturating_sub(source_mail.stored.content.as_ref().map_or(0, String::len));
+    let original = &source_mail.stored;
+    let hidden_from = config.policy.hidden_from(&original.family, original.hidden_from);
+    let hidden_from = hidden_from.map(HiddenFrom::as_str);
     Ok(NewIntent {
+        hidden_from,
+        // The text was built for the family as it is today, and may have a subject that stays hidden.
+        search_text: row.search_text.filter(|_| row.hidden_from == hidden_from),
         app: source_mail.app.clone(),
         content_bytes: row.content_bytes.saturating_add(file_bytes),
         // These rows link a mail to its one-time codes. `record_copy` copies them from the original.
@@ -364,7 +370,7 @@ const REPLACED: Obstacle = (
 );
 const HAS_SECRET: Obstacle = (
     RefusalCode::SecretForOtherRecipient,
-    "This email has a one-time code or link, or its family is sensitive, so it goes to no other address. The app has to send a new one.",
+    "This email has a one-time code or link, or is hidden from operators, so it goes to no other address. The app has to send a new one.",
 );
 const NO_RECIPIENT: Obstacle = (
     RefusalCode::OperationInvalid,

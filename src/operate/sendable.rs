@@ -10,6 +10,7 @@ use crate::mail::message::content::MailContent;
 use crate::mail::status::{Phase, Status};
 use crate::mail::time::Millis;
 use crate::pipeline::intake::Families;
+use crate::pipeline::view::MailView;
 use crate::ports::World;
 
 /// Why a mail is not sent again: the error code, and the message for the operator.
@@ -19,7 +20,7 @@ pub(super) type Obstacle = (RefusalCode, &'static str);
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum CanSendAgain {
     ToAnybody,
-    /// Not to another address, because the mail has a one-time code or its family is sensitive.
+    /// Not to another address, because the mail has a one-time code or is hidden from operators.
     ToItsRecipients,
     /// To nobody, for this reason. The reason is empty if the mail could not be read.
     No(&'static str),
@@ -28,11 +29,16 @@ pub(crate) enum CanSendAgain {
 impl CanSendAgain {
     pub(crate) fn of(world: &impl World, config: &Config, mail: &Original, now: Millis) -> Self {
         match check_sendable(world, config, mail, now) {
-            Ok((family, content)) if config.policy.has_secrets(family.name, &content) => Self::ToItsRecipients,
+            Ok((_, content)) if has_secrets(config, mail, &content) => Self::ToItsRecipients,
             Ok(_) => Self::ToAnybody,
             Err((_, why)) => Self::No(why),
         }
     }
+}
+
+/// Whether a copy could give somebody else a one-time code or link.
+pub(super) fn has_secrets(config: &Config, mail: &Original, content: &MailContent) -> bool {
+    MailView::of_content(&mail.stored, content, config).has_secrets()
 }
 
 /// Checks that a mail can be sent again, and returns its family's settings and its content. Suppressions are not

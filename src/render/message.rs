@@ -152,7 +152,7 @@ pub fn compose<'a>(sender: &'a Sender, draft: &Draft<'a>) -> Result<Message<'a>,
     let has_own_id = app_headers.keys().any(|name| name.eq_ignore_ascii_case(MESSAGE_ID));
     let is_awaited = draft
         .family
-        .is_some_and(|family| family.urgent || family.sensitive || family.requested)
+        .is_some_and(|family| family.urgent || family.sensitive == Some(true) || family.requested)
         || !draft.content.secrets().is_empty();
     let message = Message {
         message_id: (sender.message_id && !has_own_id).then(|| message_id(draft.outbox_id, &sender.environment, &from)),

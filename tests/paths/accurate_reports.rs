@@ -67,7 +67,7 @@ async fn sending_again_shows_who_is_left_out_and_can_target_one_recipient() {
 async fn a_sensitive_mail_goes_only_to_an_address_as_its_app_wrote_it() {
     let mut world = TestWorld::new().await;
     let id = send(&world, mail_to_four_recipients("k")).await;
-    world.config.policy = policy_with(|family| family.sensitive = true);
+    world.config.policy = policy_with(|family| family.sensitive = Some(true));
     assert_eq!(message(&world, &id).await["sendAgain"]["toAnotherAddress"], false);
     for to in ["eve@example.com", "a+x@one.example.com"] {
         let refused = request_copy(&world, &id, json!({ "to": to })).await;
@@ -158,7 +158,7 @@ async fn forgetting_confirms_no_guess_at_a_sensitive_text() {
         mentions_elsewhere,
     } in cases
     {
-        world.config.policy = policy_with(|family| family.sensitive = is_sensitive);
+        world.config.policy = policy_with(|family| family.sensitive = Some(is_sensitive));
         let result = forget_address(&world, address).await;
         assert_eq!(result.body["elsewhere"], mentions_elsewhere, "{is_sensitive} {address}");
     }

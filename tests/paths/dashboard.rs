@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use sealpost::operate::catalogue::OPERATIONS;
 use sealpost_testkit::{
     HOUR, MINUTE, TestWorld, config_without_family, file, message_ids, notice_with_key, operator_get, post_event,
-    post_provider_event, unknown_mail, world_with_sent_mail,
+    post_provider_event, readable_policy, unknown_mail, world_with_sent_mail,
 };
 use serde_json::{Value as Json, json};
 
@@ -129,7 +129,8 @@ async fn every_link_leads_to_a_page_and_every_button_to_something_that_can_be_do
 
 #[tokio::test]
 async fn markup_in_every_field_of_a_mail_stays_text() {
-    let world = TestWorld::new().await;
+    let mut world = TestWorld::new().await;
+    world.config.policy = readable_policy();
     // Each field gets a tag with its own name, such as `<x-subject>`, which must appear only escaped.
     let with_markup = |field: &str| format!("'><x-{field}>&amp;");
     let mailbox = |field: &str| json!({ "email": format!("o'{field}&amp@example.com"), "name": with_markup(field) });

@@ -156,7 +156,7 @@ async fn a_right_and_a_wrong_guess_at_hidden_text_get_the_same_response() {
     let code_in_old_text = record(&world, "old", "ada@example.com", "Code 481516").await;
     let original_policy = std::mem::replace(
         &mut world.config.policy,
-        policy_with(|family| family.sensitive = family.name == "notice"),
+        policy_with(|family| family.sensitive = Some(family.name == "notice")),
     );
     // This notice is sensitive from the start, so its subject must stay out of its search text.
     record(&world, "new", "ada@example.com", "Code 481516").await;
@@ -203,10 +203,10 @@ async fn a_right_and_a_wrong_guess_at_hidden_text_get_the_same_response() {
             .await
             .is_empty()
     );
-    // The code was hidden, not lost: once notices are not sensitive any more, it finds the three that have it in their
-    // subject. It still does not find `code_in_link`, whose link stays secret.
+    // The code was hidden, not lost: once notices are not sensitive any more, it finds the two that were stored
+    // before. It still does not find `code_in_link`, whose link stays secret.
     world.config.policy = original_policy;
-    assert_eq!(found_ids(&world, "code 481516").await.len(), 3);
+    assert_eq!(found_ids(&world, "code 481516").await.len(), 2);
 }
 
 #[tokio::test]

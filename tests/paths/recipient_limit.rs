@@ -48,7 +48,7 @@ async fn record_and_check_limit(world: &TestWorld, intents: &[Json]) -> Vec<bool
 #[tokio::test]
 async fn an_excess_mail_is_suppressed_and_reported_and_an_operator_can_send_a_copy() {
     // `sensitive` hides the content from operators, as for a password reset. They can send the copy even then.
-    let world = TestWorld::with(limited_with(2, |family| family.sensitive = true)).await;
+    let world = TestWorld::with(limited_with(2, |family| family.sensitive = Some(true))).await;
     // The first read starts the app's event feed.
     ok(world.get("/v1/events", APP).await);
     let mut intents = to_ada(0..2);

@@ -7,7 +7,8 @@ use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
     APP, SECOND, TestWorld, config_with, copy_rows, message_ids, notice_to, notice_with_key, ok, operator_get,
-    operator_post, post_provider_event, report_intent, status_and_code, tokens_of, world_with_sent_mail,
+    operator_post, post_provider_event, readable_policy, report_intent, status_and_code, tokens_of,
+    world_with_sent_mail,
 };
 
 const SEARCH: &str = "/v1/mails/search";
@@ -23,7 +24,8 @@ fn ids_of(page: &Json) -> Vec<&str> {
 
 #[tokio::test]
 async fn a_mail_is_found_by_an_address_an_id_or_a_key() {
-    let (world, sent, message_id) = world_with_sent_mail().await;
+    let (mut world, sent, message_id) = world_with_sent_mail().await;
+    world.config.policy = readable_policy();
     // A key can be an object of fields, and each revision of it is a separate mail. The report below has three fields.
     let numbered = |revision: u32| {
         json!({ "family": "notice", "key": { "reference": 4711 }, "revision": revision, "to": "eve@example.com",

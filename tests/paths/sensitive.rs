@@ -6,14 +6,16 @@
 
 use sealpost::config::policy::Policy;
 use sealpost_testkit::{
-    APP, TestWorld, config_with, event, file, message_ids, notice_with_key, ok, operator_get, operator_post,
-    policy_with, post_event, post_provider_event, status_and_code,
+    APP, TestWorld, config_with, event, file, forget_address, message_ids, notice_with_key, ok, operator_get,
+    operator_post, policy_with, post_event, post_provider_event, readable_policy, resolve, status_and_code,
+    unknown_mail,
 };
 use serde_json::{Value as Json, json};
 
 use crate::emails::email;
+use crate::find::found_ids;
 use crate::message::{mail_with_secret_link, message, send};
-use crate::send_again::request_copy;
+use crate::send_again::{request_copy, send_copy_and_deliver, sent_mails_contain};
 
 async fn send_email(world: &TestWorld, email: &Json) -> String {
     let response = world.post("/emails", APP, email).await;
@@ -35,6 +37,18 @@ async fn assert_no_redirect(world: &TestWorld, id: &str) {
 
 /// Returns the responses of the endpoints that show parts of the mail or of quarantined input.
 async fn all_views(world: &TestWorld, id: &str) -> Vec<String> {
+    [operator_views(world, id).await, app_views(world, id).await].concat()
+}
+
+async fn app_views(world: &TestWorld, id: &str) -> Vec<String> {
+    let mut all = Vec::new();
+    for path in ["/v1/events", "/emails", &format!("/emails/{id}")] {
+        all.push(world.get(path, APP).await.body.to_string());
+    }
+    all
+}
+
+async fn operator_views(world: &TestWorld, id: &str) -> Vec<String> {
     let mut all = vec![
         message(world, id).await,
         ok(operator_post(world, "/v1/mails/reveal", &json!({ "ids": [id] })).await),
@@ -42,9 +56,6 @@ async fn all_views(world: &TestWorld, id: &str) -> Vec<String> {
             .await
             .body,
     ];
-    for path in ["/v1/events", "/emails", &format!("/emails/{id}")] {
-        all.push(world.get(path, APP).await.body);
-    }
     for entry in operator_get(world, "/v1/parking").await.body["items"]
         .as_array()
         .unwrap()
@@ -58,30 +69,38 @@ async fn all_views(world: &TestWorld, id: &str) -> Vec<String> {
     all.iter().map(Json::to_string).collect()
 }
 
-#[tokio::test]
-async fn a_stored_mail_is_hidden_once_its_family_is_sensitive_or_removed() {
-    let mut world = TestWorld::new().await;
+/// Asserts that an operator can neither read the word "otter" in the mail, nor find it by that word, nor redirect it.
+async fn assert_closed(world: &TestWorld, id: &str) {
+    let all = operator_views(world, id).await.concat();
+    assert!(!all.to_lowercase().contains("otter"), "{all}");
+    assert_eq!(found_ids(world, "otter").await, [""; 0]);
+    assert!(found_ids(world, "ada").await.iter().any(|found| found == id));
+    assert_no_redirect(world, id).await;
+}
+
+/// Sends a mail through `/emails` that has "otter" in every part, as have its events. Returns its id.
+async fn send_otter_everywhere(world: &TestWorld) -> String {
     let mail = json!({
         "to": "ada@example.com", "reply_to": "otter@example.com", "subject": "Say otter", "text": "Or otterly",
         "headers": { "X-Otter": "otter", "Message-ID": "<otter@example.com>" },
         "tags": [{ "name": "otter", "value": "otter" }], "attachments": [file("otter.pdf", 4)],
     });
-    let id = send_email(&world, &mail).await;
-    let sent = message_ids(&world).remove(0);
+    let id = send_email(world, &mail).await;
+    let sent = message_ids(world).remove(0);
     post_provider_event(
-        &world,
+        world,
         "c",
         &sent,
         "email.clicked",
         json!({ "click": { "link": "https://t.example/otter" } }),
     )
     .await;
-    report_bounce(&world, "554 5.7.1 <ada@example.com>: otterly looks suspicious").await;
+    report_bounce(world, "554 5.7.1 <ada@example.com>: otterly looks suspicious").await;
     // Put two entries into the quarantine: an event of an unknown type, and an invalid mail request from the app.
     post_event(
-        &world,
+        world,
         "t",
-        &event(&world, &sent, "email.opened", &Json::Null).replace("opened", "teleported"),
+        &event(world, &sent, "email.opened", &Json::Null).replace("opened", "teleported"),
     )
     .await;
     world
@@ -91,6 +110,92 @@ async fn a_stored_mail_is_hidden_once_its_family_is_sensitive_or_removed() {
         )
         .await;
     world.tick().await;
+    id
+}
+
+#[tokio::test]
+async fn by_default_only_the_app_reads_what_came_through_resends_api() {
+    let world = TestWorld::new().await;
+    let id = send_otter_everywhere(&world).await;
+    // This event names no mail.
+    post_event(&world, "u", r#"{"type":"email.sent","data":{"subject":"otter"}}"#).await;
+    assert_closed(&world, &id).await;
+    let notice = message(&world, &id).await["notice"].to_string();
+    assert!(notice.contains("sensitive = false under [family.emails]"), "{notice}");
+
+    let [events, list, get] = app_views(&world, &id).await.try_into().unwrap();
+    for part in ["Say otter", "X-Otter", "otterly looks suspicious"] {
+        assert!(events.contains(part), "{part}: {events}");
+    }
+    assert!(list.contains("Say otter") && get.contains("Or otterly"));
+    assert_eq!(sent_mails_contain(&world, "X-Entity-Ref-ID"), [false]);
+}
+
+#[tokio::test]
+async fn an_erasure_searches_the_text_of_what_came_through_resends_api() {
+    let world = TestWorld::new().await;
+    let mut mail = email("ada");
+    mail["text"] = json!("Write to erika@example.com today.");
+    send_email(&world, &mail).await;
+    assert_eq!(forget_address(&world, "erika@example.com").await.body["elsewhere"], 1);
+}
+
+#[tokio::test]
+async fn opening_resends_api_to_operators_opens_only_later_mails() {
+    let mut world = TestWorld::new().await;
+    let mail = json!({ "to": "ada@example.com", "subject": "Say otter", "text": "Or otterly" });
+    let earlier = send_email(&world, &mail).await;
+    world.config.policy = readable_policy();
+    assert_closed(&world, &earlier).await;
+    let copy = send_copy_and_deliver(&world, &earlier, json!({})).await;
+    assert_closed(&world, &copy).await;
+
+    let later = send_email(&world, &mail).await;
+    assert_eq!(message(&world, &later).await["text"], "Or otterly");
+    assert_eq!(found_ids(&world, "otter").await, [later.as_str()]);
+    send_copy_and_deliver(&world, &later, json!({ "to": "eve@example.com" })).await;
+}
+
+#[tokio::test]
+async fn a_mail_that_was_stored_as_sensitive_stays_so_and_so_do_its_copies() {
+    // The older shape has no `hidden_from`, and a search text that begins with U+001E.
+    let to_older_shape = "UPDATE outbox SET hidden_from = NULL, search_text = char(30) || substr(search_text, 2)";
+    for is_older_shape in [false, true] {
+        let mut world = TestWorld::new().await;
+        world.config.policy = policy_with(|family| family.sensitive = Some(true));
+        let mut intent = notice_with_key("otter");
+        intent["to"] = json!("ada@example.com");
+        intent["content"] = json!({ "subject": "Say otter", "text": "Write to erika@example.com today." });
+        let id = send(&world, intent).await;
+        let unknown = unknown_mail(&world).await;
+        if is_older_shape {
+            world.sql(to_older_shape, vec![]).await;
+        }
+
+        world.config.policy = Policy::installed();
+        let copy = send_copy_and_deliver(&world, &id, json!({})).await;
+        for id in [&id, &copy] {
+            assert_closed(&world, id).await;
+            assert!(!app_views(&world, id).await.concat().contains("otter"));
+        }
+        assert_eq!(forget_address(&world, "erika@example.com").await.body["elsewhere"], 0);
+        let resend = resolve(
+            &world,
+            &unknown,
+            &json!({ "verdict": "send_again", "note": "not there" }),
+        )
+        .await;
+        let resend = resend.body["id"].as_str().unwrap();
+        assert_ne!(resend, unknown);
+        assert_eq!(message(&world, resend).await["content"], "sensitive");
+    }
+}
+
+#[tokio::test]
+async fn a_stored_mail_is_hidden_once_its_family_is_sensitive_or_removed() {
+    let mut world = TestWorld::new().await;
+    world.config.policy = readable_policy();
+    let id = send_otter_everywhere(&world).await;
     let unmasked_views = all_views(&world, &id).await;
     // So far, all six endpoints and both quarantine entries show the word.
     assert_eq!(
@@ -103,7 +208,7 @@ async fn a_stored_mail_is_hidden_once_its_family_is_sensitive_or_removed() {
     let mut others = Policy::installed_families();
     others.retain(|kind| kind.family.name != "emails");
     for policy in [
-        policy_with(|family| family.sensitive = true),
+        policy_with(|family| family.sensitive = Some(true)),
         Box::leak(Box::new(Policy::of(others))),
     ] {
         world.config.policy = policy;
@@ -122,7 +227,7 @@ async fn a_stored_mail_is_hidden_once_its_family_is_sensitive_or_removed() {
 #[tokio::test]
 async fn the_sender_of_a_sensitive_mail_shows_no_secret() {
     let mut world = TestWorld::new().await;
-    world.config.policy = policy_with(|family| family.sensitive = true);
+    world.config.policy = policy_with(|family| family.sensitive = Some(true));
     let mut mail = email("ada");
     mail["from"] = json!("Say otter <hello@example.com>");
     mail["secret"] = json!("otter");
@@ -134,6 +239,7 @@ async fn the_sender_of_a_sensitive_mail_shows_no_secret() {
 #[tokio::test]
 async fn quarantined_input_of_unknown_origin_is_hidden_if_any_family_is_sensitive() {
     let mut world = TestWorld::new().await;
+    world.config.policy = readable_policy();
     let id = send(&world, notice_with_key("ada")).await;
     // Neither this truncated mail request nor the event can be traced to a family.
     world
@@ -142,13 +248,14 @@ async fn quarantined_input_of_unknown_origin_is_hidden_if_any_family_is_sensitiv
     post_event(&world, "t", r#"{"type":"email.sent","data":{"subject":"otter"}}"#).await;
     world.tick().await;
     assert_eq!(all_views(&world, &id).await.concat().matches("otter").count(), 2);
-    world.config.policy = policy_with(|family| family.sensitive = family.name == "emails");
+    world.config.policy = policy_with(|family| family.sensitive = Some(family.name == "emails"));
     assert!(!all_views(&world, &id).await.concat().contains("otter"));
 }
 
 #[tokio::test]
 async fn a_secret_beside_ready_content_is_hidden_also_where_markup_divides_it() {
-    let world = TestWorld::new().await;
+    let mut world = TestWorld::new().await;
+    world.config.policy = readable_policy();
     let content = json!({ "subject": "Use 4829", "text": "It is 4829.", "html": "Code<b>48</b><b>29</b>" });
     let mut intent = notice_with_key("ada");
     intent["content"] = content.clone();

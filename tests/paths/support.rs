@@ -3,8 +3,8 @@
 
 use sealpost_testkit::{
     APP, DAY, MINUTE, Request, SECOND, TestWorld, config_with, file, forget_address, list_items, message_ids,
-    notice_to, ok, operator_get, operator_post, policy_with, post_provider_event, report_intent, state,
-    status_and_code, world_with_sent_mail,
+    notice_to, ok, operator_get, operator_post, policy_with, post_provider_event, readable_policy, report_intent,
+    state, status_and_code, world_with_sent_mail,
 };
 use serde_json::{Value as Json, json};
 
@@ -315,6 +315,7 @@ async fn a_validation_error_suggests_the_fix() {
 async fn a_mails_page_shows_its_inline_images() {
     const PIXEL: &str = "R0lGODlhAQABAIAAAP8AAAAAACwAAAAAAQABAAACAkQBADs=";
     let mut world = TestWorld::new().await;
+    world.config.policy = readable_policy();
     world.config.operators.see_personal_data = true;
     let mut mail = crate::emails::email("ada");
     mail["html"] = json!("<img src='cid:logo' width=80><p>Hello</p><img src='cid:lost' alt=Map>");
@@ -324,7 +325,7 @@ async fn a_mails_page_shows_its_inline_images() {
     let page = browser.submit("Search", &[("q", id.as_str().unwrap())]).await;
     assert!(page.contains(PIXEL) && page.contains("hidden or not stored"));
     // A sensitive kind of mail hides all its content from operators.
-    world.config.policy = policy_with(|family| family.sensitive = true);
+    world.config.policy = policy_with(|family| family.sensitive = Some(true));
     let mut browser = Browser::sign_in(&world).await;
     assert!(
         !browser

@@ -56,7 +56,7 @@ pub use fixtures::{
     unknown_mail, unknown_mails, with_provider, world_with_sent_mail, world_without_quiet_hours,
 };
 pub use gate::TestGate;
-pub use policy::{ONE_CALL_AT_A_TIME, policy_with};
+pub use policy::{ONE_CALL_AT_A_TIME, policy_with, readable_policy};
 pub use provider_events::{event, message_ids, post_event, post_provider_event, queue_provider_event};
 pub use queue::queue_message_for;
 pub use random::{Seeded, scramble};

@@ -12,6 +12,11 @@ pub fn policy_with(change: impl Fn(&mut Family)) -> &'static Policy {
     Box::leak(Box::new(Policy::of(kinds)))
 }
 
+/// Returns the built-in families of a project that has opened `emails` to operators.
+pub fn readable_policy() -> &'static Policy {
+    policy_with(|family| family.sensitive = Some(false))
+}
+
 /// Settings for one provider call at a time, so that calls happen in the order of their rate limit slots. The other
 /// values leave enough time and subrequests for a whole queue batch.
 pub const ONE_CALL_AT_A_TIME: &[(&str, &str)] = &[

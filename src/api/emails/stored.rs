@@ -166,7 +166,7 @@ fn to_resend_email<'a>(
     request: &Request<'_>,
     now: Millis,
 ) -> Option<WholeEmail<'a>> {
-    let view = MailView::of(&email.mail, config)?;
+    let view = MailView::for_app(&email.mail, config)?;
     let Wording { subject, html, text } = view.wording();
     // Resend's response has no member for custom headers.
     let ShownHead {

@@ -109,6 +109,9 @@ pub struct NewIntent {
     pub content: Arc<str>,
     /// The text for partial-match searches. If `None`, the search derives it later.
     pub search_text: Option<String>,
+    /// From whom its content stays hidden, whatever its family says later: a word of `HiddenFrom`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub hidden_from: Option<&'static str>,
     /// The size of the content and the attachments.
     #[serde(rename = "letter_bytes")]
     pub content_bytes: usize,

@@ -112,7 +112,7 @@ pub struct SearchTerms<'a> {
     pub ids: &'a [String],
     /// The text in each form in which it may be the provider's id.
     pub provider_ids: &'a [String],
-    /// The families that are not sensitive, as a JSON array. `keys` find only their mails, because a key may be derived
+    /// The families that operators may read, as a JSON array. `keys` find only their mails, because a key may be derived
     /// from a one-time code, and a match would confirm a guess.
     pub readable: &'a str,
     /// The recipient's hash, if the text is an address or such a hash.

@@ -12,10 +12,10 @@ use super::message::invisible::is_hidden;
 /// each search.
 const STORED_BYTES_MAX: usize = 2_048;
 
-/// The first character of a stored text records whether the mail was *sensitive* (its content hidden from operators)
-/// when the text was built. If that setting changes, the search must rebuild the text, which would otherwise reveal a
-/// hidden subject or lack a visible one.
-const SENSITIVE_MARK: char = '\u{1e}';
+/// The first character of a stored text records whether the mail's content was hidden from operators when the text was
+/// built. If that changes, the search must rebuild the text, which would otherwise reveal a hidden subject or lack a
+/// visible one. U+001E is taken: see `hidden_from.sql`.
+const WITHHELD_MARK: char = '\u{1d}';
 const ORDINARY_MARK: char = '\u{1f}';
 
 /// Normalises a text for comparison: removes case, accents, strokes, invisible characters and full-width forms.
@@ -81,11 +81,11 @@ impl SearchText {
         }
     }
 
-    /// Builds the text of a sensitive mail, which has only the recipients.
-    pub(crate) fn of_sensitive<'a>(recipients: impl Iterator<Item = &'a Address>) -> Self {
+    /// Builds the text of a mail that is hidden from operators, which has only the recipients.
+    pub(crate) fn of_withheld<'a>(recipients: impl Iterator<Item = &'a Address>) -> Self {
         let Self { text, .. } = Self::of(recipients, None);
         Self {
-            text: format!("{SENSITIVE_MARK}{}", text.trim_start_matches(ORDINARY_MARK)),
+            text: format!("{WITHHELD_MARK}{}", text.trim_start_matches(ORDINARY_MARK)),
             is_whole: true,
         }
     }

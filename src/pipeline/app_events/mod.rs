@@ -26,7 +26,7 @@ pub fn app_event(row: &EventRow, config: &Config) -> Option<AppEvent> {
     // `row.word` is the stored name of what happened, such as `bounced`.
     let event_type = AppEventType::of_row(&row.word, row.is_provider_event)?;
     // The mail's content with its secrets masked; `None` once the content is deleted.
-    let view = MailView::of(&row.mail, config);
+    let view = MailView::for_app(&row.mail, config);
     let data = EventData {
         email_id: row.email_id.clone(),
         created_at: row.created_at.to_string(),

@@ -18,7 +18,7 @@ use crate::db::intake::record::{NewAttachment, NewIntent};
 use crate::db::stored_mail::StoredMail;
 use crate::mail::codes::Cause;
 use crate::mail::facts::Recipient;
-use crate::mail::family::Mode;
+use crate::mail::family::{Family, HiddenFrom, Mode};
 use crate::mail::id::outbox_id;
 use crate::mail::intent::{Intent, MailKey, SECRET_BYTES_MAX, SECRET_NAME_BYTES_MAX, SECRETS_MAX};
 use crate::mail::message::attachment::{
@@ -143,6 +143,7 @@ fn mail_row(
         family: intent.family.clone(),
         template,
         search_text: search_text(config, intent, template),
+        hidden_from: family.and_then(Family::hidden_from).map(HiddenFrom::as_str),
         revision: intent.revision,
         fingerprint: current_key.fingerprint.unwrap_or_default(),
         fingerprint_version: FINGERPRINT_VERSION,

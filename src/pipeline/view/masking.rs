@@ -12,7 +12,7 @@ const SEARCHED_BYTES_MAX: usize = 512 * 1024;
 
 impl MailView<'_> {
     /// Masks the secrets in a text that the app supplied, such as a file's name. If the mail is withheld, which means
-    /// that nobody may read its content, the whole text becomes asterisks (`HIDDEN_CODE`).
+    /// that the reader may not see its content, the whole text becomes asterisks (`HIDDEN_CODE`).
     pub(crate) fn mask(&self, text: &str) -> String {
         if self.is_withheld() {
             return HIDDEN_CODE.to_owned();

@@ -1,8 +1,8 @@
 //! A redacted view of a stored mail, for app events, `GET /emails` and operators.
 //!
 //! It shows the sender, the actual recipients and the content, with the mail's *secrets* (one-time codes and links)
-//! masked. If the mail's family is marked `sensitive`, the content is *withheld* entirely, and only sender and
-//! recipients remain. A body is either `Ready` (the app's HTML and text) or `Data` for a template.
+//! masked. If the content is hidden from the reader, it is *withheld* entirely, and only sender and recipients
+//! remain. A body is either `Ready` (the app's HTML and text) or `Data` for a template.
 //!
 //! `mask_exact` hides only the stored secrets in a text. `mask` may also hide what merely looks like one.
 
@@ -16,6 +16,7 @@ use serde_json::Value;
 
 use crate::config::Config;
 use crate::db::stored_mail::StoredMail;
+use crate::mail::family::HiddenFrom;
 use crate::mail::message::address::{Address, without_needless_quotes};
 use crate::mail::message::content::{Body, MailContent};
 use crate::mail::message::head::Head;
@@ -42,6 +43,8 @@ pub(crate) struct MailView<'a> {
     /// texts from the provider.
     withheld_content: Option<Cow<'a, MailContent>>,
     secrets: Secrets,
+    /// Why the reader may not see the content, unless it only has too many secrets.
+    hidden_from: Option<HiddenFrom>,
 }
 
 /// A mail's sender, reply addresses and headers, with secrets masked.
@@ -64,21 +67,33 @@ pub(crate) struct Wording {
 }
 
 impl<'a> MailView<'a> {
-    /// Returns `None` if the content is deleted or unreadable. Its secrets cannot be masked then, so no text about the
-    /// mail may be shown.
+    /// An operator's view. Returns `None` if the content is deleted or unreadable. Its secrets cannot be masked then, so
+    /// no text about the mail may be shown.
     pub(crate) fn of(mail: &'a StoredMail, config: &'a Config) -> Option<Self> {
+        Self::read(mail, config, HiddenFrom::Operators)
+    }
+
+    /// The same for the app, which also sees what is hidden only from operators.
+    pub(crate) fn for_app(mail: &'a StoredMail, config: &'a Config) -> Option<Self> {
+        Self::read(mail, config, HiddenFrom::Everybody)
+    }
+
+    fn read(mail: &'a StoredMail, config: &'a Config, withheld_from: HiddenFrom) -> Option<Self> {
         let content = MailContent::from_json(mail.content.as_deref()?).ok()?;
-        Some(Self::new(mail, Cow::Owned(content), config))
+        Some(Self::new(mail, Cow::Owned(content), config, withheld_from))
     }
 
-    /// Builds the view from content that is already parsed.
+    /// Builds an operator's view from content that is already parsed.
     pub(crate) fn of_content(mail: &'a StoredMail, content: &'a MailContent, config: &'a Config) -> Self {
-        Self::new(mail, Cow::Borrowed(content), config)
+        Self::new(mail, Cow::Borrowed(content), config, HiddenFrom::Operators)
     }
 
-    fn new(mail: &'a StoredMail, content: Cow<'a, MailContent>, config: &'a Config) -> Self {
+    /// `withheld_from` is the least value that includes the reader.
+    fn new(mail: &'a StoredMail, content: Cow<'a, MailContent>, config: &'a Config, withheld_from: HiddenFrom) -> Self {
         let secrets = content.secrets();
-        let is_withheld = config.policy.is_sensitive(&mail.family) || secrets.len() > SECRETS_MAX;
+        let hidden_from = config.policy.hidden_from(&mail.family, mail.hidden_from);
+        let hidden_from = hidden_from.filter(|hidden_from| *hidden_from >= withheld_from);
+        let is_withheld = hidden_from.is_some() || secrets.len() > SECRETS_MAX;
         let (content, withheld_content) = if is_withheld {
             (Cow::Owned(content.without_content()), Some(content))
         } else {
@@ -87,6 +102,7 @@ impl<'a> MailView<'a> {
         Self {
             secrets: Secrets::of(secrets.iter().map(String::as_str)),
             withheld_content,
+            hidden_from,
             mail,
             config,
             content,
@@ -228,17 +244,20 @@ impl<'a> MailView<'a> {
         self.withheld_content.is_some()
     }
 
+    /// From whom the content is hidden, if the reader is among them.
+    pub(crate) const fn hidden_from(&self) -> Option<HiddenFrom> {
+        self.hidden_from
+    }
+
     /// The complete content with its secrets, whether or not the mail is withheld.
     fn unmasked_content(&self) -> &MailContent {
         self.withheld_content.as_ref().unwrap_or(&self.content)
     }
 
-    /// Whether the mail contains a secret. If so, its attachments are not shown, and it cannot be resent to another
+    /// Whether the mail may contain a secret. If so, its attachments are not shown, and it cannot be resent to another
     /// address.
     pub(crate) fn has_secrets(&self) -> bool {
-        self.config
-            .policy
-            .has_secrets(&self.mail.family, self.unmasked_content())
+        self.is_withheld() || !self.content.secrets().is_empty()
     }
 
     /// Whether the mail went out with another template than today's.
@@ -278,8 +297,8 @@ impl<'a> MailView<'a> {
     /// one.
     pub(crate) fn search_text(&self) -> SearchText {
         let recipients = self.specified_recipients().map(|(_, address)| address);
-        if self.config.policy.is_sensitive(&self.mail.family) {
-            return SearchText::of_sensitive(recipients);
+        if self.hidden_from.is_some() {
+            return SearchText::of_withheld(recipients);
         }
         SearchText::of(recipients, self.subject().as_deref())
     }

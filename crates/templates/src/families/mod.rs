@@ -116,9 +116,8 @@ pub struct FileFamily {
     /// If it is unclear whether the provider accepted a mail, it is also sent once through the fallback provider.
     #[serde(default)]
     pub at_least_once: bool,
-    /// The whole content of the mails is hidden from operators.
-    #[serde(default)]
-    pub sensitive: bool,
+    /// The whole content of the mails is hidden. For the family `emails`, leaving it out is not the same as `false`.
+    pub sensitive: Option<bool>,
     /// The language used if a request names none, or one that the template lacks.
     pub locale: Option<String>,
     /// The name of these mails on the unsubscribe page.

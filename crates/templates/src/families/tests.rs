@@ -38,7 +38,7 @@ fn a_name_and_a_key_are_enough() {
 #[test]
 fn the_built_in_emails_family_keeps_its_defaults() {
     let (_, family) = parse_family("emails", "sensitive = true").unwrap().remove(0);
-    assert!(family.sensitive && family.batch && family.attachments && family.key.is_empty());
+    assert!(family.sensitive == Some(true) && family.batch && family.attachments && family.key.is_empty());
     assert_eq!(family.prefix, "em");
 }
 

@@ -4,7 +4,7 @@
 --
 -- An index for this search would cost every mail a written row, so the table is scanned, one page in each call. A page
 -- is :rows_max rows downwards from the rowid :first. Its matches are returned until their sizes reach :bytes_max.
-SELECT hit.place, hit.bytes, o.id, o.family, l.body
+SELECT hit.place, hit.bytes, o.id, o.family, {hidden_from} AS hidden_from, l.body
 FROM (
   -- `bytes_before` is the total size of the earlier matches, so the first match is returned however large it is.
   SELECT place, bytes, sum(bytes) OVER (ORDER BY place DESC) - bytes AS bytes_before

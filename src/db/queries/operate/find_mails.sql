@@ -44,13 +44,13 @@ WHERE
       ON o.provider = account.provider AND o.provider_scope = account.scope AND o.provider_message_id = j.value
     UNION ALL
     -- By key. An app may derive a key from a one-time code, so a match could confirm a guess. A key therefore finds
-    -- only mails without such a code, and only the kinds of mail that operators may read (:readable).
+    -- only mails without such a code, and only those that operators may read.
     SELECT o.seq
     FROM json_each(:keys) k
     CROSS JOIN intent_keys known ON known.key = k.value
     CROSS JOIN outbox o ON o.id = known.outbox_id
     -- {has_secret} is true if the mail's content has a one-time code or link.
-    WHERE o.family IN (SELECT value FROM json_each(:readable)) AND NOT {has_secret}
+    WHERE {is_readable} AND NOT {has_secret}
   )
   AND {passes_filter}
 ORDER BY o.seq DESC
