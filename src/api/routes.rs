@@ -18,7 +18,7 @@ use crate::mail::id::is_outbox_id;
 use crate::operate::handler::{Failure, no_such_intent};
 use crate::operate::health;
 use crate::operate::metrics;
-use crate::operate::run::{operate, run_for_app, to_response};
+use crate::operate::run::{aimed_refusal, operate, run_for_app, to_response};
 use crate::ports::World;
 use crate::ports::database::DatabaseError;
 
@@ -32,7 +32,7 @@ pub async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>
         ..request.clone()
     };
     let response = dispatch(world, config, &head_as_get).await;
-    let response = response.unwrap_or_else(|failure| failure.respond(world));
+    let response = aimed_refusal(response.unwrap_or_else(|failure| failure.respond(world)), config);
     // Only responses to public forms are changed here: they get CORS headers, or become an HTML page.
     forms::adapt_form_response(&config.forms.origins, request, for_caller(request, response))
 }

@@ -45,7 +45,7 @@ pub(super) fn holdup_card(visit: &Visit<'_>, group: &[Holdup], tone: Tone) -> Ma
         tone,
         first.title,
         &mails,
-        first.text,
+        &first.text,
         &actions,
     )
 }

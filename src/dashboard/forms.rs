@@ -35,6 +35,7 @@ use crate::mail::id::is_outbox_id;
 use crate::operate::catalogue::{Need, Operation, OperationResponse};
 use crate::operate::confirm::{CONFIRM, Step, step};
 use crate::operate::wording::outcomes::Tense;
+use crate::pipeline::advice::aimed;
 use crate::ports::World;
 
 const NOTE: &str = "note";
@@ -190,7 +191,8 @@ impl Form<'_> {
     }
 
     fn page(&self, status: u16, body: &Markup) -> Response {
-        let body = html! { p.lead { (self.action.about) } (self.target) div.card.sheet { (body) } };
+        let body =
+            html! { p.lead { (aimed(self.action.about, self.visit.config)) } (self.target) div.card.sheet { (body) } };
         self.visit.page(status, self.action.tab, &self.action.title, &body)
     }
 

@@ -224,7 +224,7 @@ fn state_summary(
             ("Sent again as", html! { @for id in &history.sent_again_as { div { (mail_link(id)) } } }),
         ]))
         @if let Some(message) = message { (message::reports(visit, message)) }
-        @if let Some(advice) = explained.advice { p.advice { (advice) } }
+        @if let Some(advice) = &explained.advice { p.advice { (advice) } }
     }
 }
 

@@ -53,6 +53,7 @@ use maud::html;
 use crate::config::{Config, Role};
 use crate::db::operate::once;
 use crate::http::message::{Request, Response, is_utf8_form};
+use crate::pipeline::advice::aimed;
 use crate::ports::World;
 use fields::{Fields, url};
 use frame::{CSRF_FIELD, PageContext, Visit, notice, redirect, text_response};
@@ -72,7 +73,7 @@ pub(crate) async fn respond(world: &impl World, config: &Config, request: &Reque
     // There is no way to sign in: neither an operator token nor Cloudflare Access is configured.
     if config.operators.tokens.is_closed() && config.operators.access.is_none() {
         let text = "No operator token is configured. Make one with: sealpost token add NAME --role admin";
-        return notice(403, "The dashboard is closed", text);
+        return notice(403, "The dashboard is closed", &aimed(text, config));
     }
     if !is_utf8_form(request.content_type, request.body.unwrap_or_default()) {
         return notice(
@@ -165,7 +166,10 @@ async fn route(context: &PageContext<'_, impl World>, name: &str) -> Response {
         "export_suppressions" => notice(
             200,
             "Export suppressions",
-            "Sealpost stores only hashes of addresses. Give a file of yours to the command sealpost suppressions --file.",
+            &aimed(
+                "Sealpost stores only hashes of addresses. Give a file of yours to the command sealpost suppressions --file.",
+                visit.config,
+            ),
         ),
         "file" => message::download_file(context).await,
         // With `which` or `cause`, the URL means one of the fixed lists below, such as the waiting mails.

@@ -26,6 +26,7 @@ use crate::operate::queues::FamilyStats;
 use crate::operate::rates::{DAYS_DEFAULT, Rates};
 use crate::operate::reconciliation::ReconciledDay;
 use crate::operate::webhook::UndeliveredEvent;
+use crate::pipeline::advice::target;
 use crate::ports::World;
 use crate::ports::database::SpaceReport;
 
@@ -144,7 +145,7 @@ pub(super) async fn show(context: &PageContext<'_, impl World>) -> Response {
             @if lacks_backup {
                 p.note.warn {
                     "No backup is recorded, and a destroyed Durable Object cannot be recovered without one. An admin takes it with "
-                    code { "npx sealpost backup --file mail.db --env ENVIRONMENT" } "."
+                    code { "npx sealpost backup --file mail.db " (target(visit.config).unwrap_or("--env ENVIRONMENT")) } "."
                 }
             }
             @if let Some(day) = days.iter().flat_map(|days| &days.items).next() {

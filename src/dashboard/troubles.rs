@@ -19,6 +19,7 @@ use crate::operate::mails::Mail;
 use crate::operate::queues::{self, QueueStats};
 use crate::operate::troubles;
 use crate::operate::wording::trouble;
+use crate::pipeline::advice::aimed;
 use crate::ports::World;
 
 /// How far back the monitoring samples are read.
@@ -86,7 +87,7 @@ pub(super) async fn read(context: &PageContext<'_, impl World>) -> Troubles {
             }
         }
         @if !list.findings.is_empty() { p { small { (trouble::UNTIL_OVER) } } }
-        @if config.alarm_url.is_none() { p.note.warn.mild { (NO_ALARM_URL) } }
+        @if config.alarm_url.is_none() { p.note.warn.mild { (aimed(NO_ALARM_URL, config)) } }
         @for card in cards_of(None) { (holdup_card(visit, card, Tone::Plain)) }
     };
     Troubles {

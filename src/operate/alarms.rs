@@ -11,7 +11,8 @@ use crate::http::responses::{Items, Time, responses};
 use crate::mail::codes::RefusalCode;
 use crate::mail::trouble::alarm::{PostState, posted_as};
 use crate::mail::trouble::{Trouble, mail_page};
-use crate::pipeline::alarms::{aimed, listed_text, main_finding};
+use crate::pipeline::advice::aimed;
+use crate::pipeline::alarms::{listed_text, main_finding};
 use crate::ports::World;
 
 pub(crate) async fn list(context: Context<'_, impl World>) -> Result<Items<RaisedAlarm>, Failure> {

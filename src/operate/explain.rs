@@ -16,6 +16,7 @@ use crate::mail::row_budget::CURE;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::mail::wait::Wait;
+use crate::pipeline::advice::aimed;
 use crate::pipeline::intake::Families;
 use crate::ports::World;
 
@@ -91,7 +92,8 @@ pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Explaine
             .advice(&mail)
             .or(expiry_advice)
             .or(waits_for_rows.then_some(CURE))
-            .or((row.recipients_limited > 0).then_some(SOME_LIMITED)),
+            .or((row.recipients_limited > 0).then_some(SOME_LIMITED))
+            .map(|advice| aimed(advice, config)),
         held_by: stored.last_wait,
         until: explanation.until.map(Time),
         stop: explanation.stop.map(Cause::as_str),
@@ -160,7 +162,7 @@ responses! {
         /// What to do about an unrecognised refusal, or about recipients who were over their limit. For an expired
         /// mail, what held it.
         #[serde(skip_serializing_if = "Option::is_none")]
-        advice: Option<&'static str>,
+        advice: Option<String>,
         /// The cause for which an expired mail last waited.
         #[serde(skip_serializing_if = "Option::is_none")]
         held_by: Option<String>,

@@ -14,6 +14,7 @@ use crate::db::operate::dead_letters::DeadClass;
 use crate::db::operate::purge::{Purge, PurgedGroup, Scope, purge};
 use crate::http::lists::{refuse_unknown_family, required_note, selection, selection_hash};
 use crate::http::responses::{Time, responses};
+use crate::pipeline::advice::target;
 use crate::ports::World;
 
 /// The most rows of one purge. One transaction changes them all, and writes an event and a log line for each.
@@ -97,6 +98,7 @@ pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Purged, 
     let flag = |flag, name: Option<&str>| name.map(|name| format!(" --{flag} {name}")).unwrap_or_default();
     let (filter_flags, at) = (flag("family", family) + &flag("app", app), attribution.now);
     let undo = format!("npx sealpost retry-dead --scope purged{filter_flags} --ended-from {at} --ended-until {at}");
+    let undo = Vec::from_iter([undo.as_str()].into_iter().chain(target(config))).join(" ");
     Ok(Purged {
         at: Time(at),
         scheduled: purged.scheduled,

@@ -23,6 +23,7 @@ use crate::http::auth::Operator;
 use crate::http::message::{Request, Response};
 use crate::mail::codes::RefusalCode;
 use crate::mail::json;
+use crate::pipeline::advice::{aim_commands, target};
 use crate::ports::World;
 
 /// An operation's result, or its error response.
@@ -76,8 +77,21 @@ pub(crate) async fn run_call(world: &impl World, config: &Config, operator: &Ope
         ..Request::default()
     };
     match Operation::at(request.method, request.path) {
-        Some((operation, value)) => operate(world, config, &request, operator, operation, value).await,
+        Some((operation, value)) => operate(world, config, &request, operator, operation, value)
+            .await
+            .map_err(|refusal| aimed_refusal(refusal, config)),
         None => Err(Response::no_such_endpoint()),
+    }
+}
+
+/// Makes the commands in a refusal's `detail` reach this Sealpost.
+pub(crate) fn aimed_refusal(response: Response, config: &Config) -> Response {
+    let aimed = response.problem.as_ref().and_then(|problem| {
+        Some(aim_commands(&problem.detail, target(config))).filter(|aimed| *aimed != problem.detail)
+    });
+    match aimed {
+        Some(detail) => response.with_detail(detail),
+        None => response,
     }
 }
 

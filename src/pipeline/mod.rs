@@ -7,6 +7,7 @@
 //! to rate-limit domains (`consume/slots.rs`), to find an event's recipient, and to erase a person's data (`forget`).
 
 pub(crate) mod admission;
+pub mod advice;
 pub mod after_intake;
 pub mod alarms;
 pub mod app_events;

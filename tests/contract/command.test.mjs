@@ -16,6 +16,8 @@ import { isObject, stack } from './stack.mjs';
 import { mailed, notice, signed } from './steps.mjs';
 
 const environment = () => ({ SEALPOST_URL: stack.settings.workerUrl, SEALPOST_OPERATOR_TOKEN: stack.secrets.operatorToken });
+/** The line with which each command begins its standard error. */
+const named = () => `sealpost: using the Sealpost at ${stack.settings.workerUrl}\n`;
 const SCHEDULED = { notBefore: LATER };
 
 /** Runs the command to its end, in this process and without a terminal: `{ code, out, err }`. */
@@ -383,7 +385,7 @@ describe('the command', () => {
     await stack.configure({ OPERATOR_TOKENS: `vera:${createHash('sha256').update('viewer').digest('hex')}`, OPERATOR_RULES: 'vera: role=viewer' });
     context.after(() => stack.configure({}));
     const { code, out, err } = await sealpost(`explain ${ids.sent}`, { ...environment(), SEALPOST_OPERATOR_TOKEN: 'viewer' });
-    assert.deepEqual([code, out.includes('@'), err], [0, false, 'sealpost: Your role does not show recipients or content.\n']);
+    assert.deepEqual([code, out.includes('@'), err], [0, false, `${named()}sealpost: Your role does not show recipients or content.\n`]);
     assert.match(out, /^Sent: .*npx sealpost timeline ntc_/s);
     await stack.configure({});
     assert.equal((await newest()).seq, before.seq);
@@ -447,15 +449,15 @@ describe('the command', () => {
     const countedFrom = Date.parse(JSON.parse(tried.out).until) - 7_200_000;
     assert.ok(began <= countedFrom && countedFrom <= Date.now(), tried.out);
     const left = await asProcess('stats --watch 1', environment(), false);
-    assert.deepEqual([left.code, left.err], [0, '']);
+    assert.deepEqual([left.code, left.err], [0, named()]);
   });
 
   if (!isObject) test('a file may hold address and token, and no message repeats the token', async () => {
     const config = join(stack.home, 'command.toml');
     const { SEALPOST_URL: url, SEALPOST_OPERATOR_TOKEN: token } = environment();
     const cases = [
-      [`url = "${url}/"\ntoken = "${token}"\n`, {}, 0, /^$/],
-      [`url = "http://127.0.0.1:9"\n`, environment(), 0, /^$/],
+      [`url = "${url}/"\ntoken = "${token}"\n`, {}, 0, /^sealpost: using the Sealpost at \S+\n$/],
+      [`url = "http://127.0.0.1:9"\n`, environment(), 0, /^sealpost: using the Sealpost at \S+\n$/],
       [`token: "${token}"\n`, {}, 1, /TOML/],
       [`url = "${url}"\n`, {}, 1, /SEALPOST_OPERATOR_TOKEN/],
       ['', {}, 1, /`sealpost dev` does not run in this folder.*--env production/],

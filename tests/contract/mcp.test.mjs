@@ -10,6 +10,7 @@ import { call, notices, record, states } from './calls.mjs';
 import { assertSnapshot } from './snapshots.mjs';
 import { stack } from './stack.mjs';
 
+const ownName = () => `Sealpost (local) at ${stack.settings.workerUrl}`;
 const INFO = { name: 'sealpost-test', version: '1.0.0' };
 const transport = (Transport, token) =>
   new Transport(new URL('/mcp', stack.settings.workerUrl), { requestInit: { headers: { authorization: `Bearer ${token}` } } });
@@ -29,12 +30,14 @@ describe('tools of the Model Context Protocol', () => {
   const use = async (client, name, args = {}) => {
     const { structuredContent: body, isError = false, content } = await client.callTool({ name, arguments: args });
     assert.deepEqual(JSON.parse(content[0].text), body);
+    assert.equal(content[1].text, `This result is from ${ownName()}.`);
     return { body, isError };
   };
 
   test('the tools and their arguments match their snapshot', async () => {
     assert.equal(modern.getNegotiatedProtocolVersion(), '2026-07-28');
     for (const client of Object.values(clients)) {
+      assert.equal(client.getServerVersion().title, ownName());
       const { tools } = await client.listTools();
       const tree = tools.map(({ name, annotations, inputSchema: { properties = {}, required = [] } }) => [
         name,

@@ -9,10 +9,14 @@ use serde_json::{Value, json};
 
 use super::host::{Host, Request};
 use super::invocation::RESPONSE_BYTES_MAX;
-use super::settings::Settings;
 use sealpost::api::secret_proof;
 use sealpost::mail::proof::keys::{KeyRing, Secret};
 
+/// The name by which `--env` takes the local stack.
+pub(super) const LOCAL: &str = "local";
+const PRODUCTION: &str = "production";
+/// The name of the top level of a `wrangler.toml` that has `[env.production]`.
+const TOP_LEVEL: &str = "top-level";
 /// What `PUBLIC_URL` contains until the first deployment.
 const PLACEHOLDER: &str = "change-me";
 /// The timeout of the request that tests whether a URL accepts a token.
@@ -63,6 +67,46 @@ fn environments(project: &Value) -> impl Iterator<Item = (&String, &Value)> {
     project.get("env").and_then(Value::as_object).into_iter().flatten()
 }
 
+/// The name of the top level of `wrangler.toml`.
+pub(super) fn top_level_name(host: &impl Host) -> &'static str {
+    let has_production = project(host).is_some_and(|project| project.pointer("/env/production").is_some());
+    if has_production { TOP_LEVEL } else { PRODUCTION }
+}
+
+/// Each deployed environment's name with its addresses: the committed one, and the one that this machine has saved.
+fn addresses(host: &impl Host) -> Vec<(String, Vec<String>)> {
+    let project = project(host).unwrap_or_default();
+    let top_level = (top_level_name(host), "deployed".to_owned(), &project);
+    let named = environments(&project).map(|(name, table)| (name.as_str(), format!("deployed-{name}"), table));
+    let deployed = [top_level].into_iter().chain(named).filter_map(|(name, file, table)| {
+        let saved = SavedDeployment::read(host, &file).and_then(|saved| saved.worker_url);
+        let urls = Vec::from_iter(public_url(table).map(str::to_owned).into_iter().chain(saved));
+        (!urls.is_empty()).then(|| (name.to_owned(), urls))
+    });
+    deployed.collect()
+}
+
+/// The names of the project's deployments. A `wrangler.toml` that cannot be parsed may have one.
+pub(super) fn names(host: &impl Host) -> Vec<String> {
+    if project(host).is_none() && host.read(&in_project(host, "wrangler.toml")) != Ok(None) {
+        return vec![PRODUCTION.to_owned()];
+    }
+    addresses(host).into_iter().map(|(name, _)| name).collect()
+}
+
+/// The name of the deployment at this address. Production's address may have been copied into another environment.
+pub(super) fn name_at(host: &impl Host, url: &str) -> Option<String> {
+    let at_url = addresses(host)
+        .into_iter()
+        .filter(|(_, urls)| urls.iter().any(|own| own == url));
+    at_url.map(|(name, _)| name).min_by_key(|name| name != PRODUCTION)
+}
+
+/// Whether this value of `--env` means the local stack, which it does unless a deployment has taken that name.
+pub(super) fn is_local(host: &impl Host, environment: &str) -> bool {
+    environment == LOCAL && addresses(host).iter().all(|(name, _)| name != LOCAL)
+}
+
 /// Whether several environments, including the top level, have this `PUBLIC_URL`.
 fn is_shared(project: &Value, url: &str) -> bool {
     let tables = environments(project).map(|(_, table)| table).chain([project]);
@@ -71,12 +115,16 @@ fn is_shared(project: &Value, url: &str) -> bool {
 
 /// Finds the URL and token for an environment of `wrangler.toml`. `production` and `top-level` mean the file's top
 /// level, unless an environment has that name. `token` is the one that the user supplied.
-pub(super) async fn find(host: &impl Host, environment: &str, token: Option<String>) -> anyhow::Result<Settings> {
+pub(super) async fn find(
+    host: &impl Host,
+    environment: &str,
+    token: Option<String>,
+) -> anyhow::Result<(String, String)> {
     let project = project(host).unwrap_or_default();
-    let is_production = environment == "production";
+    let is_production = environment == PRODUCTION;
     let mut table = project.get("env").and_then(|tables| tables.get(environment));
     let mut saved = SavedDeployment::read(host, &format!("deployed-{environment}"));
-    if (is_production || environment == "top-level") && table.is_none() {
+    if (is_production || environment == TOP_LEVEL) && table.is_none() {
         table = Some(&project);
         saved = saved.or_else(|| SavedDeployment::read(host, "deployed"));
     }
@@ -100,10 +148,7 @@ pub(super) async fn find(host: &impl Host, environment: &str, token: Option<Stri
     let (url, token) = choose_credentials(host, &pairs).await.with_context(|| {
         format!("this folder has no operator token of {environment}: set SEALPOST_OPERATOR_TOKEN. `sealpost token add NAME --role admin --env {environment}` makes one")
     })?;
-    Ok(Settings {
-        url: url.to_owned(),
-        token: token.to_owned(),
-    })
+    Ok((url.to_owned(), token.to_owned()))
 }
 
 fn public_url(table: &Value) -> Option<&str> {

@@ -134,7 +134,7 @@ pub(super) fn grouped(command: Command) -> Command {
     }
     let _ = writeln!(
         template,
-        "\nThe last three ask the local Worker; add --env production for the deployed one.\nThe manual is in {MANUAL}/; begin with guide/README.md."
+        "\nThe last three ask the local stack; add --env production for your deployment.\nThe manual is in {MANUAL}/; begin with guide/README.md."
     );
     for (heading, verbs) in GROUPS {
         let _ = writeln!(template, "\n{header}{heading}:{header:#}");

@@ -10,7 +10,7 @@ use super::command_line::{JSON, WATCH};
 use super::exit::{DONE, REFUSED};
 use super::host::{Host, Request, Stream};
 use super::response::{Response, text};
-use super::settings::{Settings, target_flag};
+use super::settings::Settings;
 use super::{answers, show, views};
 use sealpost::db::hrana::Reply;
 use sealpost::operate::catalogue::{Call, Effect, ORDER_ID, Operation};
@@ -164,7 +164,7 @@ impl<H: Host> Invocation<'_, H> {
                     self.host.sleep(RETRY_DELAY).await;
                 }
                 Err(error) => {
-                    let target = target_flag(self.matches);
+                    let target = &self.settings.flag;
                     return Err(error).context(format!(
                         "nobody knows whether it was carried out; look at `sealpost audit{target}` before you give it again"
                     ));

@@ -21,6 +21,7 @@ mod response;
 mod restored;
 mod settings;
 mod show;
+mod target;
 mod tools;
 mod undo;
 mod values;
@@ -28,10 +29,10 @@ mod views;
 
 use clap::error::Error;
 use clap::{ArgMatches, Command};
-use exit::{DONE, FAILED};
+use exit::{DONE, FAILED, WRONG_ARGUMENTS};
 pub use groups::GROUPS;
 pub use host::{Host, NoReply, Request, Stream};
-use serde_json::Map;
+use serde_json::{Map, Value};
 
 /// Runs the command with these arguments, the first of which is its own name. Returns the exit code.
 pub async fn run(host: &impl Host, arguments: Vec<String>) -> u8 {
@@ -43,7 +44,11 @@ pub async fn run(host: &impl Host, arguments: Vec<String>) -> u8 {
             Err(error) => {
                 // The error is one sentence; a backtrace would not help the user.
                 host.print_status(&format!("{error:#}"));
-                FAILED
+                if error.is::<target::Unclear>() {
+                    WRONG_ARGUMENTS
+                } else {
+                    FAILED
+                }
             }
         },
     }
@@ -88,19 +93,31 @@ async fn run_in_host(host: &impl Host, verb: &str, matches: &ArgMatches) -> anyh
         Some((id.to_string(), value.into()))
     };
     let mut options: Map<_, _> = matches.ids().filter_map(option_entry).collect();
-    // These subcommands call the Worker from Node.js, so pass on its URL and token. For a deployed Worker, also
-    // pass hashes of the locally saved secrets, to check that they match those of a backup.
-    if let tools::BACKUP | tools::RESTORE | command_line::SUPPRESSIONS | command_line::SUPPRESS | command_line::LIFT =
-        verb
-    {
-        let worker = settings::read(host, matches).await?;
-        if deployment::SavedDeployment::of_dev_server(host).worker_url.as_ref() != Some(&worker.url) {
-            options.insert("secrets".to_owned(), deployment::secrets(host).to_string().into());
+    match verb {
+        tools::DEPLOY | tools::CHECK => target::announce_deployment(host, matches),
+        tools::TOKENS => target::announce_token_store(host, matches, words != "token list")?,
+        // These subcommands call the Worker from Node.js, so pass on its URL and token. For a deployed Worker, also
+        // pass hashes of the locally saved secrets, to check that they match those of a backup.
+        tools::BACKUP | tools::RESTORE | command_line::SUPPRESSIONS | command_line::SUPPRESS | command_line::LIFT => {
+            // A backup counts as a change: the Worker records it, and a team relies on the file.
+            let worker = settings::read(host, matches, verb != command_line::SUPPRESSIONS).await?;
+            if deployment::SavedDeployment::of_dev_server(host).worker_url.as_ref() != Some(&worker.url) {
+                options.insert("secrets".to_owned(), deployment::secrets(host).to_string().into());
+            }
+            options.extend([
+                (tools::URL.to_owned(), worker.url.into()),
+                (tools::TOKEN.to_owned(), worker.token.into()),
+            ]);
         }
-        options.extend([
-            (tools::URL.to_owned(), worker.url.into()),
-            (tools::TOKEN.to_owned(), worker.token.into()),
-        ]);
+        _ => return Ok(host.run(&words, options).await),
+    }
+    // For the host, `env` is always a deployment.
+    if options
+        .get(settings::ENV)
+        .and_then(Value::as_str)
+        .is_some_and(|name| deployment::is_local(host, name))
+    {
+        options.remove(settings::ENV);
     }
     Ok(host.run(&words, options).await)
 }

@@ -9,7 +9,6 @@ use super::host::Host;
 use super::invocation::Invocation;
 use super::pages::Total;
 use super::response::text;
-use super::settings::target_flag;
 use sealpost::operate::catalogue::Operation;
 
 /// The operation that lifts one page.
@@ -63,7 +62,7 @@ impl Total for Lifts {
     }
 
     fn into_body(self, invocation: &Invocation<'_, impl Host>, is_dry_run: bool) -> Value {
-        let target = target_flag(invocation.matches);
+        let target = &invocation.settings.flag;
         let ended_from = self.ended_from.filter(|_| self.lifted > 0 && !is_dry_run);
         let next_step = ended_from.map(|at| {
             format!(

@@ -6,6 +6,7 @@ use clap::ArgMatches;
 use super::args::non_empty;
 use super::exit::{DONE, FAILED};
 use super::host::{Host, NoReply, Request};
+use super::target::{announce, without_credentials};
 use super::tools::{STATUS, TOKEN, URL, VERB};
 use sealpost::db::hrana::{Hrana, Reply, Transport, TransportError};
 use sealpost::db::migrations::{Applied, MIGRATIONS, MigrateError, applied, check_history, migrate};
@@ -49,6 +50,7 @@ pub(super) async fn run(host: &impl Host, matches: &ArgMatches) -> anyhow::Resul
         url: http_url(&non_empty(matches, URL).unwrap_or_default()),
         token: non_empty(matches, TOKEN),
     };
+    announce(host, &format!("the database at {}", without_credentials(&server.url)));
     if server.url.starts_with("turso://") {
         return Err(MigrateError::OtherEngine.into());
     }

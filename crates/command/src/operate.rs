@@ -13,7 +13,7 @@ use super::exit::{DONE, NO_EFFECT, NOT_CONFIRMED};
 use super::host::{Host, Stream};
 use super::invocation::{Invocation, Outcome};
 use super::response::{Response, list};
-use super::{audit, command_line, file, lift_bounces, pages, restored, settings, undo};
+use super::{audit, command_line, file, lift_bounces, pages, restored, settings, target, undo};
 use sealpost::operate::catalogue::{DRY_RUN, Effect, Operation};
 use sealpost::operate::confirm::confirmed_part;
 
@@ -27,7 +27,7 @@ pub(super) async fn run(host: &impl Host, operation: &Operation, matches: &ArgMa
     let operation = lift_bounces::requested(operation, matches).unwrap_or(operation);
     let invocation = &Invocation {
         host,
-        settings: settings::read(host, matches).await?,
+        settings: settings::read(host, matches, operation.effect == Effect::Changes).await?,
         operation,
         matches,
     };
@@ -53,6 +53,7 @@ async fn read(invocation: &Invocation<'_, impl Host>, arguments: &Map<String, Va
         let watch_seconds = invocation.watch_seconds();
         if watch_seconds.is_some() && host.columns(Stream::Output).is_some() && !invocation.has_flag(JSON) {
             host.write(Stream::Output, CLEAR_SCREEN);
+            target::announce(host, &invocation.settings.description);
         }
         if response.is_refused() {
             return Ok(invocation.print_response(&response).await);
@@ -88,7 +89,7 @@ async fn change(invocation: &Invocation<'_, impl Host>, arguments: &Map<String, 
             return Ok(NOT_CONFIRMED);
         }
     }
-    let target = settings::target_flag(invocation.matches);
+    let target = &invocation.settings.flag;
     let Outcome::Responded(mut response) = invocation.send_change(arguments).await? else {
         host.print_status(&format!(
             "it was carried out; its response did not arrive. `sealpost audit{target}` shows what it did."
@@ -96,7 +97,9 @@ async fn change(invocation: &Invocation<'_, impl Host>, arguments: &Map<String, 
         return Ok(DONE);
     };
     if let Some(Value::String(undo_command)) = response.body.get_mut("undo") {
-        undo_command.push_str(&target);
+        // The Worker has named itself, but that name reaches it only from its project.
+        undo_command.truncate(undo_command.find(" --env ").unwrap_or(undo_command.len()));
+        undo_command.push_str(target);
     }
     Ok(print_change(invocation, &response).await)
 }

@@ -1,20 +1,23 @@
 //! Finds the Worker's URL and the operator's token in the arguments, the environment or a configuration file. If
-//! neither is given, the command uses the Worker that `sealpost dev` runs in the current folder.
+//! neither is given, the command uses the Worker that `sealpost dev` runs in the current folder, where `target.rs` allows
+//! that.
 
 use anyhow::Context as _;
+use clap::parser::ValueSource;
 use clap::{Arg, ArgMatches};
 use serde::Deserialize;
 
 use super::args::{non_empty, option};
-use super::deployment::{self, SavedDeployment};
+use super::deployment::{self, LOCAL, SavedDeployment};
 use super::host::Host;
+use super::target::{self, Unclear};
 use super::tools::{TOKEN, URL};
 
 const CONFIG: &str = "config";
 pub(super) const ENV: &str = "env";
 
 /// The Worker's address under `npm start`.
-const LOCAL: &str = "http://127.0.0.1:8787";
+const LOCAL_URL: &str = "http://127.0.0.1:8787";
 
 /// The configuration file.
 #[derive(Default, Deserialize)]
@@ -30,6 +33,10 @@ pub(super) struct Settings {
     pub(super) url: String,
     /// The operator's token.
     pub(super) token: String,
+    /// Which Sealpost that is, in words.
+    pub(super) description: String,
+    /// The flag, after a space, with which an advised command reaches the same Worker. Empty if it needs none.
+    pub(super) flag: String,
 }
 
 /// The arguments that name the Worker and the token.
@@ -52,18 +59,50 @@ pub(super) fn arguments() -> [Arg; 4] {
         option(
             ENV,
             "ENVIRONMENT",
-            "Ask this environment of wrangler.toml, such as production or staging; overrides --url, and --token if deploy has saved a valid one",
+            "An environment of wrangler.toml, such as production, or local; once the project is deployed, a change needs it or an address. Overrides SEALPOST_URL, and the token if deploy has saved a valid one",
         ),
     ]
 }
 
-/// Reads the settings. The command line overrides environment variables, and both override the file.
+/// Reads the settings, and names their Sealpost on standard error. `can_change` is true unless the subcommand only reads.
 ///
-/// With `--env`, the deployment of that name supplies the URL, and the configuration file is not read.
-pub(super) async fn read(host: &impl Host, matches: &ArgMatches) -> anyhow::Result<Settings> {
-    if let Some(environment) = non_empty(matches, ENV) {
-        return deployment::find(host, &environment, non_empty(matches, TOKEN)).await;
+/// The command line overrides environment variables, and both override the file. With `--env`, that environment supplies
+/// the URL, and the configuration file is not read.
+pub(super) async fn read(host: &impl Host, matches: &ArgMatches, can_change: bool) -> anyhow::Result<Settings> {
+    let settings = match non_empty(matches, ENV) {
+        Some(environment) => by_name(host, matches, &environment).await?,
+        None => by_address(host, matches, can_change && target::is_in_earnest(matches))?,
+    };
+    target::announce(host, &settings.description);
+    Ok(settings)
+}
+
+async fn by_name(host: &impl Host, matches: &ArgMatches, environment: &str) -> anyhow::Result<Settings> {
+    // A variable may be left over from work on another environment, but what is typed is meant.
+    let typed =
+        |name| non_empty(matches, name).filter(|_| matches.value_source(name) == Some(ValueSource::CommandLine));
+    let (url, token) = if deployment::is_local(host, environment) {
+        let dev_server = SavedDeployment::of_dev_server(host);
+        let running = dev_server.worker_url.zip(typed(TOKEN).or(dev_server.operator_token));
+        running
+            .context("the local stack does not run in this folder: start `sealpost dev`, or your app's dev server")?
+    } else {
+        deployment::find(host, environment, non_empty(matches, TOKEN)).await?
+    };
+    let description = target::describe(Some(environment), Some(&url));
+    if typed(URL).is_some_and(|typed| typed.trim_end_matches('/') != url) {
+        let message = format!("--env names {description}, and --url another address. Give only one of them.");
+        return Err(Unclear(message).into());
     }
+    Ok(Settings {
+        url,
+        token,
+        description,
+        flag: flag(ENV, environment),
+    })
+}
+
+fn by_address(host: &impl Host, matches: &ArgMatches, is_change: bool) -> anyhow::Result<Settings> {
     let file = if let Some(path) = non_empty(matches, CONFIG) {
         read_file(host, &path)?.with_context(|| format!("{path} is not there"))?
     } else if let Some(path) = default_path(host) {
@@ -73,30 +112,46 @@ pub(super) async fn read(host: &impl Host, matches: &ArgMatches) -> anyhow::Resu
     };
     let given_url = non_empty(matches, URL).or(file.url);
     let given_url = given_url.map(|url| url.trim_end_matches('/').to_owned());
+    let permission = given_url
+        .as_ref()
+        .map_or_else(|| target::allow_unnamed_change(host), |_| Ok(()));
+    let flag = match permission {
+        Err(refusal) if is_change => return Err(refusal.into()),
+        Err(_) => flag(ENV, LOCAL),
+        Ok(()) => [URL, CONFIG]
+            .into_iter()
+            .find_map(|name| Some(flag(name, &non_empty(matches, name)?)))
+            .unwrap_or_default(),
+    };
     let dev_server = SavedDeployment::of_dev_server(host);
     // The dev server's token is never sent to another address.
     let is_for_dev_server = given_url.is_none() || given_url == dev_server.worker_url;
-    let (url, token) = match non_empty(matches, TOKEN).or(file.token) {
-        None if is_for_dev_server => (dev_server.worker_url, dev_server.operator_token),
-        given_token => (given_url, given_token),
-    };
-    let url = url.unwrap_or_else(|| LOCAL.to_owned());
+    let url = given_url
+        .or(dev_server.worker_url)
+        .unwrap_or_else(|| LOCAL_URL.to_owned());
+    let token = non_empty(matches, TOKEN).or(file.token);
+    let token = token.or_else(|| dev_server.operator_token.filter(|_| is_for_dev_server));
     let token = token.context(if is_for_dev_server {
         "no operator token, because `sealpost dev` does not run in this folder. Start it, or add --env production to ask your deployment. Outside a project, give --url and set SEALPOST_OPERATOR_TOKEN"
     } else {
         "no operator token: set SEALPOST_OPERATOR_TOKEN, or token in the file that --config names"
     })?;
-    Ok(Settings { url, token })
+    let environment = if is_for_dev_server {
+        Some(LOCAL.to_owned())
+    } else {
+        deployment::name_at(host, &url)
+    };
+    Ok(Settings {
+        description: target::describe(environment.as_deref(), Some(&url)),
+        url,
+        token,
+        flag,
+    })
 }
 
-/// The flag, after a space, with which an advised command reaches the same Worker as this one. Empty if none chose it.
-pub(super) fn target_flag(matches: &ArgMatches) -> String {
-    let given = [ENV, URL, CONFIG].into_iter().find_map(|flag| {
-        let value = non_empty(matches, flag)?;
-        let quote = if value.contains(' ') { "\"" } else { "" };
-        Some(format!(" --{flag} {quote}{value}{quote}"))
-    });
-    given.unwrap_or_default()
+fn flag(name: &str, value: &str) -> String {
+    let quote = if value.contains(' ') { "\"" } else { "" };
+    format!(" --{name} {quote}{value}{quote}")
 }
 
 fn default_path(host: &impl Host) -> Option<String> {

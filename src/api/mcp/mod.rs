@@ -92,18 +92,19 @@ async fn run_method(
     params: &Value,
 ) -> Result<Response, Refusal> {
     let modern = is_modern(request, method, params)?;
+    let name = own_name(config);
     let mut response = match method {
-        "initialize" if !modern => Response::json(200, initialize_result(params)),
-        "server/discover" if modern => Response::json(200, discover_result()),
+        "initialize" if !modern => Response::json(200, initialize_result(params, &name)),
+        "server/discover" if modern => Response::json(200, discover_result(&name)),
         "ping" if !modern => Response::json(200, json!({})),
         "tools/list" => Response::json(200, tools(operator)),
         "tools/call" => {
-            let name = params.get("name").and_then(Value::as_str);
-            let operation = offered_operations().find(|operation| Some(operation.name) == name);
+            let tool = params.get("name").and_then(Value::as_str);
+            let operation = offered_operations().find(|operation| Some(operation.name) == tool);
             let operation = operation.ok_or(refusal(200, INVALID_PARAMS, "There is no such tool."))?;
             // A refused operation is still a tool's result, marked by `isError`, and not an error of the protocol.
             let (Ok(response) | Err(response)) = call(world, config, operator, operation, params).await;
-            tool_result(response)
+            tool_result(response, &name)
         }
         _ => {
             return Err(refusal(
@@ -115,7 +116,7 @@ async fn run_method(
     };
     if modern && let Value::Object(result) = &mut response.body {
         result.insert("resultType".to_owned(), "complete".into());
-        result.insert("_meta".to_owned(), json!({ SERVER_KEY: server() }));
+        result.insert("_meta".to_owned(), json!({ SERVER_KEY: server(&name) }));
     }
     Ok(response)
 }
@@ -128,11 +129,25 @@ fn error_response(id: Option<&Value>, refusal: Refusal) -> Response {
     )
 }
 
-fn server() -> Value {
-    json!({ "name": "sealpost", "title": "Sealpost", "version": env!("CARGO_PKG_VERSION") })
+/// Tells this Sealpost from the others that an assistant may be connected to, whose tools have the same names.
+fn own_name(config: &Config) -> String {
+    let address = config.public_url.as_ref().map(|url| format!(" at {url}"));
+    format!(
+        "Sealpost ({}){}",
+        config.sender.environment,
+        address.unwrap_or_default()
+    )
 }
 
-fn initialize_result(params: &Value) -> Value {
+fn instructions(name: &str) -> String {
+    format!("These tools act on {name}. Name that environment when you ask for a person's agreement. {INSTRUCTIONS}")
+}
+
+fn server(name: &str) -> Value {
+    json!({ "name": "sealpost", "title": name, "version": env!("CARGO_PKG_VERSION") })
+}
+
+fn initialize_result(params: &Value, name: &str) -> Value {
     let wanted = params.get("protocolVersion").and_then(Value::as_str);
     let [newest, ..] = WITH_HANDSHAKE;
     let version = wanted
@@ -141,16 +156,16 @@ fn initialize_result(params: &Value) -> Value {
     json!({
         "protocolVersion": version,
         "capabilities": { "tools": {} },
-        "serverInfo": server(),
-        "instructions": INSTRUCTIONS,
+        "serverInfo": server(name),
+        "instructions": instructions(name),
     })
 }
 
-fn discover_result() -> Value {
+fn discover_result(name: &str) -> Value {
     json!({
         "supportedVersions": SUPPORTED,
         "capabilities": { "tools": {} },
-        "instructions": INSTRUCTIONS,
+        "instructions": instructions(name),
         "ttlMs": LIST_TTL_MS,
         "cacheScope": "private",
     })
@@ -245,9 +260,12 @@ async fn call(
 
 /// Wraps an operation's response as a tool's result. Work that is to run after the response, such as queueing mails, is
 /// carried over.
-fn tool_result(response: Response) -> Response {
+fn tool_result(response: Response, name: &str) -> Response {
     let result = json!({
-        "content": [{ "type": "text", "text": response.body.to_string() }],
+        "content": [
+            { "type": "text", "text": response.body.to_string() },
+            { "type": "text", "text": format!("This result is from {name}.") },
+        ],
         "structuredContent": response.body,
         "isError": response.status >= 400,
     });
@@ -266,7 +284,7 @@ mod tests {
     fn a_handshake_agrees_on_a_revision_that_both_know() {
         let agreed = |wanted: &str| {
             let params = json!({ "protocolVersion": wanted });
-            initialize_result(&params)["protocolVersion"].clone()
+            initialize_result(&params, "Sealpost")["protocolVersion"].clone()
         };
         assert_eq!(agreed("2025-06-18"), "2025-06-18");
         assert_eq!(agreed("2099-01-01"), "2025-11-25");

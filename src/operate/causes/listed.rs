@@ -7,7 +7,8 @@ use crate::mail::sorting::distinct;
 use crate::mail::trouble::alarm::causes_of;
 use crate::mail::trouble::{Finding, Level, Trouble, Unit, mail_page};
 use crate::operate::handler::time;
-use crate::pipeline::alarms::{action, aimed, event, main_finding, size};
+use crate::pipeline::advice::aimed;
+use crate::pipeline::alarms::{action, event, main_finding, size};
 use crate::provider::lowest_tolerance;
 
 pub(crate) fn list(findings: &[Finding], config: &Config) -> Vec<ListedTrouble> {

@@ -23,6 +23,7 @@ use crate::mail::providers::PAUSE_PREFIX;
 use crate::mail::row_budget::OVER_BUDGET;
 use crate::mail::sorting::StableSort;
 use crate::mail::trouble::{Finding, Trouble, mail_page};
+use crate::pipeline::advice::aimed;
 use crate::ports::World;
 use crate::ports::database::DatabaseError;
 
@@ -105,6 +106,9 @@ pub(crate) async fn holdups(
         }
     }));
     items.extend(refused.into_iter().map(refusal_entry));
+    for holdup in &mut items {
+        holdup.text = aimed(&holdup.text, config);
+    }
     // The sort is stable, so causes with the same title keep the database's order, the oldest first.
     items.order_by_key(|holdup| (holdup.class, holdup.title));
     Ok(items)
@@ -130,7 +134,7 @@ fn base_entry(explanation: &Explanation, cause: String, since: i64) -> Holdup {
         example: None,
         dead_class: None,
         title: explanation.title,
-        text: explanation.text,
+        text: explanation.text.to_owned(),
         trouble: None,
         may: explanation.may,
         paused_for: None,
@@ -250,7 +254,7 @@ responses! {
         example: Option<String>,
         dead_class: Option<String>,
         title: &'static str,
-        text: &'static str,
+        text: String,
         /// The trouble that it shows, if it needs a person.
         #[serde(skip_serializing_if = "Option::is_none")]
         trouble: Option<Trouble>,

@@ -8,7 +8,7 @@
 mod results;
 mod texts;
 
-pub use texts::{action, aimed, event, listed_text, main_finding, outcome, size};
+pub use texts::{action, event, listed_text, main_finding, outcome, size};
 
 use serde_json::{Value, json};
 

@@ -20,6 +20,7 @@ use crate::mail::trouble::alarm::{causes_of, figure_of};
 use crate::mail::trouble::arrival::NO_EVENTS;
 use crate::mail::trouble::stall::Ending;
 use crate::mail::trouble::{Finding, Level, SAMPLE_MAILS, Subject, Trouble, Unit, mail_page};
+use crate::pipeline::advice::{aim_commands, aimed, target};
 use crate::provider::{self, lowest_tolerance};
 
 /// A count of an alarm's end that is this high may have met its bound.
@@ -210,11 +211,6 @@ fn refused_sender(finding: &Finding, config: &Config) -> Option<String> {
     Some(format!(" The sender is {setting}, at {}.", email.rsplit_once('@')?.1))
 }
 
-/// A text for somebody who has asked this deployment.
-pub fn aimed(text: &str, config: &Config) -> String {
-    aim_commands(text, config.deploy_target.as_deref()).replace('`', "")
-}
-
 /// The news and the action of each trouble among these findings.
 pub fn listed_text(findings: &[&Finding], config: &Config) -> String {
     let kinds = findings.chunk_by(|one, next| one.trouble == next.trouble);
@@ -229,10 +225,9 @@ pub(super) fn posted_text(main: &Finding, findings: &[&Finding], missed_ticks: i
     news.extend(failing_database(main.trouble, missed_ticks));
     // Without `deploy`, only the address is known to reach this deployment.
     let by_url = config.public_url.as_ref().map(|url| format!("--url {url}"));
-    let flags = config.deploy_target.as_ref().or(by_url.as_ref());
     aim_commands(
         &format!("{news} Alarm {}, since {since}.\n{action}", main.trouble),
-        flags.map(String::as_str),
+        target(config).or(by_url.as_deref()),
     )
 }
 
@@ -248,19 +243,6 @@ fn failing_database(trouble: Trouble, missed_ticks: i64) -> Option<String> {
             " The database has probably been failing: {missed_ticks} runs of the Worker could not use it lately. Check its status first, and then the cron trigger."
         )
     })
-}
-
-/// Makes each command in backticks reach the deployment that these flags name.
-fn aim_commands(text: &str, flags: Option<&str>) -> String {
-    let aim = |part: &str| match (part.strip_prefix("sealpost "), flags) {
-        // It takes the environment as its argument.
-        (Some("deploy" | "check"), Some(flags)) => {
-            format!("npx {part}{}", flags.strip_prefix("--env").unwrap_or_default())
-        }
-        (Some(_), Some(flags)) => format!("npx {part} {flags}"),
-        _ => part.to_owned(),
-    };
-    Vec::from_iter(text.split('`').map(aim)).join("`")
 }
 
 /// A number of mails that was counted in a sample.
@@ -389,7 +371,7 @@ mod tests {
         for alarm in Trouble::ALL {
             let text = aim_commands(alarm.entry().advice, Some("--env staging"));
             assert_eq!(
-                text.matches("sealpost ").count(),
+                text.replace("sealpost migrate`", "").matches("sealpost ").count(),
                 text.matches(" staging`").count(),
                 "{text}"
             );
@@ -401,13 +383,5 @@ mod tests {
                 "{text}"
             );
         }
-        let aimed = aim_commands(
-            "`sealpost causes`, `sealpost deploy`",
-            Some("--url https://mail.example"),
-        );
-        assert_eq!(
-            aimed,
-            "`npx sealpost causes --url https://mail.example`, `npx sealpost deploy`"
-        );
     }
 }

@@ -7,7 +7,6 @@ use crate::host::{Host, Stream};
 use crate::invocation::Invocation;
 use crate::layout::{self, wrapped};
 use crate::response::time;
-use crate::settings::target_flag;
 use crate::show::printable;
 use sealpost::mail::time::Millis;
 use sealpost::operate::wording::{Step, relative_time};
@@ -29,7 +28,7 @@ impl Answer {
         Self {
             now: invocation.host.now(),
             width: invocation.host.columns(stream),
-            target: target_flag(invocation.matches),
+            target: invocation.settings.flag.clone(),
             paragraphs: Vec::new(),
         }
     }

@@ -13,6 +13,7 @@ use sealpost::operate::catalogue::DRY_RUN;
 use sealpost::operate::wording::lists::state_name;
 use sealpost::operate::wording::outcomes::{self as words, AFTER_LIFTING, Copied, RetryCounts, Tense};
 use sealpost::operate::wording::{Step, counted};
+use sealpost::pipeline::advice::aim_commands;
 
 /// `None` for a change that has no words here.
 pub(super) async fn describe(invocation: &Invocation<'_, impl Host>, body: &Value, answer: &mut Answer) -> Option<()> {
@@ -144,7 +145,8 @@ fn retried(invocation: &Invocation<'_, impl Host>, body: &Value, tense: Tense, a
     }));
     answer.table(["ID", "Result", "Why"], &rows);
     if tense == Tense::Future && counts.retried > 0 {
-        answer.say(words::before_retry(invocation.argument("scope")));
+        let advice = words::before_retry(invocation.argument("scope"));
+        answer.say(&aim_commands(advice, invocation.settings.flag.strip_prefix(' ')));
     }
     if let Some(next) = body.get("next").and_then(Value::as_i64) {
         answer.say(&format!("There may be more. To go on, add --after {next}"));
