@@ -1,3 +1,6 @@
+-- From whom the mail's content was hidden when it was stored, which no later setting undoes: 'operators' or 'everybody'.
+ALTER TABLE outbox ADD COLUMN hidden_from TEXT;
+
 -- For the key of a request that was merged into another's mail by its `id`: that request's own fingerprint.
 ALTER TABLE intent_keys ADD COLUMN fingerprint TEXT;
 

@@ -114,7 +114,8 @@ CREATE TABLE outbox (
   id_status TEXT,
   held_by TEXT,
   quota_turn_at INTEGER,
-  fault TEXT, failing_since INTEGER,
+  fault TEXT,
+  failing_since INTEGER, hidden_from TEXT,
 
   CONSTRAINT claim_belongs_to_processing CHECK ((status = 'processing') = (claim_token IS NOT NULL)),
   CONSTRAINT claim_has_an_end CHECK ((claim_token IS NULL) = (claim_expires_at IS NULL)),

@@ -56,7 +56,9 @@ test('attachments download byte for byte from R2 and the database, with headers 
     ['small.html', Buffer.concat([Buffer.from('<script>alert(1)</script>'), Buffer.from([0, 0x80, 0xff])])],
   ];
   const attachments = files.map(([filename, bytes]) => ({ filename, content: bytes.toString('base64') }));
-  const mail = { from: 'shop@acme.test', to: 'ada@example.org', subject: 'Invoice', text: 'Attached.', attachments };
+  // Operators cannot read the default family of `/emails`.
+  const tags = [{ name: 'sealpost_family', value: 'report_test' }];
+  const mail = { to: 'ada@example.org', subject: 'Invoice', text: 'Attached.', tags, attachments };
   const { id } = (await stack.fetch('/emails', { method: 'POST', token: stack.secrets.producerToken, body: mail }))
     .body;
   // Wait until the mail is sent. The two larger files must be in R2; the small one stays in the database.

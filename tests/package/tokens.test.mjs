@@ -177,9 +177,9 @@ suite('sealpost token', { concurrency: 2 }, () => {
     const families = join(project.home, 'families.toml');
     writeFileSync(families, readFileSync(families, 'utf8').replace('[family.welcome]', '$&\nsensitive = true'));
     await assertCommand(
-      'npx sealpost token add desk --role support',
+      'npx sealpost token add desk --role support --env local',
       0,
-      /can read and redirect: .*receipt.*emails\. Closed to it: account, welcome\./,
+      /can read and redirect: .*receipt.*\. Closed to it: account, welcome, emails\./,
     );
   });
 
@@ -213,12 +213,12 @@ suite('sealpost token', { concurrency: 2 }, () => {
     await addToken(project, tokenCommand('add shop --app'));
     await assertCommand(tokenCommand('list'), 0, /app +shop +mails=shared per_day=0$/m);
     await assertCommand(tokenCommand('remove shop.removed'), 0, /No email of shop waits/);
-    // Without `--env` the commands act on the local stack, which is not running and so cannot count waiting mails.
-    const refusal = await assertCommand('npx sealpost token add blog --app', 1, /blog is a new app/);
+    // The local stack is not running, and so cannot count waiting mails.
+    const refusal = await assertCommand('npx sealpost token add blog --app --env local', 1, /blog is a new app/);
     await addToken(project, suggestedCommand(refusal, 'mails=shared'));
     assert.match(readFileSync(join(project.home, 'said.txt'), 'utf8'), /^Its events go only to the feed/m);
     await assertCommand(
-      'npx sealpost token remove blog',
+      'npx sealpost token remove blog --env local',
       0,
       /may still wait: the Worker did not say how many.*purge --app=blog/s,
     );

@@ -16,6 +16,7 @@
 mod access;
 mod accurate_reports;
 mod admission;
+mod advice;
 mod app_outbox;
 mod apps;
 mod arrival;

@@ -19,6 +19,11 @@ pub(super) const TOKEN: &str = "token";
 pub(super) const BACKUP: &str = "backup";
 pub(super) const RESTORE: &str = "restore";
 pub(super) const MIGRATE: &str = "migrate";
+/// The subcommands that find their deployment by themselves, and the argument by which the first two take it.
+pub(super) const DEPLOY: &str = "deploy";
+pub(super) const CHECK: &str = "check";
+pub(super) const TOKENS: &str = "token";
+pub(super) const ENVIRONMENT: &str = "environment";
 /// The argument of `migrate`, and its value that changes nothing.
 pub(super) const VERB: &str = "verb";
 pub(super) const STATUS: &str = "status";
@@ -41,7 +46,7 @@ pub(super) fn tools() -> [Command; 12] {
                 "SEALPOST_PORT (8787), SEALPOST_PROVIDER_PORT (8025) and SEALPOST_DB_PORT (8023) set the ports.",
             ),
         Command::new("build").about("Checks families, templates and samples, and writes the Worker and their types"),
-        Command::new("deploy")
+        Command::new(DEPLOY)
             .about("Deploys the project to Cloudflare step by step; run it again at any point")
             .args([
                 environment(),
@@ -121,7 +126,7 @@ fn file(help: &'static str) -> Arg {
 }
 
 fn environment() -> Arg {
-    Arg::new("environment")
+    Arg::new(ENVIRONMENT)
         .value_name("ENVIRONMENT")
         .help("The environment of wrangler.toml, where it has several")
 }
@@ -133,7 +138,7 @@ fn wait(default: &'static str, help: &'static str) -> Arg {
 }
 
 fn check() -> Command {
-    Command::new("check")
+    Command::new(CHECK)
         .about("Sends one email through a deployment and follows it until it is delivered")
         .args([
             environment(),
@@ -167,9 +172,9 @@ fn token() -> Command {
     let environment = option(
         settings::ENV,
         "ENVIRONMENT",
-        "The deployment, such as production or staging; without it, the local stack",
+        "The deployment, such as production or staging, or local; once the project is deployed, a change needs it",
     );
-    Command::new("token")
+    Command::new(TOKENS)
         .about("Adds, lists and removes the tokens of apps and operators")
         .subcommand_required(true)
         .arg_required_else_help(true)

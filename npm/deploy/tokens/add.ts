@@ -51,7 +51,7 @@ export async function addToken({ name = '', role, rules: requestedRules, env, wa
       'The rule resend= needs a key of Resend with full access: deploy with it in the environment variable RESEND_ACCOUNT_KEY.',
     );
   if (role === 'support') report(supportRoleNotice());
-  if (!env) report('For a deployment, add --env production.');
+  if (!env) report('For a deployment, use --env production.');
   // A GET on either path checks the token first and changes nothing, so it shows when the token works.
   const path = role ? '/v1/tokens' : '/v1/intents';
   // `door_closed` means that the Worker has no token of this kind yet.
@@ -62,18 +62,17 @@ export async function addToken({ name = '', role, rules: requestedRules, env, wa
 function supportRoleNotice(): string {
   const advice =
     'What the app sends as `secret` stays hidden, and such an email cannot be redirected. Any other reset link or code lets its reader into the account. To close a family, set `sensitive = true` under its [family.NAME] in families.toml, and deploy.';
-  let families: { name: string; sensitive?: boolean }[];
+  let families: { name: string; sensitive?: boolean | null }[];
   try {
     families = compileProject().families;
   } catch {
     // The token is already stored, so a mistake in families.toml must not fail this command. `build` reports it.
     return `Support can read and redirect the emails of every family that is not sensitive.\n${advice}`;
   }
-  const sensitiveFamilies = families.flatMap(({ name, sensitive }) => (sensitive ? name : []));
-  // Mails sent through the Resend-compatible API have the family `emails`, even if families.toml omits it.
-  const readableFamilies = [...new Set([...families.map(({ name }) => name), 'emails'])].filter(
-    (name) => !sensitiveFamilies.includes(name),
-  );
+  // The family `emails` of the Resend-compatible API exists even if families.toml omits it, and is closed by default.
+  if (!families.some(({ name }) => name === 'emails')) families.push({ name: 'emails' });
+  const sensitiveFamilies = families.flatMap(({ name, sensitive }) => ((sensitive ?? name === 'emails') ? name : []));
+  const readableFamilies = families.map(({ name }) => name).filter((name) => !sensitiveFamilies.includes(name));
   return `By this folder's families.toml, support can read and redirect: ${readableFamilies.join(', ') || 'none'}. Closed to it: ${sensitiveFamilies.join(', ') || 'none'}.\n${advice}`;
 }
 

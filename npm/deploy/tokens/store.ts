@@ -184,7 +184,7 @@ Set that variable. Your login at Cloudflare is enough to make such a token:
 }
 
 /**
- * The store without `--env`. It edits the files of the local development stack (in `stackHome`), so the stack need not
+ * The store behind `--env local`. It edits the files of the local stack (in `stackHome`), so the stack need not
  * be running. Where a deployment has a secret for an added token, the stack has a file of the same name.
  */
 function localStore(): TokenStore {
@@ -204,7 +204,7 @@ function localStore(): TokenStore {
     possibleAdminTokens: [operatorToken],
     vars,
     services,
-    command: (words) => `npx sealpost ${words}`,
+    command: (words) => `npx sealpost ${words} --env local`,
     secretNames: async () => Object.keys(secrets),
     list: async () => listingFrom(vars, secrets),
     async put(secretName, value) {

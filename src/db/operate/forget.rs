@@ -19,6 +19,7 @@ use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::stored_mail::StoredMail;
 use crate::db::transaction::{TransactionBuilder, read_all, read_first};
+use crate::mail::family::HiddenFrom;
 use crate::mail::message::address::Address;
 use crate::mail::message::content::MailContent;
 use crate::mail::status::Status;
@@ -56,10 +57,12 @@ impl ErasureRequest<'_> {
     ///
     /// In a mail with secrets, only the sender and reply addresses are checked. A secret link that ends in an address,
     /// such as `/reset/CODE/ada@example.com`, is itself a valid address. An operator could otherwise search for such
-    /// addresses to test guesses of the code.
-    fn is_address_in(&self, family: &str, body: &str) -> bool {
+    /// addresses to test guesses of the code. A mail that is hidden only from operators is searched whole, because
+    /// most such mails have no secret, and an erasure must find what they say about the person.
+    fn is_address_in(&self, family: &str, stored: Option<HiddenFrom>, body: &str) -> bool {
+        let is_sensitive = self.policy.hidden_from(family, stored) == Some(HiddenFrom::Everybody);
         match MailContent::from_json(body) {
-            Ok(content) if self.policy.has_secrets(family, &content) => {
+            Ok(content) if is_sensitive || !content.secrets().is_empty() => {
                 let mut named = content.head.from.iter().chain(&content.head.reply_to);
                 named.any(|other| self.address.is_in(&other.email))
             }
@@ -334,6 +337,7 @@ async fn search_other_mails(
         bytes: usize,
         id: String,
         family: String,
+        hidden_from: Option<HiddenFrom>,
         body: String,
     }
     let email = request.address.lowercase();
@@ -364,7 +368,8 @@ async fn search_other_mails(
                 // The size limit has cut this page short, so the next one starts just below this hit.
                 next_page_start = Some(hit.place - 1);
             }
-            if !request.is_address_in(&hit.family, &hit.body) || found.mails_to_erase.contains(&hit.id) {
+            if !request.is_address_in(&hit.family, hit.hidden_from, &hit.body) || found.mails_to_erase.contains(&hit.id)
+            {
                 continue;
             }
             if request.erases_elsewhere {
