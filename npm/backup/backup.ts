@@ -16,6 +16,7 @@ import type { BackupFile } from './file.ts';
 import { ignore } from './git.ts';
 import { newId, requireNoFile, Scratch } from './scratch.ts';
 import { reportSecrets } from './secrets.ts';
+import { requireUnserved } from './served.ts';
 import { isClosed, isIncomplete, needsRestore, type State, schemaVersionOf } from './state.ts';
 import { type Cell, type Rows, Worker } from './worker.ts';
 
@@ -65,6 +66,7 @@ export async function backup(options: Record<string, string>): Promise<void> {
   const worker = new Worker(options);
   if (!/[^/\\]$/.test(path)) throw new WrongArguments('--file needs the name of a file, such as mail.db.');
   requireNoFile(path);
+  requireUnserved(path, '--file', { isBackup: true });
   await worker.requireOwnRelease();
   const state = await worker.step<State>('state');
   const adviceIfClosed = isClosed(state) ? closedAdvice(state, worker.commands) : undefined;

@@ -4,11 +4,10 @@
 // The project is the folder with Sealpost's configuration, often inside the app. Its "home" is the folder with its
 // secrets: `.sealpost` in the project, or an "outer home" under ~/.local/state, which no dev server reaches.
 import { dirname, join, relative, sep } from 'node:path';
-import { appAround, MAIL_FOLDER } from '../lib/folders.mjs';
+import { appAround, MAIL_FOLDER, viteConfigIn } from '../lib/folders.mjs';
 import { hasOuterHome, homeOf } from '../lib/home.mjs';
 import { project, stackHome } from '../lib/paths.mjs';
-import { readApp } from './app.ts';
-import { appsBelow, dependenciesIn, globIn, installedFor, manifestIn, workspaceAround } from './packages.ts';
+import { appsBelow, dependenciesIn, globIn, installedFor, manifestIn, scriptsIn, workspaceAround } from './packages.ts';
 import { hasPlugin, PLUGIN_IMPORT } from './source.ts';
 import { pathFrom, textOf } from './text.ts';
 
@@ -36,8 +35,12 @@ export function servedWarnings(projectFolder = project, secretsFolder = stackHom
 function missingPluginWarnings(projectFolder: string, secretsFolder: string): string[] {
   const appsServingSecrets = appsServing(secretsFolder);
   return [...new Set([...appsServingSecrets, ...appsServing(projectFolder)])].flatMap((app) => {
-    const config = configLackingPlugin(app);
-    if (!config) return [];
+    if (!lacksPlugin(app)) return [];
+    // A framework such as Astro keeps Vite's options in a file of its own.
+    const viteConfig = viteConfigIn(app);
+    const config = viteConfig
+      ? relative('', viteConfig)
+      : `the option \`vite\` of the framework in ${relative('', app) || 'this folder'}`;
     const served = appsServingSecrets.includes(app)
       ? `the secrets in ${join(relative('', secretsFolder), sep)}, production's too, and your backups`
       : 'the backups in its folder';
@@ -51,20 +54,23 @@ The app's dev server then runs Sealpost too. Tokens and addresses stay as they a
   });
 }
 
-/**
- * Describes where the plugin has to be added, if the app runs Vite without it. A framework such as Astro keeps Vite's
- * options in a file of its own.
- */
-function configLackingPlugin(appFolder: string): string | undefined {
-  const app = readApp(appFolder);
-  if (app?.viteConfig) return app.hasSealpostPlugin ? undefined : relative('', app.viteConfig);
-  const configs = globIn(appFolder, '*.config.*');
-  // Without a Vite configuration, look for a framework: a dependency, other than Vitest, that depends on Vite. For one
-  // that is not installed, the app's own package.json decides.
+/** Whether an app runs Vite: with a configuration, from a script, or through its framework. */
+export function runsVite(app: string): boolean {
+  // A framework is a dependency, other than Vitest, that depends on Vite. For one that is not installed, the app's own
+  // package.json decides.
   const bringsVite = (name: string) =>
-    name !== 'vitest' && manifestIn(installedFor(appFolder, name) ?? appFolder).dependencies?.vite;
-  if (!dependenciesIn(appFolder).some(bringsVite) || configs.some((path) => hasPlugin(textOf(path)))) return undefined;
-  return `the option \`vite\` of the framework in ${relative('', appFolder) || 'this folder'}`;
+    name !== 'vitest' && manifestIn(installedFor(app, name) ?? app).dependencies?.vite;
+  const startsVite = (script: string) => /(^|\s)vite( dev| serve)?( --|\s*($|[&;|]))/.test(script);
+  return (
+    Boolean(viteConfigIn(app)) || Object.values(scriptsIn(app)).some(startsVite) || dependenciesIn(app).some(bringsVite)
+  );
+}
+
+/** Whether an app runs Vite without Sealpost's plugin. */
+export function lacksPlugin(app: string): boolean {
+  if (!runsVite(app)) return false;
+  const viteConfig = viteConfigIn(app);
+  return !(viteConfig ? [viteConfig] : globIn(app, '*.config.*')).some((path) => hasPlugin(textOf(path)));
 }
 
 /**

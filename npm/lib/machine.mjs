@@ -1,11 +1,13 @@
 // What the command asks of this machine; `crates/command/src/host.rs` says what each method means.
 import { readFileSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { relative } from 'node:path';
 import { createInterface } from 'node:readline';
 import { findProject } from './folders.mjs';
 import { homeOf } from './home.mjs';
 import { exchange } from './http.mjs';
 import { program } from './parser.mjs';
+import { bundlePath } from './paths.mjs';
 
 /** The line that a person answers; nothing without a terminal. @param {string} question */
 export async function ask(question) {
@@ -40,6 +42,8 @@ export class Machine {
 
   /** @param {string} path @param {Uint8Array} bytes */
   save(path, bytes) {
+    // Only this command needs the bundle, and the program cannot wait for an import.
+    createRequire(import.meta.url)(bundlePath('backup')).requireUnserved(path, '--output');
     writeFileSync(path, bytes, { flag: 'wx', mode: 0o600 });
   }
 

@@ -2,6 +2,7 @@
 // until all of them are looked up, so an interrupted export leaves no list that seems whole.
 import { accessSync, constants, existsSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { requireUnserved } from '../backup/served.ts';
 import { Failure, say, WrongArguments } from '../lib/say.mjs';
 import { linesWithout, readAddresses } from './addresses.ts';
 import { bytesOf, EXIT, formatCount, type Options, postBatch, printNotice, workerFor } from './job.ts';
@@ -71,6 +72,7 @@ function requireNewFile(path: string): void {
   } catch (error) {
     throw new WrongArguments(`${path} cannot be written (${codeOf(error)}). Give --output a file in another folder.`);
   }
+  requireUnserved(path, '--output');
 }
 
 /** The file gets its name only when it is whole, in case the disk fills up. */
