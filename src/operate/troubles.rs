@@ -3,6 +3,7 @@
 use super::plan_limit::{UsedUpPlan, used_up_plan};
 use crate::config::Config;
 use crate::db::monitoring::troubles::{Measured, Reader, measure};
+use crate::mail::trouble::alarm::Alarm;
 use crate::mail::trouble::{Count, Facts, Finding, Trouble, judge};
 use crate::pipeline::troubles::{list, rules};
 use crate::ports::World;
@@ -18,6 +19,15 @@ pub(crate) struct Troubles {
 pub(crate) async fn read(world: &impl World, config: &Config, reader: Reader) -> Troubles {
     let now = world.now();
     let mut measured = measure(world.database(), config, reader, now).await;
+    // An alarm that `/health` has to tell may rest on figures that are otherwise not read for a monitor.
+    let is_told_here = |alarm: &Alarm| alarm.is_told_by_health(config.alarm_url.is_some(), now.get());
+    if reader == Reader::Monitor
+        && measured
+            .as_ref()
+            .is_ok_and(|read| read.facts.alarms.iter().any(is_told_here))
+    {
+        measured = measure(world.database(), config, Reader::Operator, now).await;
+    }
     let last_tick_at = measured.as_ref().map(|measured| measured.service.last_tick_at);
     let plan_limit = used_up_plan(world, config, last_tick_at).await;
     // While nothing can be recorded, other troubles, such as a stopped relay, would mislead.

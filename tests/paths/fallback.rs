@@ -32,7 +32,7 @@ async fn world_with_at_least_once(settings: &[(&str, &str)]) -> TestWorld {
 }
 
 async fn build_world(settings: &[(&str, &str)], at_least_once: bool) -> TestWorld {
-    let config = config_with(&[settings, SETTINGS].concat());
+    let config = config_with(&[settings, SETTINGS, &[("ALARM_URL", "https://chat.example/hook")]].concat());
     let policy = policy_with(|family| {
         family.urgent = family.name == "notice";
         family.at_least_once = at_least_once;

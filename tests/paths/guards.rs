@@ -29,7 +29,7 @@ async fn world_with_urgent_notices(settings: &[(&str, &str)]) -> TestWorld {
     });
     let mut config = Config {
         policy,
-        ..config_with(settings)
+        ..config_with(&[settings, &[("ALARM_URL", "https://chat.example/hook")]].concat())
     };
     config
         .daily_limits

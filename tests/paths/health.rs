@@ -5,7 +5,10 @@
 
 use serde_json::{Value as Json, json};
 
-use sealpost_testkit::{DatabaseFault, MINUTE, SECOND, TestWorld, notice_with_key, operator_get};
+use sealpost_testkit::{
+    DatabaseFault, MINUTE, SECOND, TestWorld, config_with, notice_with_key, operator_get, operator_post,
+    pipeline_dead_letters,
+};
 
 async fn troubles(world: &TestWorld) -> (u16, Vec<Json>) {
     let response = world.get("/health", None).await;
@@ -93,4 +96,57 @@ async fn mails_are_late_ten_minutes_after_they_could_have_been_sent() {
     world.run_with_redelivery_for(MINUTE, 10 * SECOND).await;
     assert_eq!(world.count_in_state("sent").await, 3);
     assert_eq!(troubles(&world).await, HEALTHY);
+}
+
+/// Sends sixteen mails, of which the provider refuses four for good, and runs the relay until it has raised its alarm.
+async fn lose_four_of_sixteen(alarm_url: &str) -> TestWorld {
+    let world = TestWorld::with(config_with(&[("ALARM_URL", alarm_url)])).await;
+    let refusal = json!({ "name": "validation_error", "message": "The `subject` field is too long." });
+    for number in 0..16 {
+        if number % 4 == 0 {
+            world.mailer.script_response(422, &refusal);
+        }
+        world.record_one(notice_with_key(&format!("n{number}"))).await;
+        world.consume_all_once().await;
+        world.clock.advance(SECOND);
+    }
+    assert_eq!(world.count_in_state("failed").await, 4);
+    world.clock.advance(2 * MINUTE);
+    world.tick().await;
+    world
+}
+
+#[tokio::test]
+async fn a_new_alarm_fails_health_for_15_minutes_only_without_an_alarm_url() {
+    assert_eq!(
+        troubles(&lose_four_of_sixteen("https://chat.example/hook").await).await,
+        HEALTHY
+    );
+    let world = lose_four_of_sixteen("").await;
+    for _ in 0..15 {
+        assert_eq!(troubles(&world).await, unhealthy("mails_failing"));
+        world.clock.advance(MINUTE);
+        world.tick().await;
+    }
+    assert_eq!(troubles(&world).await, HEALTHY);
+    assert_eq!(
+        operator_get(&world, "/v1/alarms").await.body["items"][0]["alarm"],
+        "mails_failing"
+    );
+}
+
+#[tokio::test]
+async fn dismissing_a_new_alarm_ends_its_failure_of_health() {
+    let world = lose_four_of_sixteen("").await;
+    let dismissed = operator_post(&world, "/v1/alarms/mails_failing/dismiss", &json!({})).await;
+    assert_eq!(dismissed.status, 200);
+    assert_eq!(troubles(&world).await, HEALTHY);
+}
+
+#[tokio::test]
+async fn a_new_alarm_fails_health_even_if_a_monitor_does_not_otherwise_read_its_figure() {
+    let mut world = TestWorld::new().await;
+    pipeline_dead_letters(&mut world, 1).await;
+    world.tick().await;
+    assert!(troubles(&world).await.1.contains(&json!("dead_letters")));
 }

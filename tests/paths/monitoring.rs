@@ -97,9 +97,11 @@ async fn an_alarm_that_could_not_be_posted_is_reported_until_a_post_succeeds() {
         json!({ "reportedAt": alarm["toldAt"], "postFailed": alarm["unheard"], "inOverview": in_overview, "troubles": troubles })
     };
     let reported = |world: &TestWorld| json!({ "reportedAt": world.clock.now().to_string(), "postFailed": false, "inOverview": false, "troubles": [] });
+    let first = after_a_tick(&world).await;
+    let mut told_by_health = reported(&world);
+    told_by_health["troubles"] = json!(["outcomes_unknown"]);
     assert_eq!(
-        after_a_tick(&world).await,
-        reported(&world),
+        first, told_by_health,
         "without ALARM_URL, logging the alarm counts as reporting it"
     );
     world.config = config_with(&[("ALARM_URL", "https://pager.example/hook")]);

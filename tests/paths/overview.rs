@@ -49,7 +49,7 @@ async fn the_newest_mails_have_their_recipients_and_only_a_load_of_the_page_is_l
 
 #[tokio::test]
 async fn a_bounce_rate_turns_red_at_the_providers_limit_and_leads_to_the_rates() {
-    let world = TestWorld::new().await;
+    let world = TestWorld::with(config_with(&[("ALARM_URL", "https://chat.example/hook")])).await;
     send_to_people(&world, 96, None, "delivered").await;
     for (bounces, tone, size) in [(3, "warn", "3 emails, 3.03%"), (1, "bad", "4 emails, 4%")] {
         send_to_people(&world, bounces, None, DEAD).await;

@@ -94,7 +94,10 @@ async fn a_stall_takes_more_people_where_their_addresses_may_be_to_blame() {
         (NO_DOMAIN, 5, false),
         (NO_DOMAIN, 6, true),
     ] {
-        let world = TestWorld::with(config_with(SETTINGS)).await;
+        let world = TestWorld::with(config_with(
+            &[SETTINGS, &[("ALARM_URL", "https://chat.example/hook")]].concat(),
+        ))
+        .await;
         // Ten failed mails would be posted as lost.
         for number in 0..9 {
             script(&world, reply);
@@ -164,6 +167,7 @@ async fn mails_that_have_expired_count_towards_a_stall() {
 #[tokio::test]
 async fn errors_between_flowing_mails_are_reported_by_the_unknown_mails_that_they_leave() {
     let settings = [
+        ("ALARM_URL", "https://chat.example/hook"),
         ("PROVIDER", "cloudflare"),
         ("EMAIL", "a binding"),
         ("EVENTS_QUEUE_NAME", "events"),

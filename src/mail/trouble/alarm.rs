@@ -21,6 +21,8 @@ const RATE_GROWTH: i64 = 2;
 const SIZE_MIN: i64 = 2;
 /// A reminder needs a mail from this long ago at most, so that a fault which is over gets none.
 const NEWS_FOR_MS: i64 = 12 * HOUR_MS;
+/// Without `ALARM_URL`, a report fails `/health` for this long, so that any uptime monitor notices it.
+const FAILS_HEALTH_FOR_MS: i64 = 15 * 60_000;
 
 /// The state of an alarm's post. The column `unheard` has its number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -60,6 +62,14 @@ impl Alarm {
     /// Whether `ALARM_URL` has yet to accept its last report.
     pub fn is_to_be_posted(&self) -> bool {
         self.post_state != PostState::Done
+    }
+
+    /// Whether `/health` now stands in for the post of its last report, because there is no `ALARM_URL`.
+    pub fn is_told_by_health(&self, has_alarm_url: bool, now: i64) -> bool {
+        !has_alarm_url
+            && self
+                .told_at
+                .is_some_and(|at| now.saturating_sub(at) < FAILS_HEALTH_FOR_MS)
     }
 
     /// Whether this stop is the return of one of its own, and waits for its post.

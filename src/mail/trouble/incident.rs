@@ -237,6 +237,8 @@ fn complete(finding: &mut Finding, counted: &mut Vec<(Trouble, usize)>, facts: &
     let alarm = facts.alarm(finding.trouble).filter(|_| finding.trouble.is_posted());
     // An alarm that was there first must not be called over.
     finding.is_posted = finding.is_news || alarm.is_some();
+    finding.fails_health |=
+        finding.is_news && alarm.is_some_and(|alarm| alarm.is_told_by_health(rules.has_alarm_url, now));
     if let Some(alarm) = alarm.filter(|_| finding.since == now) {
         finding.since = alarm.began_at;
     }
