@@ -105,7 +105,7 @@ pub struct Timing {
     pub tick: Duration,
     /// `RETENTION_MS`: how long a finished mail keeps its content, attempts and events.
     pub retention: Duration,
-    /// `DELETE_AFTER_DAYS`: how long a finished mail's row and keys are kept; `None` for ever.
+    /// `DELETE_AFTER_DAYS`: how long a finished mail's row and keys are kept; `None` while there is space.
     pub delete_after: Option<Duration>,
     /// `PAUSE_MS`: the first pause after a broken configuration; it doubles up to a quarter of an hour.
     pub pause: Duration,

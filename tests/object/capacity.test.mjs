@@ -13,6 +13,7 @@ import { DAY_MS } from '../../crates/worker/src/object/growth.ts';
 import { BackupFile } from '../../npm/backup/file.ts';
 import { assertSentOnce, notices, record, settled, states } from '../e2e/checks.mjs';
 import { until } from '../e2e/harness.mjs';
+import { addOldMails } from './aged.ts';
 import { fillFreeSpace, runCommand, startObjectStack, TEST_PAGES } from './small-object.mjs';
 
 const FULL = [503, 'database_full'];
@@ -78,6 +79,41 @@ for (const { name, vars, overrides, minMails } of [
     // The reported limit is 3.0 MB, whether it was configured or measured.
     assert.deepEqual([Math.round(database.limitBytes / 1e5), database.daysLeft], [30, 0]);
     assert.doesNotMatch(stack.workerLog(), /_failed"/);
+  });
+}
+
+for (const plan of ['free', 'paid']) {
+  test(`on the ${plan} plan, an object that is nearly full deletes the finished mails of over a year ago`, async (context) => {
+    const { stack, asOperator, isFull } = await startObjectStack({ DATABASE_LIMIT_MB: 3, CLOUDFLARE_PLAN: plan });
+    context.after(() => stack.stop());
+    const now = await stack.clock.now();
+    await addOldMails((text) => stack.sql(text), { mails: 800, days: 800, now: now - DAY_MS / 2 });
+    await stack.sql(`UPDATE outbox SET status = 'unknown', provider_message_id = NULL, settled_at = NULL, pruned_at = NULL,
+      delivery = NULL, delivery_at = NULL, delivery_rank = NULL WHERE seq = 1`);
+    const count = async (from) => (await stack.sql(`SELECT count(*) AS count FROM ${from}`))[0].count;
+    await stack.tick();
+    assert.equal(await count('outbox'), 800, 'there is still space');
+
+    const { bytes, limitBytes } = (await asOperator('/health')).body.database;
+    await stack.sql(`CREATE TABLE weight AS SELECT zeroblob(${limitBytes * 0.91 - bytes})`);
+    assert.deepEqual(statusAndCode(await stack.intents(notices('today', 1))), FULL);
+    // The setting promises keys for longer.
+    await stack.configure({ DELETE_AFTER_DAYS: 1000 });
+    await stack.tick();
+    assert.equal(await count('outbox'), 800);
+    await stack.sql('DELETE FROM outbox_deletion');
+    for (const { name } of await stack.sql("SELECT name FROM sqlite_schema WHERE name GLOB 'outbox_deletion_*'"))
+      await stack.sql(`DROP INDEX ${name}`);
+    await stack.configure({});
+    await stack.tick();
+    assert.deepEqual(await stack.sql(`SELECT status FROM outbox WHERE created_at < ${now - 365 * DAY_MS}`), [
+      { status: 'unknown' },
+    ]);
+    assert.deepEqual([await count('outbox'), await count('intent_keys')], [365, 365]);
+    assert.equal(await count("sqlite_schema WHERE name GLOB 'outbox_deletion_*'"), 0, 'no index takes space');
+    await record(stack, notices('today', 1));
+    assert.equal(await isFull(), false);
+    assert.doesNotMatch(stack.workerLog(), /prune_failed/);
   });
 }
 

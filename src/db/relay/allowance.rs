@@ -1,7 +1,10 @@
 //! Sizes a tick's housekeeping to the rows that the free plan can spare today. It does no IO.
 
+use core::time::Duration;
+
 use az::SaturatingAs as _;
 
+use crate::config::Config;
 use crate::mail::row_budget::{DayRows, Rank, RowCount, is_every_nth_minute};
 use crate::mail::time::Millis;
 
@@ -19,6 +22,8 @@ const DELETION_MIN: RowCount = RowCount::new(1_000, 100_000);
 /// The alarms are checked less often once the forecast would exceed 73 % of the day's reads.
 const ALARM_READS_MIN: i64 = 500_000;
 const SPARING_ALARM_MINUTES: i64 = 10;
+/// Without `DELETE_AFTER_DAYS`, a database that is short of space deletes the mails that ended this long ago.
+const YEAR: Duration = Duration::from_hours(365 * 24);
 
 /// What housekeeping may use.
 #[derive(Clone, Copy, Debug)]
@@ -27,6 +32,15 @@ pub struct Allowance {
     pub day: Option<DayRows>,
     /// Whether the database is short of space.
     pub needs_space: bool,
+}
+
+/// Which old mails are deleted, and how.
+#[derive(Clone, Copy, Debug)]
+pub struct Deletion {
+    /// How long ago they must have ended.
+    pub(super) age: Duration,
+    /// Whether their keys are found by reading all keys, instead of through an index.
+    pub(super) scans: bool,
 }
 
 /// The size of one transaction of the pruning.
@@ -62,6 +76,16 @@ impl Allowance {
         self.may_read(ALARM_READS_MIN) || is_every_nth_minute(now, SPARING_ALARM_MINUTES)
     }
 
+    /// `None` while no mail is to be deleted. `DELETE_AFTER_DAYS` holds even if it is longer than a year, because apps
+    /// may rely on its keys.
+    pub fn deletion(&self, config: &Config) -> Option<Deletion> {
+        let for_space = self.needs_space.then(|| YEAR.max(config.timing.retention));
+        let age = config.timing.delete_after.or(for_space).filter(|_| self.may_delete())?;
+        // A database that is nearly full has no space for an index.
+        let scans = self.day.is_some() || config.timing.delete_after.is_none();
+        Some(Deletion { age, scans })
+    }
+
     /// Deletion is as important as pruning once new mail depends on the space that it frees.
     pub(super) const fn deletion_rank(&self) -> Rank {
         if self.needs_space {
@@ -75,7 +99,7 @@ impl Allowance {
         self.day.map(|day| day.spare(self.deletion_rank()))
     }
 
-    pub(super) fn may_delete(&self) -> bool {
+    fn may_delete(&self) -> bool {
         self.for_deletion().is_none_or(|spare| spare.holds(DELETION_MIN) > 0)
     }
 }

@@ -1,5 +1,5 @@
-//! Deletes old mails completely, with their deduplication keys, after `DELETE_AFTER_DAYS`. An earlier clean-up,
-//! *pruning*, has already removed their content and attempts.
+//! Deletes old mails completely, with their deduplication keys, after `DELETE_AFTER_DAYS`, or without that setting
+//! after a year if space is short. An earlier clean-up, *pruning*, has already removed their content and attempts.
 //!
 //! After deletions, the daily check still counts every missing mail, but lists only those that are newer than all
 //! deleted ones. A deleted mail's unsubscribe link works, because it carries the family and the recipient's hash.
@@ -10,12 +10,13 @@
 //!
 //! A mail's keys are found through an index that the first page builds. That would write more rows than a day of
 //! Cloudflare's free plan has, but reading is fifty times cheaper. So there a page *scans* all keys, and is larger.
+//! So does one that deletes for lack of space.
 
 use core::time::Duration;
 
 use az::SaturatingAs as _;
 
-use super::allowance::Allowance;
+use super::allowance::{Allowance, Deletion};
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::daily::day_of;
@@ -85,8 +86,7 @@ pub struct Turn {
 }
 
 /// The statement that returns a [`Turn`] if this tick is to begin or continue a pass. It keeps other ticks from starting too.
-pub(super) fn reserve_pass(now: Millis, allowance: &Allowance) -> Statement {
-    let scans = allowance.day.is_some();
+pub(super) fn reserve_pass(now: Millis, Deletion { scans, .. }: Deletion) -> Statement {
     let after = |delay| now.plus(if scans { SCAN_RETRY_AFTER } else { delay });
     query!(
         "relay/lease_deletion",
@@ -97,7 +97,7 @@ pub(super) fn reserve_pass(now: Millis, allowance: &Allowance) -> Statement {
     )
 }
 
-/// Deletes the mails of the next page that ended at least `age` ago. Returns whether this tick should go on. One that
+/// Deletes the mails of the next page that are old enough. Returns whether this tick should go on. One that
 /// scans takes a single page, and its passes are a day apart.
 ///
 /// # Errors
@@ -105,20 +105,18 @@ pub(super) fn reserve_pass(now: Millis, allowance: &Allowance) -> Statement {
 pub async fn delete_page(
     database: &impl Database,
     now: Millis,
-    age: Duration,
+    Deletion { age, scans }: Deletion,
     mails_max: i64,
     turn: &Turn,
     allowance: &Allowance,
 ) -> Result<bool, DatabaseError> {
-    if !allowance.may_delete() {
-        return Ok(false);
-    }
     let ended_until = now.minus(age);
     let mut transaction = TransactionBuilder::write();
     let written_max = allowance
         .for_deletion()
         .map(|spare| spare.written.min(SCANNING_PAGE.written));
-    let (rows_max, next_pass_at) = if let Some(written) = written_max {
+    let (rows_max, next_pass_at) = if scans {
+        let written = written_max.unwrap_or(SCANNING_PAGE.written);
         let read = SCANNING_PAGE.read.saturating_add(turn.scanned_rows.saturating_as());
         transaction.can_wait(allowance.deletion_rank(), RowCount::new(written, read));
         transaction.add(Statement::new(WITHOUT_FOREIGN_KEYS, Vec::new()));
@@ -150,6 +148,6 @@ pub async fn delete_page(
     let has_more = transaction.fetch(query!("relay/end_deletion", next_pass_at));
     match transaction.run(database).await {
         Err(DatabaseError::OverBudget) => Ok(false),
-        results => Ok(results?.one(&has_more)? && written_max.is_none()),
+        results => Ok(results?.one(&has_more)? && !scans),
     }
 }

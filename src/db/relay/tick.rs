@@ -45,7 +45,7 @@ pub struct TickRecord {
 pub struct Cleanup {
     /// How many mails the next transaction may prune; `None` if nothing is past its retention.
     pub mails_to_prune: Option<i64>,
-    /// Set if this tick should run the deletion of old mails (`DELETE_AFTER_DAYS`).
+    /// Set if this tick should run the deletion of old mails.
     pub deletion: Option<delete::Turn>,
 }
 
@@ -130,11 +130,9 @@ pub async fn record_tick(
         )
     });
     // This statement returns a row if a round of deletion is due, and reserves that round for this tick.
-    let deletion = config
-        .timing
-        .delete_after
-        .filter(|_| allowance.may_delete())
-        .map(|_| transaction.fetch(delete::reserve_pass(now, allowance)));
+    let deletion = allowance
+        .deletion(config)
+        .map(|deletion| transaction.fetch(delete::reserve_pass(now, deletion)));
 
     // Delete the pauses of providers that are no longer in use, and those that were lifted. Without a fallback
     // provider, `scopes` is empty, so every provider's pause is deleted.

@@ -160,9 +160,11 @@ async fn match_and_store(
         EventRecipients::Each(_) | EventRecipients::Unclear | EventRecipients::Nobody => None,
     };
     let hash = recipient.map(|address| recipient_hash(&config.recipient_secret, address));
-    // With `delete_after`, old mails are deleted, and a complaint about one can still arrive. Step 0 could take it for
-    // proof that a newer mail with the same recipient and subject was sent, so such complaints skip that step.
-    let mail_may_be_deleted = config.timing.delete_after.is_some() && event.event_type == EventKind::Complained;
+    // With `delete_after`, or in a Durable Object that has been short of space, old mails are deleted, and a complaint
+    // about one can still arrive. Step 0 could take it for proof that a newer mail with the same recipient and subject
+    // was sent, so such complaints skip that step.
+    let deletes_old_mails = config.timing.delete_after.is_some() || world.database_object().is_some();
+    let mail_may_be_deleted = deletes_old_mails && event.event_type == EventKind::Complained;
     // Step 0.
     if !mail_may_be_deleted
         && let Some(subject) = &event.subject

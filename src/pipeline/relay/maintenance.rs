@@ -49,7 +49,7 @@ pub(super) fn allowance(world: &impl World, config: &Config) -> Allowance {
         day: space
             .filter(|_| config.is_free_plan)
             .map(|space| space.day_rows.unwrap_or_default()),
-        needs_space: space.is_some_and(|space| space.is_short),
+        needs_space: space.is_some_and(|space| space.is_short || space.is_full),
     }
 }
 
@@ -124,7 +124,7 @@ pub(super) async fn clean_up(
 
     while pending_work.deletion.is_some() || pending_work.mails_to_prune.is_some() {
         if let Some(turn) = pending_work.deletion.take()
-            && let Some(age) = config.timing.delete_after
+            && let Some(deletion) = allowance(world, config).deletion(config)
         {
             let Some(now) = wait_for_turn().await else {
                 return;
@@ -132,7 +132,7 @@ pub(super) async fn clean_up(
             let has_more = delete_page(
                 world.database(),
                 now,
-                age,
+                deletion,
                 mails_per_transaction,
                 &turn,
                 &allowance(world, config),

@@ -1,4 +1,4 @@
--- Chooses the mails to delete because they are older than the setting DELETE_AFTER_DAYS, which gives the cutoff
+-- Chooses the mails to delete because they are old. The setting DELETE_AFTER_DAYS, or a lack of space, gives the cutoff
 -- :ended_until. A periodic job walks through the outbox from its oldest mail, one page in each transaction, and keeps
 -- its state in the single row of `outbox_deletion`:
 --
