@@ -17,6 +17,11 @@ const WRITTEN_FIXED = 500;
 const OVERHEAD = 0.02;
 /** What it takes to set a waiting mail aside as unknown. */
 const WRITTEN_PER_UNFINISHED_MAIL = 10;
+/** A mail or key that may outlast the restore is copied, and that copy deleted. See src/db/backup/kept.rs. */
+const COPIED_TABLES = ['outbox', 'intent_keys', 'outbox_recipients'];
+const WRITTEN_PER_COPY = 2;
+/** The most that it takes to put back such a row that the backup lacks, with its index entries. */
+const WRITTEN_PER_LATER_ROW = 8;
 /** Deleting reads the most for each written row. */
 const READS_PER_WRITTEN = 6;
 /** An outdated backup is added to the present rows of these tables. */
@@ -38,18 +43,23 @@ export function rowsToLoad(file: BackupFile, { tables, deletesOldMails }: State,
     rowsSoFar += rows;
     const rowsLeft = Math.min(rows, rowsSoFar - rowsDone);
     const deletionIndexes = deletesOldMails && table === 'intent_keys' ? 1 : 0;
-    if (rowsLeft > 0) written += rowsLeft * (1 + deletionIndexes + indexEntries(file, table) / rows);
+    // A restore that goes on does not count the present rows again, and may still have to delete their copies.
+    const copies = rowsDone > 0 && COPIED_TABLES.includes(table) ? 1 : 0;
+    if (rowsLeft > 0) written += rowsLeft * (1 + deletionIndexes + copies + indexEntries(file, table) / rows);
   }
   return Math.ceil(WRITTEN_FIXED + written * (1 + OVERHEAD));
 }
 
-/** A deleted row counts as one written row. Counting reads them too, so it stops at `rowsMax`. */
+/** The rows that it takes to replace the present ones. Counting reads them too, so it stops at `rowsMax`. */
 async function rowsToDelete(worker: Worker, state: State, file: BackupFile, rowsMax: number): Promise<number> {
   const kept = lacksNothing(state, file) ? [] : KEPT_TABLES;
   let rows = 0;
   for (const [table] of state.tables) {
-    if (rows < rowsMax && !kept.includes(table))
-      rows += await worker.step<number>('count', { table, limit: rowsMax - rows });
+    if (rows >= rowsMax || kept.includes(table)) continue;
+    const present = await worker.step<number>('count', { table, limit: rowsMax - rows });
+    rows += present;
+    if (!state.awaits && COPIED_TABLES.includes(table))
+      rows += WRITTEN_PER_COPY * present + WRITTEN_PER_LATER_ROW * Math.max(present - file.count(table), 0);
   }
   return rows;
 }

@@ -1,7 +1,9 @@
 // Uploads a backup into the closed database of a Worker, as the last stage of `sealpost restore`. `worker.step(NAME)`
 // posts to `/v1/backup/NAME`, with retries.
+import { sayPart } from '../lib/say.mjs';
 import { counted } from './advice.ts';
 import { FREE_BATCH_ROWS_MAX } from './budget.ts';
+import { erasedAddresses } from './erasures.ts';
 import type { BackupFile } from './file.ts';
 import { formatPosition, type Position } from './position.ts';
 import type { State } from './state.ts';
@@ -35,26 +37,43 @@ export async function load(worker: Worker, state: State, file: BackupFile, start
     }
     tableStart += count;
   }
+  const settling = {
+    // True if the database was closed for this backup, so that the backup lacks no later change.
+    isFinal: file.info()?.isFinal ?? false,
+    counts,
+    sequences: Object.fromEntries(file.all('SELECT name, seq FROM sqlite_sequence')),
+    words: await erasedAddresses(worker, file),
+  };
+  await settle(worker, settling);
   const keys = file.attachmentKeys();
   for (const [index, key] of keys.entries()) {
     if (!(await worker.file('HEAD', key))) await worker.file('PUT', key, file.readFile(key));
     worker.progress('restore', `file ${index + 1} of ${keys.length}`);
   }
-  const finishArguments = {
-    // True if the database was closed for this backup, so that the backup lacks no later change.
-    isFinal: file.info()?.isFinal ?? false,
-    counts,
-    sequences: Object.fromEntries(file.all('SELECT name, seq FROM sqlite_sequence')),
-  };
-  // If the backup is outdated, its waiting mails may have been sent since. Each call sets a batch of them aside in the
-  // state `unknown`, for an operator to decide. The last call opens the database.
+  // A scheduled mail may have become due meanwhile, and is then set aside first.
   for (;;) {
-    const { isOpen, isPaused = false } = await worker.step<{ isOpen?: true; isPaused?: boolean }>(
-      'finish',
-      finishArguments,
-    );
+    const { isOpen, isPaused = false } = await worker.step<{ isOpen?: true; isPaused?: boolean }>('finish', settling);
     if (isOpen) return isPaused;
-    worker.progress('restore', 'setting the waiting emails aside');
+  }
+}
+
+/**
+ * If the backup is outdated, each step puts back a batch of later mails, sets waiting ones aside in the state `unknown`,
+ * or repeats an erasure.
+ */
+async function settle(worker: Worker, settling: object): Promise<void> {
+  for (;;) {
+    const { isSettled, partlyErased } = await worker.step<{ isSettled?: true; partlyErased?: string | null }>(
+      'settle',
+      settling,
+    );
+    if (isSettled) return;
+    if (partlyErased)
+      sayPart(
+        'warning',
+        `an erased person is still named in unfinished emails. Once those have ended or have your verdict, run ${worker.commands.command(`forget --recipient-hash ${partlyErased}`)}`,
+      );
+    worker.progress('restore', 'adding what happened after the backup');
   }
 }
 

@@ -3,7 +3,8 @@
 // 1. The file is checked: it must be intact, and fit the Worker's schema, its secrets and the day's rows.
 // 2. If the database is in use (open, and not empty), or with `--dry-run`, the command only prints what would be lost.
 //    The user must first close a database in use with `backup --close`. A closed database accepts no mail.
-// 3. The tables are emptied and filled. The database stays closed, so an interrupted restore can go on later.
+// 3. The tables are emptied and filled. The database stays closed, so an interrupted restore can go on later. It keeps
+//    its suppressions, its erasures, and the keys of the mails that went out or may have.
 // 4. The Worker opens the database. Unless the backup is up to date, it pauses sending, because mails that are waiting
 //    in the backup may have gone out since.
 //
@@ -80,8 +81,8 @@ async function printLosses(worker: Worker, state: State, file: BackupFile, path:
 async function replaceDatabase(worker: Worker, state: State, file: BackupFile, start: Position): Promise<void> {
   const { url, commands } = worker;
   const summary = summaryOf(file);
-  // Mails that were canceled or erased since the backup come back with it. Print those operations now, because the
-  // restore deletes the record of them.
+  // Mails that were canceled since the backup come back with it. Print those operations now, because the restore
+  // deletes the record of them.
   for (const line of await undoneOperations(worker, state, file)) say(line);
   worker.backup = start.backup;
   const begin = () => worker.step('begin-restore');
@@ -119,9 +120,9 @@ const unchangedNotice = ({ commands }: Worker, state: State) =>
 
 const stepsAfterDataLoss = ({
   command,
-}: Commands): string => `The database lacks whatever happened after the backup, so sending is paused.
+}: Commands): string => `The database lacks some or all of what happened after the backup, so sending is paused.
 New emails of urgent families go out, unless ${command('pauses')} lists their family or *.
-Mails that were accepted since are missing. Stop your apps from repeating those requests, and follow every step of "After a restore" in node_modules/sealpost/docs/backups.md. Otherwise emails are lost or sent twice.
+Emails that were accepted since are missing, except those that this database has sent or may have. If another database has sent some, stop your apps from repeating those requests. Follow every step of "After a restore" in node_modules/sealpost/docs/backups.md. Otherwise emails are lost or sent twice.
 These commands help with some of those steps:
   ${command('unknown')} lists the emails that may have gone out since the backup.
   ${command('resolve --restored --verdict send_again --note restored --dry-run')} counts them. That verdict repeats any that went out.

@@ -95,13 +95,13 @@ export class Worker {
     return JSON.parse((await this.#request('POST', path, () => JSON.stringify(body()), [200])).text);
   }
 
-  /** Reads, tests for or writes an attachment in R2. Returns undefined if it does not exist. */
+  /** Reads, tests for or writes an attachment in R2. Returns undefined if it does not exist, or has been erased. */
   async file(method: 'GET' | 'HEAD' | 'PUT', key: string, bytes?: Buffer): Promise<Buffer | undefined> {
     const response = await this.#request(
       method,
       `backup/file?${new URLSearchParams({ backup: this.backup, key })}`,
       () => bytes,
-      method === 'PUT' ? [200] : [200, 404],
+      [200, 404],
     );
     return response.status === 200 ? response.bytes : undefined;
   }

@@ -8,7 +8,7 @@ use super::failure::already_applied;
 use super::handler::{Context, Failure};
 use super::suppressions::parse_address;
 use crate::config::Config;
-use crate::db::operate::forget::{Erasure, ErasureRequest, Removed, forget, newest_content};
+use crate::db::operate::forget::{Erasure, ErasureOptions, ErasureRequest, Removed, forget, newest_content};
 use crate::db::operate::once;
 use crate::http::responses::responses;
 use crate::mail::codes::{LogCode, RefusalCode};
@@ -65,17 +65,15 @@ pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Forgotte
         }
     };
     let hash = recipient_hash(&config.recipient_secret, &address);
-    // A website form sends the visitor's data to the team's address, so mails to the team are searched too. Without a
-    // team address, the person's own hash stands in.
-    let team_hash = address::parse(&config.forms.team)
-        .map_or_else(|_| hash.clone(), |team| recipient_hash(&config.recipient_secret, &team));
     let person = ErasureRequest {
         recipient_hash: &hash,
-        team_hash: &team_hash,
+        team_hash: &team_hash(config, &hash),
         address: &address,
-        keeps_pledges: arguments.keep_pledges,
-        cancels_waiting: arguments.cancel_waiting,
-        erases_elsewhere: arguments.erase_elsewhere,
+        options: ErasureOptions {
+            keep_pledges: arguments.keep_pledges,
+            cancel_waiting: arguments.cancel_waiting,
+            erase_elsewhere: arguments.erase_elsewhere,
+        },
         policy: config.policy,
     };
     let attribution = context.attribution(arguments.note.as_deref())?;
@@ -104,6 +102,15 @@ pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Forgotte
         warning: warning(&erasure, arguments.cancel_waiting, are_files_gone),
         out_of_reach: OUT_OF_REACH,
     })
+}
+
+/// A website form sends the visitor's data to the team's address, so mails to the team are searched too. Without a team
+/// address, the person's own hash stands in.
+pub(crate) fn team_hash(config: &Config, own_hash: &str) -> String {
+    address::parse(&config.forms.team).map_or_else(
+        |_| own_hash.to_owned(),
+        |team| recipient_hash(&config.recipient_secret, &team),
+    )
 }
 
 /// Describes the data that could not be erased, if there is any.

@@ -193,7 +193,7 @@ async function backUpWaitingMails() {
     stack,
     notices('scheduled', 1, { notBefore: new Date(Date.now() + 86_400_000).toISOString() }),
   );
-  // `forget` erases a person's data. This erasure precedes the backup, so the restore must not list it as undone.
+  // `forget` erases a person's data. This erasure precedes the backup, so the restore does not repeat it.
   await assertCommand(OK, 'forget --address earlier@example.org --yes');
   await assertCommand(OK, 'backup --file mail.db');
   return { dueIds, scheduledId };
@@ -216,7 +216,7 @@ async function assertDryRunAndClose() {
   );
   assert.match(
     dryRunOutput,
-    /undoes 2 cancellations.*undoes 1 erasure\..*brings back 100 purged emails.*retry-dead --scope purged/s,
+    /undoes 1 cancellation.*brings back 100 purged emails.*erasures stay.*retry-dead --scope purged/s,
   );
   await record(stack, notices('still-open', 1));
 
@@ -242,26 +242,18 @@ async function resolveUnknownMails(output) {
   assert.equal(await resolveAndCount('send_again'), '0');
 }
 
-/** Cancels and erases again, with the commands that the restore's `output` recommends. */
+/** Cancels again, with the command that the restore's `output` recommends. */
 async function repeatUndoneChanges(output, { canceledId, scheduledId }) {
-  // The restore lists what it has undone, on indented lines: the canceled mails' ids, then the erased address's hash.
-  const undone = output.match(/(?<=^ {2})\w+$/gm);
-  const canceled = undone.slice(0, -1);
-  const erasedHash = undone.at(-1);
-  assert.deepEqual(canceled.toSorted(), [canceledId, scheduledId].toSorted());
-  // The scheduled mail still waits, so it can be canceled. `canceledId` became unknown in the restore, and was then
-  // sent again as a new mail. The command cancels that replacement, but exits with NOT_CANCELED, because the original
-  // may have gone out.
-  for (const id of canceled.toReversed())
-    await assertCommand(
-      id === scheduledId ? OK : NOT_CANCELED,
-      `${suggestedCommand(output, 'cancel').replace('ID', id)} --yes`,
-    );
+  // The restore lists the cancellations that it has undone, on indented lines.
+  assert.deepEqual(output.match(/(?<=^ {2})\w+$/gm), [canceledId]);
+  // That mail became unknown in the restore, and was then sent again as a new mail. The command cancels that
+  // replacement, but exits with NOT_CANCELED, because the original may have gone out.
+  await assertCommand(NOT_CANCELED, `${suggestedCommand(output, 'cancel').replace('ID', canceledId)} --yes`);
   assert.deepEqual(await stack.sql('SELECT status FROM outbox WHERE resend_of = ?', [canceledId]), [
     { status: 'canceled' },
   ]);
-  await assertCommand(OK, `${suggestedCommand(output, 'forget').replace('HASH', erasedHash)} --yes`);
-  // The content (`letters`) is erased again, and the blocked address has survived the restore.
+  // The erased person's mail is still canceled and without content (`letters`), and the blocked address has survived.
+  assert.equal((await stack.intent(scheduledId)).status, 'canceled');
   assert.deepEqual(await stack.sql('SELECT 1 FROM letters WHERE outbox_id = ?', [scheduledId]), []);
   assert.equal((await stack.sql('SELECT 1 FROM suppressions')).length, 1);
 }

@@ -286,6 +286,41 @@ test('a deployment moves to sqld and back with its keys, suppressions, waiting m
   await waitForStatus((await record(stack, notices('suppressed', 1, { to: 'gone@example.org' })))[0], 'suppressed');
 });
 
+for (const [database, url] of [
+  ['sqld', sqld.url],
+  ['the Durable Object', ''],
+]) {
+  test(`a restore over ${database} keeps later keys and erasures, and uploads no erased file`, async () => {
+    const name = url ? 'turso' : 'object';
+    await assertCommand(OK, `backup --close --file to-${name}.db`);
+    await deploy(url, `to-${name}.db`);
+    await assertCommand(OK, `restore --file to-${name}.db`);
+    const attachments = [{ filename: 'a.pdf', content: randomBytes(2 ** 20).toString('base64') }];
+    const address = `${name}-0@example.org`;
+    await waitForStatus((await record(stack, notices(name, 1, { family: 'report', attachments })))[0], 'sent');
+    // This person has no mail, and is only named in one.
+    const content = { subject: 'Hi', text: `Ask\nNamed-${name}@example.org.` };
+    await waitForStatus((await record(stack, notices(`naming-${name}`, 1, { content })))[0], 'sent');
+    await assertCommand(OK, `backup --file before-${name}.db`);
+    await assertCommand(OK, `forget --address ${address} --yes`);
+    await assertCommand(OK, `forget --address named-${name}@example.org --erase-elsewhere --yes`);
+    const later = notices(`later-${name}`, 1);
+    await waitForStatus((await record(stack, later))[0], 'sent');
+    const stored = async () => [
+      await stack.sql('SELECT outbox_id FROM letters ORDER BY 1'),
+      (await stack.files()).length,
+    ];
+    const [contents, files] = await stored();
+    assert.match(await assertCommand(OK, `restore --file before-${name}.db --dry-run`), /keys of 1 later email/);
+    await assertCommand(OK, `backup --close --file present-${name}.db`);
+    await assertCommand(OK, `restore --file before-${name}.db`);
+    const [repeated] = (await stack.intents(later)).body.intents;
+    assert.deepEqual([repeated.duplicate, repeated.status], [true, 'sent']);
+    assert.deepEqual(await stored(), [contents.filter(({ outbox_id }) => outbox_id !== repeated.id), files]);
+    await liftPause();
+  });
+}
+
 test('restoring an outdated backup pauses sending, and sends no mail twice', async () => {
   await pause();
   const [dueId] = await record(stack, notices('since', 1));
@@ -298,6 +333,8 @@ test('restoring an outdated backup pauses sending, and sends no mail twice', asy
   assert.match(await assertCommand(OK, 'restore --file once.db'), /waiting emails go on/);
   await liftPause();
   await waitForStatus(dueId, 'sent');
+  const [afterId] = await record(stack, notices('after', 1));
+  await waitForStatus(afterId, 'sent');
 
   // Restore the same file again. It looks like the right one for a move, but still lists `dueId` as waiting.
   // `present.db` is taken only to close the database, since a restore refuses one that is in use.
@@ -307,18 +344,17 @@ test('restoring an outdated backup pauses sending, and sends no mail twice', asy
   const [fresh] = await record(stack, notices('fresh', 1));
   await until(async () => (await stack.intent(fresh)).cause === 'paused');
   await stack.tick();
-  const { status, cause } = await stack.intent(dueId);
-  // The mail that was due in the backup may have gone out since, so it becomes `unknown` and is not sent again.
-  assert.deepEqual([status, cause, await statusOf(scheduled)], ['unknown', 'restored', 'pending']);
+  // The database has kept what went out since the backup.
+  assert.deepEqual([await statusOf(dueId), await statusOf(scheduled)], ['sent', 'pending']);
+  assert.partialDeepStrictEqual((await stack.intents(notices('after', 1))).body.intents, [
+    { id: afterId, duplicate: true, status: 'sent' },
+  ]);
   await liftPause();
   await waitForStatus(fresh, 'sent');
-  assert.deepEqual([await statusOf(dueId), (await mailsTo('since-0@example.org')).length], ['unknown', 1]);
-  const verdict = {
-    verdict: 'sent',
-    messageId: (await mailsTo('since-0@example.org'))[0].id,
-    note: 'seen at the provider',
-  };
-  assert.equal((await asOperator(`/v1/unknown/${dueId}/resolve`, verdict)).status, 200);
+  assert.deepEqual(
+    [(await mailsTo('since-0@example.org')).length, (await mailsTo('after-0@example.org')).length],
+    [1, 1],
+  );
 });
 
 test('a closed database is not simply reopened if another may have sent its mails meanwhile', async () => {
@@ -354,10 +390,14 @@ test('an unusable file is refused before any change, and one with an older schem
       await assertCommand(OK, `restore --file ${version}.db`),
       /was not written by sealpost backup.*so sending is paused/s,
     );
+    const mails = queryBackup(`${version}.db`, 'SELECT id, claim_count FROM outbox ORDER BY seq');
     assert.deepEqual(
-      (await stack.sql('SELECT id, claim_count FROM outbox ORDER BY seq')).map(Object.values),
-      queryBackup(`${version}.db`, 'SELECT id, claim_count FROM outbox ORDER BY seq'),
+      (await stack.sql('SELECT id, claim_count FROM outbox ORDER BY seq LIMIT ?', [mails.length])).map(Object.values),
+      mails,
     );
+    assert.partialDeepStrictEqual(await stack.sql('SELECT status FROM outbox WHERE id = ?', [ids[0]]), [
+      { status: 'sent' },
+    ]);
     await assertCommand(OK, `backup --close --file after-${version}.db`);
   }
 });

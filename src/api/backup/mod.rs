@@ -3,14 +3,15 @@
 //! A database is too large for one request, so the command drives the work in small steps, which this file dispatches:
 //!
 //! - A backup is `begin`, `page` through each table, `changes` until none is left, and `end`.
-//! - A restore is `begin-restore`, `clear` and `insert` for each table, and `finish`. Beforehand, `mails`, `canceled`
-//!   and `erasures` list what it would lose, and `count` what it would delete.
+//! - A restore is `begin-restore`, `clear` and `insert` for each table, `erasures`, `settle` and `finish`. Beforehand,
+//!   `mails` and `canceled` list what it would lose, and `count` what it would delete.
 //! - A move to another database adds `close` and `retire`, which `reopen` and `unretire` undo.
 //!   `src/api/backup/phase.rs` explains moves.
 //!
 //! Each command first reads `state`, to decide what is safe.
 
 mod budget;
+mod erasures;
 mod moves;
 mod phase;
 mod restore;
@@ -52,7 +53,7 @@ pub(super) async fn respond<W: World>(
     let arguments: Arguments = serde_json::from_slice(request.body.unwrap_or_default()).map_err(|_| invalid())?;
     let needs_backup_id = !matches!(
         name,
-        "state" | "count" | "mails" | "canceled" | "erasures" | "reopen" | "retire" | "unretire"
+        "state" | "count" | "mails" | "canceled" | "reopen" | "retire" | "unretire"
     );
     // A backup's id has the same format as a mail's.
     let has_backup_id = is_outbox_id(&arguments.backup);
@@ -75,7 +76,6 @@ pub(super) async fn respond<W: World>(
         "count" => step.count().await,
         "mails" => step.mails().await,
         "canceled" => step.canceled().await,
-        "erasures" => step.erasures().await,
         "begin" => step.begin().await,
         "page" => step.page().await,
         "changes" => step.changes().await,
@@ -84,6 +84,8 @@ pub(super) async fn respond<W: World>(
         "begin-restore" => step.begin_restore().await,
         "clear" => step.clear().await,
         "insert" => step.insert().await,
+        "erasures" => step.erasures().await,
+        "settle" => step.settle().await,
         "finish" => step.finish().await,
         "reopen" => step.reopen().await,
         "retire" => step.retire().await,
@@ -114,7 +116,7 @@ struct Arguments {
     position: Option<String>,
     /// The table to read, clear or insert into.
     table: String,
-    /// The cursor: the primary key of the last row that was read, or the number of the last change, mail or erasure.
+    /// The cursor: the primary key of the last row that was read, or the number of the last change or mail.
     after: Json,
     limit: usize,
     /// For `insert`: the column names of `rows`.
@@ -122,6 +124,8 @@ struct Arguments {
     rows: Vec<Vec<Json>>,
     /// For `canceled`: the ids of the mails to check.
     ids: Vec<String>,
+    /// For `erasures` and `settle`: texts that may contain the addresses of erased people.
+    words: Vec<String>,
     /// Whether the backup has been written to its file.
     is_saved: bool,
     /// Whether the backup closed its database and was then read to its end.

@@ -1,8 +1,8 @@
 //! The Worker's side of `sealpost restore`. The command calls `begin_restore`, which closes the database to new mail,
-//! then `clear` and `insert` for each table, and `finish`, which opens it again.
+//! then `clear` and `insert` for each table, `settle`, and `finish`, which opens it again.
 //!
 //! The danger is an outdated backup: a mail that was waiting in Monday's backup may have been sent on Tuesday, and must
-//! not go out again after Wednesday's restore. `finish` prevents that.
+//! not go out again after Wednesday's restore. `settle` prevents that.
 //!
 //! A restore is *lossless* if nothing has happened since its backup, as in a move to another database.
 //! `src/api/backup/phase.rs` explains moves, and the list `open_since_ids`.
@@ -14,7 +14,7 @@ use serde_json::{Value as Json, json};
 
 use super::{DatabaseView, Phase, StepContext, invalid, require_known_schema};
 use crate::db::backup::moves::CLOSED_BY_MOVE;
-use crate::db::backup::{REPLACED, load};
+use crate::db::backup::{REPLACED, kept, load};
 use crate::mail::codes::RefusalCode;
 use crate::operate::handler::Failure;
 use crate::ports::database::{Database, DatabaseError};
@@ -40,13 +40,17 @@ impl<D: Database> StepContext<'_, D> {
     /// Deletes a batch of a table's rows. The command repeats this step until nothing is deleted.
     pub(super) async fn clear(&self) -> Result<Json, Failure> {
         let table = self.table()?;
+        let view = self.view().await?;
         // An outdated backup lacks the latest suppressions (recipients who must get no mail), so their tables keep
         // their present rows.
-        if table.outlasts_restore() && !self.is_up_to_date_backup(&self.view().await?) {
+        if table.outlasts_restore() && !self.is_up_to_date_backup(&view) {
             return Ok(json!({ "deleted": 0 }));
         }
         self.require_below_ceiling().await?;
-        let deleted = load::clear(self.database, &self.arguments.backup, table).await?;
+        // Even the restore of an up-to-date backup keeps the mails, since it may be given up for an older one. A move
+        // accepts no other.
+        let keeps_mails = view.awaited_by_move().is_none();
+        let deleted = load::clear(self.database, &self.arguments.backup, table, keeps_mails).await?;
         Ok(json!({ "deleted": deleted }))
     }
 
@@ -76,40 +80,65 @@ impl<D: Database> StepContext<'_, D> {
         Ok(json!({}))
     }
 
-    /// Completes the restore and opens the database. The command repeats this step until the response has `isOpen`.
+    /// Brings the loaded rows up to date. The command repeats this step until the response has `isSettled`, and only
+    /// then uploads the attachments, so that no erased one comes back.
+    pub(super) async fn settle(&self) -> Result<Json, Failure> {
+        let progress = self.settle_next(&self.unmoved_view().await?).await?;
+        Ok(progress.unwrap_or_else(|| json!({ "isSettled": true })))
+    }
+
+    /// Does the next piece of work that must precede the opening, and reports it; `None` if none is left.
     ///
-    /// The cases, in order:
+    /// It fails if another command has taken over the database. A backup that may be outdated needs these, in order:
     ///
-    /// 1. This restore has already opened the database, but the response was lost. It is given again.
-    /// 2. Another command has taken over the database. The step fails.
-    /// 3. The restore is lossless. The database is opened.
-    /// 4. The backup may be outdated, and has waiting mails. One batch of them gets the state `unknown` (possibly sent,
-    ///    so not retried), and the database stays closed.
-    /// 5. The backup may be outdated, and no such mail is left. Sending is paused, and the database is opened.
-    pub(super) async fn finish(&self) -> Result<Json, Failure> {
-        let view = self.unmoved_view().await?;
+    /// 1. The kept mails and keys are put back.
+    /// 2. The backup's other waiting mails get the state `unknown` (possibly sent, so not retried).
+    /// 3. The erasures are repeated. They come last, because they reach only mails that have ended.
+    async fn settle_next(&self, view: &DatabaseView<'_>) -> Result<Option<Json>, Failure> {
         let (arguments, database) = (&self.arguments, self.database);
         let id = &arguments.backup;
+        if view.state.restoring_from.as_ref() != Some(id) {
+            // Report the error that the database's own check would give.
+            return Err(DatabaseError::Constraint { guard: Some(REPLACED) }.into());
+        }
+        // Verify the row counts, and restore the triggers and `AUTOINCREMENT` counters.
+        load::complete(database, &view.state, id, &arguments.counts, &arguments.sequences).await?;
+        if self.is_lossless(view) {
+            return Ok(None);
+        }
+        let kept_count = kept::put_back(database, id, self.by.now).await?;
+        if kept_count > 0 {
+            self.require_below_ceiling().await?;
+            return Ok(Some(json!({ "kept": kept_count })));
+        }
+        let marked_count = load::mark_unknown(database, id, self.by.now, self.config.timing.skew).await?;
+        if marked_count > 0 {
+            return Ok(Some(json!({ "unknown": marked_count })));
+        }
+        self.repeat_erasure().await
+    }
+
+    /// `is_up_to_date_backup` checks only the backup's id. `is_final` comes from the backup's file, and confirms that
+    /// the file has every change up to the last one in the closed database.
+    fn is_lossless(&self, view: &DatabaseView<'_>) -> bool {
+        self.arguments.is_final && self.is_up_to_date_backup(view)
+    }
+
+    /// Opens the database, unless something is left to settle. If the backup may be outdated, sending is paused first.
+    /// If this restore has already opened the database, the response was lost, and is given again.
+    pub(super) async fn finish(&self) -> Result<Json, Failure> {
+        let view = self.unmoved_view().await?;
+        let id = &self.arguments.backup;
         // Opening the database puts the id of the restored backup at the end of this list.
         let was_opened_by_this_restore = view.state.open_since_ids.last() == Some(id);
         if was_opened_by_this_restore && !view.is_restoring() && !view.state.is_closed {
             return Ok(json!({ "isOpen": true, "isPaused": view.state.is_paused }));
         }
-        if view.state.restoring_from.as_ref() != Some(id) {
-            // Another command has taken over. Report the error that the database's own check would give.
-            return Err(DatabaseError::Constraint { guard: Some(REPLACED) }.into());
+        if let Some(progress) = self.settle_next(&view).await? {
+            return Ok(progress);
         }
-        // Verify the row counts, and restore the triggers and `AUTOINCREMENT` counters.
-        load::complete(database, &view.state, id, &arguments.counts, &arguments.sequences).await?;
-        // `is_up_to_date_backup` checks only the backup's id. `is_final` comes from the backup's file, and confirms
-        // that the file has every change up to the last one in the closed database.
-        let is_lossless = arguments.is_final && self.is_up_to_date_backup(&view);
-        if is_lossless {
+        if self.is_lossless(&view) {
             return self.open(&view, id, "complete").await;
-        }
-        let marked_count = load::mark_unknown(database, id, self.by.now, self.config.timing.skew).await?;
-        if marked_count > 0 {
-            return Ok(json!({ "unknown": marked_count }));
         }
         self.pause_sending().await?;
         self.open(&view, id, PAUSED).await

@@ -8,7 +8,7 @@
 //! If the mails are to move to another database, the command also calls `close`. This database then stops accepting
 //! mail, so that the backup lacks nothing.
 //!
-//! `sealpost restore` uses `mails`, `canceled` and `erasures` to report what going back to a backup would lose.
+//! `sealpost restore` uses `mails` and `canceled` to report what going back to a backup would lose.
 //!
 //! `self.arguments` has the request's arguments, and `self.by` the operator and the time.
 
@@ -137,14 +137,6 @@ impl<D: Database> StepContext<'_, D> {
     pub(super) async fn canceled(&self) -> Result<Json, Failure> {
         Ok(rows_to_json(
             losses::canceled(self.database, &self.arguments.ids).await?,
-        ))
-    }
-
-    /// Lists the erasures of personal data.
-    pub(super) async fn erasures(&self) -> Result<Json, Failure> {
-        let after = self.arguments.after.as_i64().unwrap_or_default();
-        Ok(rows_to_json(
-            losses::erasures(self.database, after, self.read_options().rows_max).await?,
         ))
     }
 

@@ -8,6 +8,8 @@
 //! A mail that was waiting in yesterday's backup may have been sent since. So before an outdated backup is opened,
 //! `mark_unknown` marks such mails as possibly sent, and `pause` stops sending.
 //!
+//! What must outlast the restore is set aside meanwhile; `kept.rs` explains that.
+//!
 //! `while_running` begins a transaction that aborts unless this backup is still being restored.
 //! `while_unchanged` begins one that aborts if another backup, restore or move has intervened.
 
@@ -18,7 +20,7 @@ use serde::Serialize;
 use serde_json::Value as Json;
 
 use super::read::drop_change_triggers;
-use super::{CLOSED, Job, State, TABLES, Table, serve_from, while_running, while_unchanged};
+use super::{CLOSED, Job, State, TABLES, Table, kept, serve_from, while_running, while_unchanged};
 use crate::db::lists::{CONTENT_PARAMETERS, lists};
 use crate::db::operate::operator_log::{Attribution, log_entry};
 use crate::db::operate::pauses::UNTIL_LIFTED;
@@ -59,6 +61,7 @@ pub async fn begin(database: &impl Database, state: &State, backup: &str) -> Res
     transaction.add(serve_from(CLOSED));
     let definitions = json(&Vec::from_iter(triggers.iter().map(|trigger| trigger.sql.as_str())));
     transaction.add(query!("backup/begin_loading", backup, triggers = definitions));
+    kept::begin(&mut transaction);
     // The temporary triggers of a backup are not among `triggers`, because they must not come back.
     drop_change_triggers(&mut transaction);
     for Trigger { name, .. } in &triggers {
@@ -69,11 +72,19 @@ pub async fn begin(database: &impl Database, state: &State, backup: &str) -> Res
 }
 
 /// Deletes rows of a table, and returns how many. Repeatable: a second run deletes the next ones.
-pub async fn clear(database: &impl Database, backup: &str, table: &Table) -> Result<u64, DatabaseError> {
+///
+/// With `keeps_mails`, the mails that went out or may have are set aside, with their keys.
+pub async fn clear(
+    database: &impl Database,
+    backup: &str,
+    table: &Table,
+    keeps_mails: bool,
+) -> Result<u64, DatabaseError> {
     let Table { name, key, .. } = table;
     let rows_max = if table.has_long_bodies() { BODIES_MAX } else { ROWS_MAX };
-    let sql = format!("DELETE FROM {name} WHERE ({key}) IN (SELECT {key} FROM {name} LIMIT {rows_max})");
+    let sql = format!("DELETE FROM {name} WHERE ({key}) IN (SELECT {key} FROM {name} ORDER BY {key} LIMIT {rows_max})");
     let mut transaction = while_running(Job::Restore, backup);
+    transaction.add_all(kept::keep(table, rows_max).filter(|_| keeps_mails));
     let deleted = transaction.fetch(Statement::new(sql, Vec::new()));
     transaction.run(database).await?.affected(&deleted)
 }
@@ -130,6 +141,7 @@ pub async fn insert(
         transaction.add(list.bind(Statement::new(sql.clone(), Vec::new()), parameter_names));
     }
     transaction.add(serve_from(CLOSED));
+    transaction.add_all(kept::release(table, columns, &rows));
     transaction.add(query!("backup/set_position", position));
     transaction.run(database).await.map(drop)
 }
@@ -286,6 +298,7 @@ pub async fn open(
     let mut transaction = while_unchanged(state, TransactionKind::Backup);
     transaction.add(serve_from(OPEN));
     transaction.add(query!("backup/opened", open_since_ids = json(&open_since_ids)));
+    kept::end(&mut transaction);
     transaction.add(log_entry(by, "restored", backup, result));
     transaction.run(database).await.map(drop)
 }

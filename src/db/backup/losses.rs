@@ -13,8 +13,3 @@ pub async fn newest_mails(database: &impl Database, before: i64, rows_max: usize
 pub async fn canceled(database: &impl Database, ids: &[String]) -> Result<Rows, DatabaseError> {
     read_rows(database, query!("backup/canceled", ids = json(&ids))).await
 }
-
-/// Reads which people's data was erased (`sealpost forget`) after this line of the operator log.
-pub async fn erasures(database: &impl Database, after: i64, rows_max: usize) -> Result<Rows, DatabaseError> {
-    read_rows(database, query!("backup/erasures", after, rows_max)).await
-}

@@ -8,6 +8,7 @@
 //! versions. Those marked `TransactionKind::Backup` also run on an older schema, so that a Durable Object that is too
 //! full to be migrated can still be backed up.
 
+pub mod kept;
 pub mod load;
 pub mod losses;
 pub mod moves;

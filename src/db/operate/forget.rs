@@ -9,11 +9,11 @@
 //! 3. One transaction deletes the person's data and those mentions. Unfinished mails keep their data, and are counted
 //!    in the result.
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use super::cancel::BY_OPERATOR;
 use super::message::LISTED_DATA_BYTES_MAX;
-use super::operator_log::{Attribution, log_entry};
+use super::operator_log::Attribution;
 use crate::config::policy::Policy;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
@@ -23,7 +23,8 @@ use crate::mail::family::HiddenFrom;
 use crate::mail::message::address::Address;
 use crate::mail::message::content::MailContent;
 use crate::mail::status::Status;
-use crate::ports::database::{Database, DatabaseError};
+use crate::mail::time::Millis;
+use crate::ports::database::{Database, DatabaseError, Statement};
 
 /// The bytes of text that one round trip of the search reads. Its last text may go beyond that.
 const PAGE_BYTES_MAX: usize = 2 * 1024 * 1024;
@@ -36,20 +37,28 @@ const PAGES_MAX: usize = 20;
 pub struct ErasureRequest<'a> {
     /// The hash of their address, under which their mails are stored.
     pub recipient_hash: &'a str,
-    /// The address, by which everything else is found.
+    /// The address, by which everything else is found. In a restore, it is empty if it occurs nowhere in the backup.
     pub address: &'a Address,
     /// The hash of the address that receives notifications about web forms. Those mails contain the submitter's
     /// address.
     pub team_hash: &'a str,
-    /// Whether pledges (promised donations) and their forms stay, because financial records must be kept for years.
-    pub keeps_pledges: bool,
-    /// Whether to first cancel waiting mails that have no other recipient.
-    pub cancels_waiting: bool,
-    /// Whether to also erase other people's mails that contain the address. This is optional, because the address might
-    /// be in the footer of every mail.
-    pub erases_elsewhere: bool,
+    /// What the operator has chosen.
+    pub options: ErasureOptions,
     /// The settings of the mail families, which determine whether a mail contains secrets such as one-time codes.
     pub policy: &'a Policy,
+}
+
+/// The options of an erasure. The operator log stores them as JSON.
+#[derive(Clone, Copy, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct ErasureOptions {
+    /// Whether pledges (promised donations) and their forms stay, because financial records must be kept for years.
+    pub keep_pledges: bool,
+    /// Whether to first cancel waiting mails that have no other recipient.
+    pub cancel_waiting: bool,
+    /// Whether to also erase other people's mails that contain the address. This is optional, because the address might
+    /// be in the footer of every mail.
+    pub erase_elsewhere: bool,
 }
 
 impl ErasureRequest<'_> {
@@ -122,6 +131,8 @@ struct Mentions {
     mails_to_erase: Vec<String>,
     /// How many other mails contain the address, but are not to be erased.
     mails_kept: usize,
+    /// Whether the search hit `PAGES_MAX` before reaching the oldest mail.
+    is_cut_short: bool,
 }
 
 /// A waiting mail that was stopped. It is `unknown` if it may have gone out, and otherwise `canceled`.
@@ -159,20 +170,64 @@ pub async fn forget(
     request: ErasureRequest<'_>,
     by: &Attribution<'_>,
 ) -> Result<Erasure, DatabaseError> {
+    let found = search(database, request, true).await?;
+    let options = serde_json::to_string(&request.options).unwrap_or_default();
+    let mut transaction = TransactionBuilder::write();
+    transaction.add(log_erasure(&by.with_selection(&options), request.recipient_hash));
+    erase(database, transaction, request, found, by.now).await
+}
+
+/// Repeats an erasure in a restored database, as part of `transaction`.
+pub(in crate::db) async fn forget_again(
+    database: &impl Database,
+    transaction: TransactionBuilder,
+    request: ErasureRequest<'_>,
+    now: Millis,
+) -> Result<Retained, DatabaseError> {
+    // Nobody reads how many mails to other people stay, so those are searched only in order to erase them.
+    let found = search(database, request, request.options.erase_elsewhere).await?;
+    Ok(erase(database, transaction, request, found, now).await?.retained)
+}
+
+/// The statement that logs an erasure. `by.selection` has its options.
+pub(in crate::db) fn log_erasure(by: &Attribution<'_>, recipient_hash: &str) -> Statement {
+    log_query!("operate/log_erasure", by, recipient_hash, selection = by.selection)
+}
+
+async fn search(
+    database: &impl Database,
+    request: ErasureRequest<'_>,
+    reads_other_mails: bool,
+) -> Result<Mentions, DatabaseError> {
+    if request.address.email.is_empty() {
+        return Ok(Mentions::default());
+    }
     let mut found = search_inputs(database, request).await?;
-    let has_searched_all = search_other_mails(database, request, &mut found).await?;
+    if reads_other_mails {
+        found.is_cut_short = !search_other_mails(database, request, &mut found).await?;
+    }
+    Ok(found)
+}
+
+/// Adds the deletions to `transaction`, and runs it.
+async fn erase(
+    database: &impl Database,
+    mut transaction: TransactionBuilder,
+    request: ErasureRequest<'_>,
+    found: Mentions,
+    now: Millis,
+) -> Result<Erasure, DatabaseError> {
     let recipient_hash = request.recipient_hash;
     let mentioning_ids = &json(&found.mails_to_erase);
     // Forms are stored under the address without its dots and `+tag`, so both spellings are needed.
     let (email, without_tag_and_dots) = (&request.address.lowercase(), &request.address.without_tag_and_dots());
     // `add` and `fetch` only collect statements. `fetch` returns a handle, with which the rows are read after `run`.
-    let mut transaction = TransactionBuilder::write();
     // Canceling comes first, because only finished mails are erased.
-    let stopped = request.cancels_waiting.then(|| {
+    let stopped = request.options.cancel_waiting.then(|| {
         transaction.fetch(query!(
             "operate/forget_waiting",
             recipient_hash,
-            now = by.now,
+            now,
             cause = BY_OPERATOR
         ))
     });
@@ -183,7 +238,7 @@ pub async fn forget(
         urgent_families = request.policy.urgent_names(),
         recipient_hash,
         mentioning_ids,
-        now = by.now
+        now
     ));
     transaction.add(query!("operate/forget_search_texts", recipient_hash, mentioning_ids));
     let attachments = transaction.fetch(query!("operate/forget_attachments", recipient_hash, mentioning_ids));
@@ -195,12 +250,12 @@ pub async fn forget(
     let quarantined = transaction.fetch(query!(
         "operate/forget_quarantined",
         hashes = json(&found.quarantined),
-        now = by.now
+        now
     ));
     let letterbox = transaction.fetch(query!(
         "operate/forget_letterbox",
         letters = json(&found.invalid_letterbox_rows),
-        now = by.now
+        now
     ));
     let refused_mails = transaction.fetch(query!("operate/forget_refused_mails", recipient_hash));
 
@@ -212,17 +267,16 @@ pub async fn forget(
         "operate/forget_pledges",
         email,
         without_tag_and_dots,
-        keeps_pledges = request.keeps_pledges
+        keeps_pledges = request.options.keep_pledges
     ));
     let form_submissions = transaction.fetch(query!(
         "operate/forget_forms",
         email,
         without_tag_and_dots,
-        keeps_pledges = request.keeps_pledges
+        keeps_pledges = request.options.keep_pledges
     ));
 
     let retained = transaction.fetch(query!("operate/count_not_erased", recipient_hash, mentioning_ids));
-    transaction.add(log_entry(by, "person_forgotten", recipient_hash, "forgotten"));
     let results = transaction.run(database).await?;
 
     let attachments: Vec<String> = results.all(&attachments)?;
@@ -250,7 +304,7 @@ pub async fn forget(
         stopped: results.all_or_empty(stopped)?,
         retained,
         elsewhere: found.mails_kept,
-        has_searched_all,
+        has_searched_all: !found.is_cut_short,
         // An attachment that was stored in the database has an empty key.
         objects: attachments.into_iter().filter(|key| !key.is_empty()).collect(),
     })
@@ -372,7 +426,7 @@ async fn search_other_mails(
             {
                 continue;
             }
-            if request.erases_elsewhere {
+            if request.options.erase_elsewhere {
                 found.mails_to_erase.push(hit.id);
             } else {
                 found.mails_kept += 1;

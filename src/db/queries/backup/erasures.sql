@@ -1,7 +1,8 @@
--- Returns a page of the logged erasures of personal data, so that `sealpost restore` can list those that it would undo.
--- `subject` is the hash of the person's address.
-SELECT seq, subject, at
-FROM operator_log
-WHERE seq > :after AND action = 'person_forgotten'
-ORDER BY seq
+-- Lists the kept erasures that the restored operator log lacks, and that therefore have to be repeated.
+SELECT subject AS recipient_hash, at, operator, note, selection
+FROM outbox_kept_erasures kept
+WHERE NOT EXISTS (
+  SELECT 1 FROM operator_log WHERE subject = kept.subject AND at = kept.at AND action = 'person_forgotten'
+)
+ORDER BY subject, at
 LIMIT :rows_max

@@ -19,6 +19,14 @@ impl Address {
         })
     }
 
+    /// The addresses that `is_in` finds in the text.
+    pub fn all_in(text: &str) -> Vec<Self> {
+        let text = half_width(&unescaped(text));
+        let candidates = text.match_indices('@').filter_map(|(at, _)| address_around(&text, at));
+        let emails = candidates.filter_map(|(local, domain)| check_email(&format!("{local}@{domain}")).ok());
+        emails.map(|email| Self { email, name: None }).collect()
+    }
+
     /// Returns two lower-case substrings with which SQL can preselect texts for `is_in`: a word of the local part and a
     /// label of the domain. Either may be empty. Every spelling contains both, unless its letters are escaped or
     /// full-width.

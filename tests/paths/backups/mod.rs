@@ -4,6 +4,8 @@
 //! Before a restore the database is "closed": it refuses new mails. Afterwards all mail (the scope `*`) is paused until
 //! an operator lifts the pause, because the backup's waiting mails may have been sent meanwhile.
 
+mod kept;
+
 use std::time::Duration;
 
 use sealpost::db::backup::TABLES;
@@ -181,11 +183,15 @@ async fn snapshot(world: &TestWorld) -> Vec<Value> {
     tables
 }
 
-/// Closes the database and loads the snapshot into it. Returns the body for the last step, `finish`.
-async fn load(world: &TestWorld, tables: &[Value]) -> Value {
+async fn close(world: &TestWorld) {
     for name in ["begin", "close"] {
         run_step(world, name, "bkp_present").await;
     }
+}
+
+/// Closes the database and loads the snapshot into it. Returns the body for the last step, `finish`.
+async fn load(world: &TestWorld, tables: &[Value]) -> Value {
+    close(world).await;
     run_step(world, "begin-restore", "bkp_nightly").await;
     // Clear child tables before their parents, and collect the row counts that `finish` verifies.
     let mut finish_body = json!({ "backup": "bkp_nightly", "counts": {}, "sequences": {} });
@@ -300,6 +306,9 @@ async fn unsubscribes_and_complaints_work_for_a_mail_that_a_restore_removed() {
     for intent in &mails {
         assert_eq!(send_and_get_status(&world, intent.clone()).await, "sent");
     }
+    // A new database replaces the one that has sent them.
+    let (lost_world, world) = (world, TestWorld::new().await);
+    world.mailer.model.swap(&lost_world.mailer.model);
     restore(&world, &backup).await;
     lift_pause_and_run(&world).await;
     // Click the announcement's unsubscribe link, although the restore has removed that mail.

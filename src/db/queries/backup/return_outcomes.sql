@@ -1,0 +1,26 @@
+-- Gives those of the next kept mails that the backup has in an earlier state their last one.
+UPDATE outbox
+SET
+  (status, cause, provider, provider_scope, {kept_outcome}) = (
+    -- A mail with a frozen request must name a provider.
+    SELECT
+      status, cause, coalesce(provider, outbox.provider), coalesce(provider_scope, outbox.provider_scope),
+      {kept_outcome}
+    FROM outbox_kept_mails
+    WHERE created_at = +outbox.created_at AND id = +outbox.id
+  ),
+  dead_class = NULL, last_error = NULL, {stop_sending}
+WHERE seq IN (
+  SELECT o.seq
+  FROM {next_kept_mails} kept
+  CROSS JOIN outbox o ON o.id = kept.id AND o.created_at = kept.created_at
+  WHERE o.status <> 'sent' AND o.pruned_at IS NULL
+    -- The backup may be the newer one, if it comes from a database that was used in place of this one.
+    AND (kept.status = 'sent' OR kept.updated_at >= o.updated_at)
+    AND (o.status <> kept.status OR o.resolved_at IS NOT kept.resolved_at)
+    AND NOT EXISTS (
+      SELECT 1 FROM outbox other
+      WHERE other.provider = kept.provider AND other.provider_scope = kept.provider_scope
+        AND other.provider_message_id = kept.provider_message_id
+    )
+)

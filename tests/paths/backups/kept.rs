@@ -1,0 +1,236 @@
+//! Tests what a restore keeps of a database in use: the mails that went out or may have, and the erasures.
+
+use sealpost::ports::{Random as _, World as _};
+use sealpost_testkit::{
+    APP, DAY, MINUTE, TestWorld, forget_address, integer, message_ids, notice_to, ok, operator_get, operator_post,
+    post_provider_event, resolve, state, unknown_mails,
+};
+use serde_json::{Value, json};
+
+use super::{close, intent_for, lift_pause_and_run, pause, send_and_get_status, snapshot};
+
+const ADA: &str = "ada@example.com";
+
+/// Makes the requests that `sealpost restore` makes for this snapshot, but at most `steps_max`. Returns whether the
+/// database is open.
+async fn restore_up_to(world: &TestWorld, tables: &[Value], steps_max: usize) -> bool {
+    let mut finish = json!({ "backup": "bkp_nightly", "counts": {}, "sequences": {}, "words": [format!("<{ADA}>")] });
+    for table in tables {
+        let (name, count) = (
+            table["table"].as_str().unwrap(),
+            table["rows"].as_array().unwrap().len(),
+        );
+        finish["counts"][name] = count.into();
+        if ["outbox", "events", "operator_log"].contains(&name) {
+            finish["sequences"][name] = table["rows"]
+                .as_array()
+                .unwrap()
+                .last()
+                .map_or(json!(0), |row| row[0].clone());
+        }
+    }
+    let clears = tables.iter().rev().map(|table| ("clear", table));
+    let filled = tables.iter().filter(|table| table["rows"] != json!([]));
+    let steps = [("begin-restore", &finish)]
+        .into_iter()
+        .chain(clears)
+        .chain(filled.map(|table| ("insert", table)))
+        .chain(std::iter::repeat(("finish", &finish)));
+    for (name, body) in steps.take(steps_max) {
+        if ok(operator_post(world, &format!("/v1/backup/{name}"), body).await)["isOpen"] == true {
+            return true;
+        }
+    }
+    false
+}
+
+async fn restore(world: &TestWorld, tables: &[Value]) {
+    close(world).await;
+    assert!(restore_up_to(world, tables, 1_000).await);
+}
+
+async fn count(world: &TestWorld, sql: &'static str) -> i64 {
+    integer(&world.sql(sql, vec![]).await[0][0])
+}
+
+async fn rows_with_ada(world: &TestWorld) -> Vec<String> {
+    Vec::from_iter(world.dump_database().await.into_iter().filter(|row| row.contains(ADA)))
+}
+
+/// Whether a request for this person's notice is a repeated one.
+async fn is_known(world: &TestWorld, name: &str) -> bool {
+    let intents = json!({ "intents": [intent_for("notice", name)] });
+    world.post("/v1/intents", APP, &intents).await.body["intents"][0]["duplicate"] == true
+}
+
+#[tokio::test]
+async fn a_later_mail_keeps_its_key_only_if_it_went_out_or_may_have() {
+    let world = TestWorld::new().await;
+    let backup = snapshot(&world).await;
+    let unknown = unknown_mails(&world, 1).await.remove(0);
+    let sent = world.record_one(intent_for("notice", "sent")).await;
+    world.deliver_ids(&[&sent]).await;
+    let in_doubt = world.record_one(intent_for("notice", "doubt")).await;
+    world.mailer.fault_always("accept_then_drop");
+    world.deliver_ids(&[&in_doubt]).await;
+    world.mailer.clear_faults();
+    world.record_one(intent_for("notice", "waits")).await;
+    // The second restore finds only what the first has kept.
+    for _ in 0..2 {
+        restore(&world, &backup).await;
+        assert_eq!(world.status(&sent).await, "sent");
+        assert_eq!(world.status(&unknown).await, "unknown");
+        assert_eq!(world.state(&in_doubt).await, state("unknown", "restored"));
+        // The daily check misses no mail.
+        assert_eq!(
+            count(&world, "SELECT seq FROM sqlite_sequence WHERE name = 'outbox'").await,
+            3
+        );
+    }
+    for (name, is_kept) in [("sent", true), ("doubt", true), ("waits", false)] {
+        assert_eq!(is_known(&world, name).await, is_kept, "{name}");
+    }
+    assert_eq!(world.record_notice().await, unknown);
+    lift_pause_and_run(&world).await;
+    assert_eq!(world.mailer.accepted_count(), 4);
+    ok(operator_get(&world, &format!("/v1/explain/{in_doubt}")).await);
+    ok(resolve(
+        &world,
+        &unknown,
+        &json!({ "verdict": "sent", "messageId": "seen", "note": "log" }),
+    )
+    .await);
+    assert_eq!(
+        count(
+            &world,
+            "SELECT count(*) FROM sqlite_schema WHERE name GLOB 'outbox_kept_[mkre]*'"
+        )
+        .await,
+        0
+    );
+}
+
+#[tokio::test]
+async fn a_mail_of_the_backup_that_was_sent_since_stays_sent_also_if_a_resend_took_its_place() {
+    let world = TestWorld::new().await;
+    let resent = unknown_mails(&world, 1).await.remove(0);
+    let waiting = world.record_one(intent_for("notice", "waits")).await;
+    let backup = snapshot(&world).await;
+    let verdict = json!({ "verdict": "send_again", "note": "asked" });
+    assert_eq!(resolve(&world, &resent, &verdict).await.status, 202);
+    world.run_without_redelivery_for(2 * MINUTE, MINUTE).await;
+    restore(&world, &backup).await;
+    for id in [&resent, &waiting] {
+        assert_eq!(
+            world.get(&format!("/v1/intents/{id}"), APP).await.body["status"],
+            "sent"
+        );
+        assert_eq!(resolve(&world, id, &verdict).await.status, 409);
+    }
+}
+
+#[tokio::test]
+async fn a_new_database_keeps_its_mails_beside_those_of_the_lost_one() {
+    let lost_world = TestWorld::new().await;
+    lost_world
+        .record(&["n0", "n1"].map(|name| intent_for("notice", name)))
+        .await;
+    let backup = snapshot(&lost_world).await;
+    let world = TestWorld::new().await;
+    // Its sequence numbers and one of its keys are the backup's too, but its ids must differ.
+    world.random().fill(&mut [0; 4_096]);
+    world.clock.advance(DAY);
+    for name in ["n1", "new"] {
+        assert_eq!(send_and_get_status(&world, intent_for("notice", name)).await, "sent");
+    }
+    restore(&world, &backup).await;
+    for name in ["n0", "n1", "new"] {
+        assert!(is_known(&world, name).await, "{name}");
+    }
+    assert_eq!(world.count_in_state("sent").await, 2);
+}
+
+#[tokio::test]
+async fn a_bounce_that_names_nobody_blocks_no_recipient_of_a_kept_mail_to_several() {
+    let world = TestWorld::new().await;
+    let backup = snapshot(&world).await;
+    let to_both = notice_to("both", json!([ADA, "bo@example.com"]));
+    assert_eq!(send_and_get_status(&world, to_both).await, "sent");
+    restore(&world, &backup).await;
+    let bounce = json!({ "to": [], "bounce": { "type": "Permanent" } });
+    post_provider_event(&world, "late", &message_ids(&world)[0], "email.bounced", bounce).await;
+    assert_eq!(count(&world, "SELECT count(*) FROM outbox_recipients").await, 2);
+    assert_eq!(count(&world, "SELECT count(*) FROM suppressions").await, 0);
+}
+
+async fn pledge(world: &TestWorld) {
+    let form = json!({ "id": "form-pledges", "name": "Ada", "email": ADA, "amount": "5", "currency": "EUR", "beneficiary": "The Needle" });
+    assert_eq!(world.post("/v1/flows/pledges", APP, &form).await.status, 202);
+    world.run_without_redelivery_for(2 * MINUTE, MINUTE).await;
+}
+
+#[tokio::test]
+async fn an_erasure_is_repeated_with_its_options() {
+    for (options, pledges) in [
+        (json!({ "address": ADA }), 0),
+        (json!({ "address": ADA, "keepPledges": true }), 1),
+    ] {
+        let world = TestWorld::new().await;
+        pledge(&world).await;
+        let backup = snapshot(&world).await;
+        ok(operator_post(&world, "/v1/recipients/forget", &options).await);
+        let left = rows_with_ada(&world).await;
+        restore(&world, &backup).await;
+        assert_eq!(rows_with_ada(&world).await, left);
+        assert_eq!(count(&world, "SELECT count(*) FROM pledges").await, pledges);
+    }
+}
+
+#[tokio::test]
+async fn what_a_person_has_submitted_after_their_erasure_is_restored() {
+    let world = TestWorld::new().await;
+    ok(forget_address(&world, ADA).await);
+    pledge(&world).await;
+    restore(&world, &snapshot(&world).await).await;
+    assert_eq!(count(&world, "SELECT count(*) FROM pledges").await, 1);
+}
+
+/// Returns two backups. Ada's data is in both, and a sent mail only in the newer. After both, Ada is erased and another
+/// mail is sent.
+async fn two_backups_and_later_changes(world: &TestWorld) -> [Vec<Value>; 2] {
+    pledge(world).await;
+    pause(world, "announcement").await;
+    world.record_one(intent_for("announcement", "ada")).await;
+    let older = snapshot(world).await;
+    send_and_get_status(world, intent_for("notice", "between")).await;
+    let newer = snapshot(world).await;
+    ok(operator_post(
+        world,
+        "/v1/recipients/forget",
+        &json!({ "address": ADA, "cancelWaiting": true }),
+    )
+    .await);
+    send_and_get_status(world, intent_for("notice", "after")).await;
+    [older, newer]
+}
+
+#[tokio::test]
+async fn a_restore_that_dies_after_any_step_loses_no_key_and_no_erasure_even_if_an_older_backup_follows() {
+    for steps in 1.. {
+        let world = TestWorld::new().await;
+        let [older, newer] = two_backups_and_later_changes(&world).await;
+        close(&world).await;
+        let has_ended = restore_up_to(&world, &newer, steps).await;
+        restore(&world, &older).await;
+        assert_eq!(rows_with_ada(&world).await, Vec::<String>::new(), "after {steps} steps");
+        for name in ["between", "after"] {
+            assert!(is_known(&world, name).await, "{name}, after {steps} steps");
+        }
+        assert_eq!(world.count_in_state("canceled").await, 1, "after {steps} steps");
+        let logged = "SELECT count(*) FROM operator_log WHERE action = 'person_forgotten'";
+        assert_eq!(count(&world, logged).await, 1, "after {steps} steps");
+        if has_ended {
+            break;
+        }
+    }
+}
