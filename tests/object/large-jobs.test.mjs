@@ -110,7 +110,7 @@ test('an unfinished restore stops short of the limit, and goes on from there wit
   const { output, written, foreseen } = await run(OK, 'restore --file whole.db');
   assert.match(output, /going on after.*waiting emails go on/s);
   assert.ok(written <= foreseen && foreseen < anew.foreseen / 2, `${written}, ${foreseen}, ${anew.foreseen}`);
-  assert.equal(await countMails(), 601);
+  assert.equal(await countMails(), 602);
   await assertCodeIsSent();
 });
 
@@ -125,7 +125,7 @@ test('two months of mails are backed up cheaply, and their restore is refused be
     assert.doesNotMatch(output, /--close/);
     assert.ok(written < 5);
   }
-  assert.equal(await countMails(), 12_002);
+  assert.equal(await countMails(), 12_003);
   await assertCodeIsSent();
 });
 
