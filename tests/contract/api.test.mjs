@@ -30,7 +30,7 @@ const ELSEWHERE = {
   'settings.test.mjs': 'not_allowed door_closed receipt_door_closed receipt_secret_invalid setting_missing setting_invalid setting_out_of_bounds settings_contradict',
   'they need other settings: tests/paths/resend_proxy.rs': 'resend_rule_missing resend_key_missing resend_closed resend_would_send resend_pace_full resend_unreachable',
   'the app is down: tests/paths/resend_handlers.rs': 'event_not_forwarded',
-  'tests/object and tests/paths/backups.rs': 'no_letterbox database_full database_plan_used_up backup_replaced database_in_use database_moved restore_incomplete job_over_budget',
+  'tests/object and tests/paths/backups/': 'no_letterbox database_full database_plan_used_up backup_replaced database_in_use database_moved restore_incomplete job_over_budget',
   'SNS does not answer: tests/providers/ses.test.mjs': 'provider_not_reached',
   'tests/paths/recipient_limit.rs': 'recipient_limit',
   'tests/paths/table_marks.rs': 'table_taken table_unmarked',
@@ -189,7 +189,9 @@ describe('the HTTP surface and its snapshot', () => {
     await done('POST /v1/pauses', { scope: 'report_test', until: soon, reason: 'manual', note: NOTE });
     await done('GET /v1/pauses');
     await done('GET /v1/queues/main/stats');
-    await done('GET /health');
+    // Without this setting, the new alarm about the unknown mails fails /health. No tick posts to it meanwhile.
+    await stack.configure({ ALARM_URL: 'http://127.0.0.1:1/alarms' });
+    await done('GET /health').finally(() => stack.configure({}));
     await done('POST /v1/pauses/report_test/lift', { note: NOTE });
     const { recipientHash } = await done('POST /v1/suppressions', { address: known.to, family: 'campaign', reason: 'manual', until: soon, note: NOTE });
     await done('POST /v1/suppressions/import', { addresses: ['imported@example.org', 'nobody'], reason: 'bounced', family: 'campaign', note: NOTE });

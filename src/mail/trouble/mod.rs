@@ -58,7 +58,8 @@
 //! minutes. Dead letters and unknown mails that need a decision are always posted. The rule about results posts only
 //! the mails that no other alarm has spoken of (`told.rs`). `alarm.rs` posts each code when it begins and ends, for each
 //! new family or cause, when it has grown severalfold, and once a day while new mails come to it.
-//! An operator can dismiss the alarm of a stall or a loss, which ends it.
+//! An operator can dismiss the alarm of a stall or a loss, which ends it. Without `ALARM_URL`, whatever would be posted
+//! fails `/health` for 15 minutes.
 
 pub mod alarm;
 pub mod arrival;
