@@ -71,3 +71,56 @@ pub(super) fn read(lookup: &dyn Lookup) -> Result<Option<AllowList>, SettingErro
         redirect_to,
     }))
 }
+
+#[cfg(test)]
+mod tests {
+    use crate::config::tests::{error_message, read};
+
+    #[test]
+    fn an_environment_is_a_production_by_its_name_or_its_word_unless_it_is_local() {
+        let is_production = |settings: &[_]| read(settings).unwrap().is_production();
+        for name in ["production", "Prod", "prd_2", "prod-eu", "live"] {
+            assert!(is_production(&[("ENVIRONMENT", name)]), "{name}");
+        }
+        for name in [
+            "staging",
+            "main",
+            "pre-prod",
+            "products",
+            "live-test",
+            "prod_eu-Staging",
+        ] {
+            assert!(!is_production(&[("ENVIRONMENT", name)]), "{name}");
+        }
+        let everybody = ("ALLOWED_RECIPIENTS", " * ");
+        assert!(is_production(&[("ENVIRONMENT", "main"), everybody]));
+        assert!(!is_production(&[("ENVIRONMENT", "local"), everybody]));
+        assert_eq!(read(&[everybody]).unwrap().allowed_recipients, None);
+        assert!(error_message(&[everybody, ("REDIRECT_TO", "qa@b.example")]).contains("while REDIRECT_TO is set"));
+        assert!(error_message(&[("ALLOWED_RECIPIENTS", "*, a@b.example")]).contains("* alone"));
+    }
+
+    #[test]
+    fn a_list_of_allowed_recipients_that_names_nobody_allows_nobody() {
+        assert_eq!(read(&[]).unwrap().allowed_recipients, None);
+        for setting in [
+            ("ALLOWED_RECIPIENTS", ""),
+            ("ALLOWED_RECIPIENTS", " , "),
+            ("REDIRECT_TO", "qa@b.example"),
+        ] {
+            assert!(
+                !read(&[setting])
+                    .unwrap()
+                    .allowed_recipients
+                    .unwrap()
+                    .admits("a@b.example")
+            );
+        }
+        for wrong in ["b.example", "*@b.example", "@*.example", "a@b.example; c@d.example"] {
+            assert!(
+                error_message(&[("ALLOWED_RECIPIENTS", wrong)]).starts_with("ALLOWED_RECIPIENTS "),
+                "{wrong}"
+            );
+        }
+    }
+}
