@@ -164,7 +164,7 @@ pub(crate) async fn resolve(context: Context<'_, impl World>) -> Result<Done<Res
         )),
         VerdictResult::ContentGone => Err(Failure::refused(
             RefusalCode::ContentGone,
-            "The content was removed after the retention. Nothing was written; the app has to send it again.",
+            "The content is gone, as after the retention or a restore. Nothing was written; the app has to send it again under a new key.",
         )),
     }
 }

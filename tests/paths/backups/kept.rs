@@ -130,6 +130,39 @@ async fn a_mail_of_the_backup_that_was_sent_since_stays_sent_also_if_a_resend_to
 }
 
 #[tokio::test]
+async fn a_mail_that_came_into_doubt_after_the_backup_takes_the_verdict_not_sent() {
+    let world = TestWorld::new().await;
+    let earlier = world.record_one(intent_for("notice", "earlier")).await;
+    let backup = snapshot(&world).await;
+    let later = world.record_one(intent_for("notice", "later")).await;
+    world.mailer.fault_always("accept_then_drop");
+    for id in [&earlier, &later] {
+        world.deliver_ids(&[id]).await;
+    }
+    restore(&world, &backup).await;
+    for id in [&earlier, &later] {
+        ok(resolve(&world, id, &json!({ "verdict": "not_sent", "note": "log" })).await);
+        assert_eq!(world.state(id).await, state("failed", "verdict_not_sent"));
+    }
+}
+
+#[tokio::test]
+async fn a_mail_that_has_bounced_since_the_backup_stays_bounced() {
+    let world = TestWorld::new().await;
+    let id = world.record_one(notice_to("one", ADA)).await;
+    world.deliver_ids(&[&id]).await;
+    let message_id = &message_ids(&world)[0];
+    post_provider_event(&world, "first", message_id, "email.delivered", json!({ "to": [ADA] })).await;
+    let backup = snapshot(&world).await;
+    world.clock.advance(MINUTE);
+    let bounce = json!({ "to": [ADA], "bounce": { "type": "Permanent" } });
+    post_provider_event(&world, "second", message_id, "email.bounced", bounce).await;
+    restore(&world, &backup).await;
+    let shown = world.get(&format!("/v1/intents/{id}"), APP).await;
+    assert_eq!(shown.body["delivery"], "bounced");
+}
+
+#[tokio::test]
 async fn a_new_database_keeps_its_mails_beside_those_of_the_lost_one() {
     let lost_world = TestWorld::new().await;
     lost_world

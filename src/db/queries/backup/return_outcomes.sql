@@ -1,4 +1,4 @@
--- Gives those of the next kept mails that the backup has in an earlier state their last one.
+-- Gives those of the next kept mails that the backup has in an earlier state, or with an earlier delivery, their last.
 UPDATE outbox
 SET
   (status, cause, provider, provider_scope, {kept_outcome}) = (
@@ -14,13 +14,15 @@ WHERE seq IN (
   SELECT o.seq
   FROM {next_kept_mails} kept
   CROSS JOIN outbox o ON o.id = kept.id AND o.created_at = kept.created_at
-  WHERE o.status <> 'sent' AND o.pruned_at IS NULL
-    -- The backup may be the newer one, if it comes from a database that was used in place of this one.
-    AND (kept.status = 'sent' OR kept.updated_at >= o.updated_at)
-    AND (o.status <> kept.status OR o.resolved_at IS NOT kept.resolved_at)
+  WHERE o.pruned_at IS NULL
+    -- 'sent' wins, and otherwise the newer one. That may be the backup, if it comes from a database that was used in
+    -- place of this one.
+    AND (kept.status = 'sent', kept.updated_at) >= (o.status = 'sent', o.updated_at)
+    AND (o.status, o.resolved_at, o.delivery) IS NOT (kept.status, kept.resolved_at, kept.delivery)
+    AND (o.status <> 'sent' OR o.provider_message_id = kept.provider_message_id)
     AND NOT EXISTS (
       SELECT 1 FROM outbox other
       WHERE other.provider = kept.provider AND other.provider_scope = kept.provider_scope
-        AND other.provider_message_id = kept.provider_message_id
+        AND other.provider_message_id = kept.provider_message_id AND other.seq <> o.seq
     )
 )
