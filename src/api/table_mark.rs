@@ -19,10 +19,9 @@ const NO_MARK: &str = "none";
 
 const WRITE_IT: &str =
     "Nothing was recorded. Store this response's mark in sealpost_outbox, and repeat the request with it.";
-const NOT_PRODUCTION: &str = "This sealpost_outbox is marked as production's, and this Sealpost is no production, so the rows stay. Give this app a database of its own. In a copy of production's, run `DELETE FROM sealpost_outbox`.";
-const OTHER_SEALPOST: &str = "This sealpost_outbox is marked by a production with another RECIPIENT_SECRET, so the rows stay. Check the app's database, and its address or binding of Sealpost.";
-const OTHER_APP: &str = "This sealpost_outbox is marked by an app with other keys, because of mails=own, so the rows stay. Give each of the two a table of its own, or both one name.";
-const TAKE_OVER: &str = "To take the table over on purpose, with its waiting emails, stop its owner's sweeps and run `DELETE FROM sealpost_outbox WHERE id = 'sealpost-mark'`.";
+const NOT_PRODUCTION: &str = "This sealpost_outbox is marked as production's, and this Sealpost is no production. The rows stay, and production sends them to their real recipients, also those that this app has stored. Give this app a database of its own. Only if this is a copy of production's, take the table over with `DELETE FROM sealpost_outbox`.";
+const OTHER_SEALPOST: &str = "This sealpost_outbox is marked by a production with another RECIPIENT_SECRET, so the rows stay. Check the app's database, and its address or binding of Sealpost. To take the table over on purpose, with its waiting emails, stop its owner's sweeps and run `DELETE FROM sealpost_outbox WHERE id = 'sealpost-mark'`.";
+const OTHER_APP: &str = "This sealpost_outbox is marked by an app with other keys, because of mails=own, so the rows stay. Give each of the two a table of its own, or both one name. To take the table over on purpose, with its waiting emails, stop its owner's sweeps and run `DELETE FROM sealpost_outbox WHERE id = 'sealpost-mark'`.";
 
 /// Apps' tables hold it as JSON, so its members cannot change.
 #[derive(Deserialize, Serialize)]
@@ -57,7 +56,7 @@ pub(super) async fn check(world: &impl World, config: &Config, request: &Request
             if let Err(error) = sweeps::note_shut_out(world.database(), &app.name, world.now()).await {
                 world.log().warn(LogCode::DatabaseFailed, error.code());
             }
-            Err(Response::problem(RefusalCode::TableTaken, reason).with_detail(format!("{reason} {TAKE_OVER}")))
+            Err(Response::problem(RefusalCode::TableTaken, reason))
         }
     }
 }

@@ -86,7 +86,9 @@ async fn others_leave_a_marked_table_alone_and_learn_how_to_take_it_over() {
         let response = hand_over(&world, token, &mark).await;
         assert_eq!(status_and_code(&response), (409, "table_taken"), "{change:?}");
         let detail = response.body["detail"].as_str().unwrap();
-        assert!(detail.contains(reason) && detail.contains("WHERE id = 'sealpost-mark'"));
+        assert!(detail.contains(reason) && detail.contains("DELETE FROM sealpost_outbox"));
+        // Without the mark, staging or the local stack would swallow production's waiting mails.
+        assert_eq!(detail.contains("WHERE id = 'sealpost-mark'"), change.0 != "ENVIRONMENT");
         assert_eq!(sent(&world).await, 0);
     }
 }
