@@ -21,3 +21,9 @@ export function statements() {
     return { file, sql, names };
   });
 }
+
+/** The script that creates the tables which exist only during a restore. */
+export const restoreTables = () =>
+  statements()
+    .flatMap(({ file, sql }) => (file.startsWith('backup/create_kept_') ? sql : []))
+    .join(';\n');

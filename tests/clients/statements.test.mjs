@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { migrate } from '../../npm/lib/stack.mjs';
 import { request } from '../e2e/control.mjs';
 import { startSqld, Unavailable } from './sqld-server.mjs';
-import { statements } from './statements.mjs';
+import { restoreTables, statements } from './statements.mjs';
 
 test('a real sqld accepts every statement', async (context) => {
   const server = await startSqld().catch((error) =>
@@ -14,6 +14,8 @@ test('a real sqld accepts every statement', async (context) => {
   if (!server) return;
   context.after(() => server.stop());
   await migrate(server.url);
+  const prepare = [{ type: 'sequence', sql: restoreTables() }, { type: 'close' }];
+  await request(`${server.url}/v2/pipeline`, { method: 'POST', body: { requests: prepare } });
   const refused = [];
   for (const { file, sql, names } of statements()) {
     const stmt = { sql, named_args: names.map((name) => ({ name, value: { type: 'null' } })) };

@@ -2,10 +2,15 @@
 // tests/paths/plans/ checks that those plans are efficient.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { statements } from '../statements.mjs';
-import { libsql, object, queryRows, transact } from './setup.mjs';
+import { restoreTables, statements } from '../statements.mjs';
+import { libsql, object, queryRows, runScript, transact } from './setup.mjs';
 
-test('the object runs every statement with the same indexes as libSQL, and no index of `outbox` is unused', async () => {
+test('the object runs every statement with the same indexes as libSQL, and no index of `outbox` is unused', async (context) => {
+  const dropTables = Array.from(restoreTables().matchAll(/IF NOT EXISTS (\w+)/g), ([, name]) => `DROP TABLE ${name}`);
+  for (const engine of [libsql, object]) {
+    await runScript(engine, restoreTables());
+    context.after(() => runScript(engine, dropTables.join(';')));
+  }
   const differences = [];
   const listIndexes = "SELECT name FROM sqlite_schema WHERE tbl_name = 'outbox' AND sql LIKE 'CREATE INDEX%'";
   const unusedIndexes = new Set((await queryRows(object, listIndexes)).flat());
