@@ -41,7 +41,8 @@ export async function migrate(databaseUrl, token, verb = 'up') {
   const said = [];
   // What the environment names may be another database, and its token is no business of this one.
   machine.variable = () => undefined;
-  machine.write = (errors, text) => said.push(text);
+  // The caller has named the database.
+  machine.write = (errors, text) => said.push(text.replace(/^sealpost: using .*\n/, ''));
   const code = await sealpost(machine, ['migrate', verb, '--url', databaseUrl, ...(token ? ['--token', token] : [])]);
   if (code !== 0) throw new Failure(said.join('').replace('sealpost: ', '').trim());
   return said.join('').trim();

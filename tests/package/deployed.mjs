@@ -15,7 +15,7 @@ export const STAGING_VARS = 'env.staging.vars';
 export const FILE = Buffer.concat([Buffer.from(Array.from({ length: 256 }, (_, byte) => byte)), randomBytes(50_000)]);
 /** Matches the output of a successful `sealpost check`, which prints a line for each stage. */
 export const CHECK_PASSED =
-  /^worker .*\ndatabase .*\nbackup .*\nalarms .*\nsweep .*\nproject .*\n(recipients .*\n)?recorded .*\nqueued .*\nconsumed .*\n(domain .*\n)*sent .*\ndelivered .*\nrelay .*\n$/;
+  /^sealpost: using \S+\nworker .*\ndatabase .*\nbackup .*\nalarms .*\nsweep .*\nproject .*\n(recipients .*\n)?recorded .*\nqueued .*\nconsumed .*\n(domain .*\n)*sent .*\ndelivered .*\nrelay .*\n$/;
 
 /** The steps that `deploy` lists as left to do, each by its first three words. */
 export const stepsLeft = (output) => output.split('\nLeft to do:\n')[1]?.match(/(?<=^\d+\. )\S+ \S+ \S+/gm) ?? [];
