@@ -8,7 +8,7 @@ import { isCi } from './ci.ts';
 import type { Environment } from './environment.ts';
 import type { Facts } from './facts.ts';
 import { promptForSecret } from './prompts.ts';
-import { MissingSecret, NO_ALARM_URL, type SecretPlan } from './secret-plan.ts';
+import { NO_ALARM_URL, type SecretPlan } from './secret-plan.ts';
 import { readSettings } from './settings.ts';
 import type { Deploying } from './steps.ts';
 import { trimUrl } from './url.ts';
@@ -32,11 +32,9 @@ export function requireAlarmUrl({ environment, running, shell }: Facts, secrets:
     throw new Failure(
       `ALARM_URL is empty ${environment.underVars}. Remove it, or write "${NO_ALARM_URL}" to go without alarms. Nothing was uploaded.`,
     );
-  throw new MissingSecret(
-    'ALARM_URL',
-    `${CHATS}, for Sealpost's alarms; or the word ${NO_ALARM_URL}, to go without`,
-    withVariables({ ALARM_URL: 'https://…' }, environment.deployCommand),
-  );
+  throw secrets.missing('ALARM_URL', `${CHATS}, for Sealpost's alarms; or the word ${NO_ALARM_URL}, to go without`, {
+    ALARM_URL: 'https://…',
+  });
 }
 
 /** Asks until the Worker would accept the answer, so that a slip does not lose the secrets that were typed before. */

@@ -27,11 +27,14 @@ export function checkRecipients({ environment, running, secretNames }: Facts): v
     ['ALLOWED_RECIPIENTS', 'REDIRECT_TO'].some((each) => secretNames.includes(each));
   if (isProductionName(label) ? isProductionTable : isRestricted) return;
 
-  const problem = isProductionName(label)
+  const isMislabelled = isProductionName(label);
+  const problem = isMislabelled
     ? `${title} is not named as production, but its ENVIRONMENT is "${label}". Unless it is a production, change that to "${name || 'development'}".`
     : `${title} would email everybody, but its ENVIRONMENT, "${label}", is not named as production.`;
-  throw new Failure(`${problem} Nothing was uploaded.
-It needs one of these ${environment.underVars}:
+  if (isRestricted) throw new Failure(`${problem} Nothing was uploaded.`);
+  const hint = isProductionTable ? ' If it is your production, correct a misspelt name, or take the last choice.' : '';
+  throw new Failure(`${problem}${hint} Nothing was uploaded.
+It ${isMislabelled ? 'also ' : ''}needs one of these ${environment.underVars}:
   ALLOWED_RECIPIENTS = "qa@example.com, @example.org"   # it emails only these
   REDIRECT_TO = "qa@example.com"                        # this address gets all its email
   ALLOWED_RECIPIENTS = "*"                              # it is a production, and emails everybody
@@ -39,16 +42,17 @@ Then ${environment.deployAgain}.`);
 }
 
 /**
- * Prints nothing if wrangler.toml lets everybody be mailed. The Worker does not report `ALLOWED_RECIPIENTS` and
- * `REDIRECT_TO`, so they are only known to apply if the file `isDeployed`.
+ * Prints nothing if wrangler.toml sets neither `ALLOWED_RECIPIENTS` nor `REDIRECT_TO`. The Worker does not report them,
+ * so they are only known to apply if the file `isDeployed`.
  */
 export function sayWhoGetsMail(environment: Environment, { isDeployed }: { isDeployed: boolean }): void {
-  const list = readAllowed(environment);
-  if (!list) return;
-  const { allowed, redirect } = list;
   const condition = isDeployed ? '' : 'if this wrangler.toml is deployed, ';
   // This line only repeats wrangler.toml, also in `check`.
   const report = (who: string) => sayPart('recipients', `${condition}${environment.title} ${who}`);
+  if (environment.trimmedVariable('ALLOWED_RECIPIENTS') === '*') report('is a production, and emails everybody');
+  const list = readAllowed(environment);
+  if (!list) return;
+  const { allowed, redirect } = list;
   const others = redirect ? `${redirect} takes the place of everybody else` : 'everybody else is left out';
   if (allowed) report(`emails only ${allowed}; ${others}`);
   else if (redirect) report(`sends all email to ${redirect}`);

@@ -54,8 +54,11 @@ export async function connectResend(deploying: Deploying): Promise<void> {
   const { nextFile } = secrets;
   const hasSecret = secrets.has('WEBHOOK_SECRETS');
   const listing = hasSecret && !nextFile.webhookId ? undefined : await listWebhooks(environment, nextFile);
-  // Production may have taken over the webhook that this environment made.
-  const isLost = listing?.webhooks.some((each) => each.id === nextFile.webhookId && holderOf(environment, each));
+  // An interrupted deployment may have created the webhook already, or the user may have pointed one here.
+  const existing = listing && webhookTo(resendEndpoint(workerUrl), listing.webhooks);
+  const made = listing?.webhooks.find(({ id }) => id === nextFile.webhookId);
+  // Production may have taken over the webhook that this environment made, or the key may be another account's now.
+  const isLost = listing && (made ? holderOf(environment, made) : !existing);
   if (hasSecret && !isLost) {
     // A webhook exists already. `moveResend` needs its URL, to notice a change of the Worker's address. If none was
     // saved, as when the user added the webhook by hand, assume that it leads to the Worker that is running now.
@@ -64,8 +67,6 @@ export async function connectResend(deploying: Deploying): Promise<void> {
     return;
   }
   if (!listing) return;
-  // An interrupted deployment may have created the webhook already, or the user may have pointed one here.
-  const existing = webhookTo(resendEndpoint(workerUrl), listing.webhooks);
   await (existing ? adoptWebhook(deploying, listing, existing) : createWebhook(deploying, listing));
 }
 

@@ -134,8 +134,17 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
     this.#addIfSupplied(name, this.nextFile[name]);
     // The database is read and migrated from this machine, so its token is needed even if the Worker has one.
     const isAvailable = name === 'DATABASE_TOKEN' ? this.nextFile[name] : this.has(name);
-    if (!isAvailable)
-      throw new MissingSecret(shellNameOf(name), source, withVariables(examples, environment.deployCommand));
+    if (!isAvailable) throw this.missing(name, source, examples);
+  }
+
+  /** The failure for a secret. Its command also has those that were passed so far, since a failed run saves none. */
+  missing(name: string, source: string, examples: Record<string, string>): MissingSecret {
+    const passed = Object.keys(this.upload).flatMap((each) => (this.#passed(each) ? [[shellNameOf(each), '…']] : []));
+    const command = withVariables(
+      { ...Object.fromEntries(passed), ...examples },
+      this.#facts.environment.deployCommand,
+    );
+    return new MissingSecret(shellNameOf(name), source, command);
   }
 
   #addOptional(name: string): void {
@@ -174,10 +183,16 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
     const { environment, shell } = this.#facts;
     for (const { secrets = {}, optionalSecrets = [], warning } of providersInUse(settings)) {
       for (const [name, { source }] of Object.entries(secrets)) this.#addRequired(name, source, exampleValues(secrets));
+      const isNew = Object.keys(secrets).some((each) => this.#passed(each));
+      for (const [name, { source }] of Object.entries(secrets)) {
+        // Half of a new key would not fit the other half that the Worker has.
+        if (isNew && !this.#passed(name) && !environment.variable(name))
+          throw this.missing(name, source, exampleValues(secrets));
+      }
       for (const name of optionalSecrets) {
         // An optional secret, such as AWS's session token, belongs to the credentials with which it was saved. Forget
         // it if the shell supplies new ones.
-        if (Object.keys(secrets).some((each) => this.#passed(each))) delete this.nextFile[name];
+        if (isNew) delete this.nextFile[name];
         this.#addOptional(name);
       }
       const ignored = Object.keys(secrets).filter((name) => shell[name] && !this.#passed(name));

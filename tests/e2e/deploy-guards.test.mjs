@@ -36,8 +36,9 @@ test('an environment that is not named as production must say whom it mails', ()
   // The Worker would take itself for production, and mark the outbox tables that it sweeps.
   assert.throws(
     () => checkRecipients(factsOf('staging', { ENVIRONMENT: 'production', REDIRECT_TO: 'qa@a.example' })),
-    /change that to "staging"/,
+    /change that to "staging"\. Nothing was uploaded\.$/,
   );
+  assert.throws(() => checkRecipients(factsOf('', { ENVIRONMENT: 'prodution' })), /correct a misspelt name/);
   for (const [table, vars] of [
     ['', { ENVIRONMENT: 'production' }],
     ['prod-eu', { ENVIRONMENT: 'prod-eu' }],
@@ -73,6 +74,8 @@ test('a new Worker needs ALARM_URL or the word none, which never replaces an add
     return secrets.upload.ALARM_URL;
   };
   assert.throws(() => uploaded(firstFacts()), /ALARM_URL is missing.*the word none/);
+  // The secrets of a run that has failed are not saved.
+  assert.throws(() => uploaded(firstFacts()), /\n {2}.*RESEND_API_KEY=… .*ALARM_URL='https:\/\/…' /);
   assert.throws(() => uploaded(firstFacts({ CI: 'true' })), /ALARM_URL is missing/);
   assert.throws(() => uploaded(firstFacts({}, { ALARM_URL: '' })), /ALARM_URL is empty/);
   assert.equal(uploaded(firstFacts({ ALARM_URL: CHAT })), CHAT);
@@ -100,6 +103,8 @@ test("AWS's own variables never reach the Worker or this machine's file", () => 
     assert.deepEqual([first.origins.AWS_ACCESS_KEY_ID, first.warnings], ['shell', []]);
 
     const secretNames = ['AWS_ACCESS_KEY_ID', 'AWS_SECRET_ACCESS_KEY'];
+    const half = { ...deployedWith({}), secretNames, shell: { SEALPOST_AWS_ACCESS_KEY_ID: 'new', CI } };
+    assert.throws(() => planWith(half), /SEALPOST_AWS_SECRET_ACCESS_KEY is missing/);
     const later = planWith({ ...deployedWith({}), secretNames, shell: { ...own, CI } });
     assert.deepEqual([later.upload, later.nextFile].flatMap(keysIn), Array(6).fill(undefined));
     assert.match(later.warnings.join(), /does not get this shell's AWS_ACCESS_KEY_ID.*pass SEALPOST_AWS_ACCESS_KEY_ID/);

@@ -74,6 +74,19 @@ test("production gets Resend's only webhook although staging came first, and kee
   await project.assertCommand(`${DEPLOY} staging`, 0, /^events .* was made/m);
   assert.deepEqual(endpoints(), ['sealpost', 'sealpost-staging'].map(endpointOf));
   assert.equal(secretOf('sealpost-staging'), resend.webhooks[1].signing_secret);
+
+  // As in another account, the webhook that staging has made is not there.
+  resend.webhooks.length = 0;
+  await project.assertCommand(`${DEPLOY} staging`, 0, /^events .* was made/m);
+  assert.deepEqual(endpoints(), [endpointOf('sealpost-staging')]);
+  assert.equal(secretOf('sealpost-staging'), resend.webhooks[0].signing_secret);
+
+  const copy = 'cp .sealpost/deployed.json .sealpost/deployed-staging.json';
+  await project.assertCommand(
+    `${copy} && ${DEPLOY} staging`,
+    1,
+    /deployed-staging\.json has the secrets of production/,
+  );
 });
 
 const subscription = (id, domain, more) => ({

@@ -90,8 +90,10 @@ function rulesForAppToken(known: KnownTokens, name: string, requestedRules: stri
   const knownApp = existingToken ?? apps.find((app) => app.name === name);
   const isNewApp = !knownApp && !boundApps.includes(name);
   if (!existingToken && !boundApps.includes(name)) requireSharingRule(known, name, requestedRules);
-  if (requestedRules === undefined) return existingToken ? inheritedRules(existingToken) : '';
   const currentRules = knownApp?.rules ?? '';
+  // An entry may not be deployed yet, and the app must not share its keys until then.
+  const firstRules = known.isDeployed && currentRules.includes('mails=own') ? 'mails=own' : '';
+  if (requestedRules === undefined) return existingToken ? inheritedRules(existingToken) : firstRules;
   // An app without `mails=own` shares, whether or not it says so.
   const effectOf = (rules: string): string => normalizeRules(rules.replace('mails=shared', ''));
   if (!isNewApp && effectOf(requestedRules) !== effectOf(currentRules))
