@@ -52,8 +52,10 @@ describe('a year-old database on the free plan', async () => {
   });
 
   test('a word search reads only mails with content, however old they are', async () => {
+    // Operators cannot search the subjects of the family `emails`.
+    await stack.sql("UPDATE outbox SET family = 'notice' WHERE pruned_at IS NULL OR seq = 5");
     const [{ id }] = await stack.sql(`UPDATE outbox
-      SET family = 'notice', pruned_at = NULL, settled_at = ${await stack.clock.now()}, search_text = char(31) || 'scheduled'
+      SET pruned_at = NULL, settled_at = ${await stack.clock.now()}, search_text = char(31) || 'scheduled'
       WHERE seq = 5 RETURNING id`);
     await stack.sql('INSERT INTO letters SELECT ?, body FROM letters LIMIT 1', [id]);
     const { read } = await rowsOf(async () =>
