@@ -134,7 +134,7 @@ suite('a deployment', { concurrency: 2 }, () => {
     await deploy(
       `SMTP_URL=${smtpUrl}`,
       1,
-      /AWS_ACCESS_KEY_ID is missing.*\n {2}SEALPOST_AWS_ACCESS_KEY_ID=… SEALPOST_AWS_SECRET_ACCESS_KEY=… npx sealpost deploy/,
+      /AWS_ACCESS_KEY_ID is missing.*\n {2}SMTP_URL=… SEALPOST_AWS_ACCESS_KEY_ID=… SEALPOST_AWS_SECRET_ACCESS_KEY=… npx sealpost deploy/,
     );
     await deploy(`${keys} SMTP_URL=${smtpUrl.replace('smtp:', 'http:')}`, 1, /SMTP_URL must .*Nothing was uploaded/);
     assert.deepEqual(account.writes, []);
