@@ -70,8 +70,15 @@ for (const [name, engine] of Object.entries(ENGINES)) {
       assert.deepEqual(await ids(), [row.id, 'sealpost-mark']);
       await assertSent([]);
 
-      await engine.run(/DELETE FROM sealpost_outbox WHERE[^`]+/.exec(log.calls[0].arguments[1].message)[0]);
-      assert.deepEqual([await local.sweep(), await ids()], [ONE, []]);
+      const takeOver = /DELETE FROM sealpost_outbox WHERE[^`]+/;
+      // Without the mark, the local stack would swallow production's receipt.
+      assert.doesNotMatch(log.calls[0].arguments[1].message, takeOver);
+
+      await stack.configure(PRODUCTION);
+      const anothers = '{"app":"shop","sealpost":"another"}';
+      await engine.run(`UPDATE sealpost_outbox SET intent = '${anothers}' WHERE id = 'sealpost-mark'`);
+      await engine.run(takeOver.exec((await open().sweep()).error.message)[0]);
+      assert.deepEqual([await open().sweep(), await ids()], [ONE, ['sealpost-mark']]);
       await assertSent(['receipt']);
     });
 
