@@ -83,7 +83,7 @@ impl Store {
     fn read_suppressed(&self) -> BTreeSet<(String, String)> {
         let sql = "SELECT recipient_hash, family FROM suppressions WHERE lifted_at IS NULL AND until IS NULL
                  UNION ALL SELECT recipient_hash, ?1 FROM suppressions WHERE lifted_at IS NULL AND until IS NULL AND family = '*'
-                   AND (spares_from IS NULL OR instr(',' || complained_about || ',', ',' || ?1 || ',') > 0)";
+                   AND (spares_from IS NULL OR instr(',' || replace(complained_about, ':', ',') || ',', ',' || ?1 || ',') > 0)";
         self.query(sql, [REQUESTED_FAMILY], |row| Ok((row.get(0)?, row.get(1)?)))
     }
 
