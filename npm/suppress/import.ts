@@ -180,7 +180,7 @@ function resultLine(
 
 const reportLines = ({ repeated, unit, lifted, leftOut }: Report, results: string[]): string[] => [
   ...leftOut.map(({ at, why }) => `${unit} ${at} is left out: ${why}`),
-  ...lifted.map((at) => `${unit} ${at}: this suppression was lifted in Sealpost, and stays lifted`),
+  ...lifted.map((at) => `${unit} ${at}: a suppression of this address was lifted in Sealpost, and stays lifted`),
   ...(results.length > 0 ? results : ['There is no address to suppress.']),
   `${formatCount(leftOut.length)} left out, ${formatCount(lifted.length)} lifted before, ${formatCount(repeated)} repeated in the file`,
 ];

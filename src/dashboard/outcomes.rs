@@ -84,7 +84,7 @@ pub(super) fn describe(visit: &Visit<'_>, response: &OperationResponse, tense: T
                 @if params.get("reason") == "complained" && done.families == ["*"] { " Requested families are exempt." }
                 @for index in &done.invalid { " Entry " (index.saturating_add(1)) " is not an address." }
                 // An import skips an address whose suppression was lifted (ended) in Sealpost before.
-                @for index in &done.lifted { " The suppression of entry " (index.saturating_add(1)) " stays lifted." }
+                @for index in &done.lifted { " A suppression of entry " (index.saturating_add(1)) " stays lifted." }
             }
             OperationResponse::LiftSuppression(entry) => {
                 (recipient(&entry.recipient_hash)) ": the " (words::suppression_lifted(tense, &entry.family, &entry.reason))

@@ -148,6 +148,22 @@ async fn a_lift_from_before_an_import_stays_and_the_import_can_be_taken_back() {
 }
 
 #[tokio::test]
+async fn an_import_reports_each_lift_that_frees_a_family() {
+    for (reason, lifted, reached) in [
+        ("unsubscribed", json!([0]), &FAMILIES[1..]),
+        ("complained", json!([]), &FAMILIES[2..]),
+    ] {
+        let world = new_world().await;
+        let by_hand = json!({ "address": ADA, "family": "campaign" });
+        ok(operator_post(&world, "/v1/suppressions", &by_hand).await);
+        ok(operator_post(&world, "/v1/suppressions/lift", &by_hand).await);
+        let report = import(&world, json!({ "reason": reason, "family": "with-unsubscribe" })).await;
+        assert_eq!(report["lifted"], lifted, "{reason}");
+        assert_eq!(reaching(&world).await, reached, "{reason}");
+    }
+}
+
+#[tokio::test]
 async fn a_complaint_about_a_family_with_a_link_stops_only_such_families() {
     for (about, reached, stops) in [
         (&["announcement"][..], &["notice", "report"][..], "with-unsubscribe"),

@@ -9,11 +9,10 @@
     listed.key AS recipient_hash,
     max(
       s.lifted_at IS NOT NULL
-      -- A single family's lift stays too.
-      OR f.value = 'with-unsubscribe' AND EXISTS (
+      -- A single family's lift, whatever it has lifted, frees an unsubscriber from that family.
+      OR f.value = 'with-unsubscribe' AND :reason = 'unsubscribed' AND EXISTS (
         SELECT 1 FROM suppressions own
         WHERE own.recipient_hash = listed.key AND own.family <> '*' AND own.lifted_at IS NOT NULL
-          AND own.reason = 'unsubscribed'
       )
     ) AS is_lifted,
     max(s.lifted_at IS NULL AND (s.reason IS NULL OR {import_stops_more})) AS is_new

@@ -243,7 +243,8 @@ pub async fn import(
         "operate/import_counts",
         ends,
         families,
-        exempts_requested = list.spares_requested
+        exempts_requested = list.spares_requested,
+        reason = list.reason
     ));
     if is_dry_run {
         return transaction.run(database).await?.one(&counts);
