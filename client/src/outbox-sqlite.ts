@@ -13,7 +13,18 @@ export const OUTBOX_SCHEMA: readonly [table: string, index: string] = [
   'CREATE INDEX IF NOT EXISTS sealpost_outbox_sweep ON sealpost_outbox (refused_by)',
 ];
 
-const PENDING = Symbol('pending');
+/** Far more than the promises that an ORM or an async function puts around a result. No IO ends within any number. */
+const MICROTASKS_MAX = 200;
+
+async function needsNoIo(result: Promise<unknown>): Promise<boolean> {
+  let isSettled = false;
+  const settle = (): void => {
+    isSettled = true;
+  };
+  result.then(settle, settle);
+  for (let turn = 0; turn < MICROTASKS_MAX && !isSettled; turn++) await undefined;
+  return isSettled;
+}
 
 export function sqliteEngine(run: RunSql): Engine {
   const query: Engine['read'] = async (sql, values) => {
@@ -22,8 +33,10 @@ export function sqliteEngine(run: RunSql): Engine {
     const result = Promise.resolve(run(sql, values));
     // In a Worker, only a Durable Object's own storage responds at once. No other environment can reach that table, and
     // the object's alarm would take a mark for a waiting row, and never sleep.
-    if ('WebSocketPair' in globalThis) engine.isPrivate = (await Promise.race([result, PENDING])) !== PENDING;
-    return rowsOf(await result);
+    const isPrivate = 'WebSocketPair' in globalThis && (await needsNoIo(result));
+    const rows = rowsOf(await result);
+    engine.isPrivate = isPrivate;
+    return rows;
   };
   const engine: Engine = {
     seq: 'o.rowid',

@@ -49,7 +49,8 @@ export class TestShop extends Shop {
   }
   useFunction(isAsync) {
     const run = (sql, values) => this.ctx.storage.sql.exec(sql, ...values).toArray();
-    const sqlite = isAsync ? async (sql, values) => run(sql, values) : run;
+    const all = async (sql, values) => await run(sql, values);
+    const sqlite = isAsync ? async (sql, values) => all(sql, values) : run;
     this.outbox = createSqlOutbox({ fetcher: this.env.SEALPOST, watchSweep: false, sqlite });
   }
   async crashInAlarm() {
