@@ -18,6 +18,9 @@ export const OUTBOX_SCHEMA_POSTGRES: readonly [table: string, index: string, sec
   'ALTER TABLE sealpost_outbox ENABLE ROW LEVEL SECURITY',
 ];
 
+const CLOSE_IT =
+  "If your app's role does not own the table, first add its policy from Sealpost's docs/postgres.md, or its inserts will fail. Then run `ALTER TABLE sealpost_outbox ENABLE ROW LEVEL SECURITY`, and let each policy name only your app's role after TO.";
+
 const FAULTS: Record<string, string> = {
   transaction:
     'Sealpost: the outbox got a connection with an open transaction, whose emails may still be rolled back. Use it after the commit, and give it the pool.',
@@ -25,10 +28,8 @@ const FAULTS: Record<string, string> = {
     "Sealpost: row-level security hides rows of sealpost_outbox from this role's UPDATE or DELETE, so no row is handed over. Connect as the table's owner, or add the policy in Sealpost's docs/postgres.md and drop any restrictive one.",
   hidden:
     "Sealpost: the policies do not open all of sealpost_outbox to this role, and a row that row-level security hides is never sent. Connect as the table's owner, or add the policy in Sealpost's docs/postgres.md and drop any restrictive one.",
-  writable:
-    "Sealpost: a role of your database's public API can write to sealpost_outbox, so strangers could send email, and no row is handed over. Delete any waiting row that is not your app's. Then run `ALTER TABLE sealpost_outbox ENABLE ROW LEVEL SECURITY`, and let each of its policies name only your app's role after TO.",
-  exposed:
-    "Sealpost: a role of your database's public API can reach sealpost_outbox, so strangers may read codes or delete emails. Run `ALTER TABLE sealpost_outbox ENABLE ROW LEVEL SECURITY`, and let each of its policies name only your app's role after TO.",
+  writable: `Sealpost: a role of your database's public API can write to sealpost_outbox, so strangers could send email, and no row is handed over. Delete each row that is not your app's, also among the refused ones. ${CLOSE_IT}`,
+  exposed: `Sealpost: a role of your database's public API can reach sealpost_outbox, so strangers may read codes or delete emails. ${CLOSE_IT}`,
 };
 
 /** The policies of the table `t` for a role that meet a condition. The grantee 0 is PUBLIC. */

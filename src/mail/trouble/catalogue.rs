@@ -302,7 +302,7 @@ troubles! {
     SweepShutOut = "hand_over_late" {
         title: "An app is shut out of its outbox",
         health: Health::Passes, post: Post::AtOnce, unit: Unit::None,
-        advice: "Read the error table_taken in the app's log. Give the app a table of its own, or, if this one is rightly its own, take it over with the statement in that error.",
+        advice: "Read the error table_taken in the app's log, and delete no row. If this is production, check its ENVIRONMENT and ALLOWED_RECIPIENTS, and the app's binding. Otherwise give the app a table of its own.",
         news: "An app cannot hand over any email of its outbox, because the table is marked by another environment or by an app with other keys.",
         level: Level::Sweep, may_dismiss: true,
     }
