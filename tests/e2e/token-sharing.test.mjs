@@ -2,6 +2,7 @@
 // Worker's own parser, so these tests need the Wasm build, but no running stack.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { rulesForAppToken } from '../../npm/deploy/tokens/add.ts';
 import { describeEvents, requireSharingRule } from '../../npm/deploy/tokens/sharing.ts';
 import { listingFrom, sha256 } from '../../npm/deploy/tokens/token.ts';
 
@@ -33,6 +34,13 @@ test('an entry that was written before the first token must say it too, since it
   assert.throws(() => requireSharingRule(withEntry('per_day=5'), 'blog'), /Add mails=own to its entry/);
   requireSharingRule(withEntry('mails=own'), 'blog');
   requireSharingRule({ ...withEntry('per_day=5'), isDeployed: false }, 'blog');
+});
+
+test("a first token has its entry's mails=own, since that entry may not be deployed yet", () => {
+  const withEntry = (rules) => deployment({ vars: { PRODUCER_RULES: `blog: ${rules}` } });
+  assert.equal(rulesForAppToken(withEntry('per_day=5 mails=own'), 'blog'), 'mails=own');
+  assert.equal(rulesForAppToken(withEntry('per_day=5 mails=shared'), 'blog'), '');
+  assert.equal(rulesForAppToken({ ...withEntry('mails=own'), isDeployed: false }, 'blog'), '');
 });
 
 test("token add says where an app's events go", () => {

@@ -84,7 +84,7 @@ function supportRoleNotice(): string {
  * - For a known app with `--rules`, they must equal the rules in force. An app is known if it has a token, is named in
  *   PRODUCER_RULES (`apps`), or sends through a service binding without a token (`boundApps`).
  */
-function rulesForAppToken(known: KnownTokens, name: string, requestedRules: string | undefined): string {
+export function rulesForAppToken(known: KnownTokens, name: string, requestedRules: string | undefined): string {
   const existingToken = findAppToken(known, name, requestedRules);
   const { apps, boundApps } = parseSettings(known.store.vars);
   const knownApp = existingToken ?? apps.find((app) => app.name === name);
