@@ -10,6 +10,7 @@
 // Start at `STEPS`, which names the function of each step. The two steps that act on the old database,
 // `verifySameDatabase` and `retireDatabase`, end the file.
 import { randomUUID } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
 import { Failure, sayPart } from '../lib/say.mjs';
 import type { Account } from './account.ts';
 import { writeAddress } from './address.ts';
@@ -18,7 +19,7 @@ import { bindApp } from './app/bind.ts';
 import { deployPendingApp, retryEvents } from './app/steps.ts';
 import { execute, migrateDatabase } from './database.ts';
 import { copyAdvice, isOpen, startsEmpty, variablesOf } from './database-plan.ts';
-import { writeDeployedFile } from './deployed-file.ts';
+import { deployedFilePath, readDeployedFile, writeDeployedFile } from './deployed-file.ts';
 import type { Sender } from './dns/senders.ts';
 import type { Facts } from './facts.ts';
 import type { Plan } from './plan.ts';
@@ -85,7 +86,12 @@ export const STEPS = {
 
 /** Saves the secrets on this machine before the upload, so that a run after a crash uses the same ones. */
 async function saveSecrets(deploying: Deploying): Promise<void> {
-  const { environment, settings, secrets } = deploying;
+  const { environment, settings, secrets, saved } = deploying;
+  // Another run may have deployed while this one waited at a question. The file then has the only copy of its secrets.
+  if (!isDeepStrictEqual(readDeployedFile(environment), saved))
+    throw new Failure(
+      `${deployedFilePath(environment)} has changed since the plan was made. Nothing was uploaded; run the command again.`,
+    );
   // Each provider in use may add a secret, such as its webhook's. That needs the Worker's address.
   for (const { beforeUpload } of settings.publicUrl ? providersInUse(settings) : []) await beforeUpload?.(deploying);
   writeDeployedFile(environment, secrets.nextFile);

@@ -1,11 +1,14 @@
 // Tests what `sealpost deploy` requires before it uploads: that an environment says whom it mails, that a new Worker has
 // somebody for its alarms, and that an AWS key was meant for Sealpost. deploy-world.mjs makes the facts.
 import assert from 'node:assert/strict';
+import { rmSync } from 'node:fs';
 import { test } from 'node:test';
 import { requireAlarmUrl } from '../../npm/deploy/alarms.ts';
+import { deployedFilePath, readDeployedFile, writeDeployedFile } from '../../npm/deploy/deployed-file.ts';
 import { checkRecipients } from '../../npm/deploy/recipients.ts';
 import { SecretPlan } from '../../npm/deploy/secret-plan.ts';
 import { checkSecretNames } from '../../npm/deploy/settings.ts';
+import { STEPS } from '../../npm/deploy/steps.ts';
 import { deployedWith, newMachine, PASSED_SECRETS, planOf, World } from './deploy-world.mjs';
 
 const CHAT = 'https://chat.example/hook';
@@ -109,4 +112,16 @@ test("AWS's own variables never reach the Worker or this machine's file", () => 
     assert.deepEqual([later.upload, later.nextFile].flatMap(keysIn), Array(6).fill(undefined));
     assert.match(later.warnings.join(), /does not get this shell's AWS_ACCESS_KEY_ID.*pass SEALPOST_AWS_ACCESS_KEY_ID/);
   }
+});
+
+test('a deployment does not overwrite the secrets that another has saved since its plan', async (context) => {
+  const facts = firstFacts();
+  facts.environment.name = `rival-${process.pid}`;
+  context.after(() => rmSync(deployedFilePath(facts.environment)));
+  const deploying = { ...facts, ...planOf(facts), settings: {} };
+  const saved = { keySecrets: 'k1:only-copy' };
+  writeDeployedFile(facts.environment, saved);
+  await assert.rejects(STEPS.secrets(deploying), /has changed since the plan was made/);
+  assert.deepEqual(readDeployedFile(facts.environment), saved);
+  await STEPS.secrets({ ...deploying, saved });
 });
