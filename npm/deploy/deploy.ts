@@ -4,6 +4,7 @@
 // Two flags are for a new version whose database lacks the earlier mails. `--leave-mails` gives those mails up, and
 // `--await-backup` makes the new version refuse mail until a backup of them is restored.
 import { randomUUID } from 'node:crypto';
+import { productionAmong } from '../init/production.ts';
 import { servedWarnings } from '../init/served.ts';
 import { compileProject } from '../lib/project.mjs';
 import { Failure, say, sayPart } from '../lib/say.mjs';
@@ -80,7 +81,11 @@ async function planAndAct({ environment: name = '', wait = '0', ...flags }: Reco
   const facts = await readFacts(environment, account, abandonFlag, isDryRun);
   if (mayMeanProduction) {
     if (!facts.running) refuseUnnamed('deploy');
-    sayPart('warning', `${environment.workerName} is not production. For that, run \`npx sealpost deploy production\``);
+    const production = productionAmong(environment.others().map((other) => other.name));
+    sayPart(
+      'warning',
+      `${environment.workerName} is not production. For that, run \`npx sealpost deploy ${production}\``,
+    );
   }
   checkRecipients(facts);
   // Report a network or firewall problem first, because it explains why planning may fail for lack of a response.

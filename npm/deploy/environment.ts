@@ -2,7 +2,7 @@
 // `Environment` comes first; `findEnvironment` selects one by name, and `loadEnvFiles` loads its .env files.
 import { join, relative } from 'node:path';
 import type { Unstable_Config } from 'wrangler';
-import { isProductionName } from '../init/production.ts';
+import { isProductionName, productionAmong } from '../init/production.ts';
 import { findProject } from '../lib/folders.mjs';
 import { Failure } from '../lib/say.mjs';
 import { OF_WRANGLER, unreadFiles } from '../lib/unread.mjs';
@@ -12,7 +12,7 @@ import { envFiles, readConfig, readEnvFiles, readRawConfig, usesObject } from '.
 /** The class of the database's Durable Object. */
 export const OBJECT_CLASS = 'SealpostDatabase';
 
-/** What commands and messages call the top level of a wrangler.toml that has `[env.production]`. */
+/** What commands and messages call the top level of a wrangler.toml whose production is elsewhere. */
 const TOP_LEVEL = 'top-level';
 
 /** The path of Sealpost's wrangler.toml from the working directory, where an app may have a file of that name too. */
@@ -49,13 +49,14 @@ export class Environment {
   /** Its name in wrangler.toml; '' is the file's top level. */
   readonly name: string;
   readonly config: Config;
-  /** Whether this is the top level of a file that has `[env.production]`. */
+  /** Whether this is the top level of a file that has `[env.production]`, or has only an `[env.prod]` for production. */
   readonly isBesideProduction: boolean;
 
   constructor(name: string) {
     this.name = name;
     this.config = readConfig(name);
-    this.isBesideProduction = !name && environmentNames().includes('production');
+    const named = name ? '' : productionAmong(environmentNames());
+    this.isBesideProduction = named === 'production' || (named !== '' && !this.runsAsProduction);
   }
 
   /** Its name in messages and for `--env`. */
@@ -72,7 +73,7 @@ export class Environment {
     return this.config.name;
   }
 
-  /** Production is `[env.production]` if the file has one, and otherwise the top level. */
+  /** Production is `[env.production]` if the file has one, and otherwise the top level, unless that is beside production. */
   get isProduction(): boolean {
     return this.title === 'production';
   }
@@ -80,6 +81,12 @@ export class Environment {
   /** Whether it may serve real users. Such an environment goes first where a provider has events for only one. */
   get servesUsers(): boolean {
     return this.isProduction || isProductionName(this.name) || this.trimmedVariable('ALLOWED_RECIPIENTS') === '*';
+  }
+
+  /** Whether its Worker takes itself for a production, and so marks and sweeps production's outbox. */
+  get runsAsProduction(): boolean {
+    const label = this.trimmedVariable('ENVIRONMENT') ?? (this.name || 'production');
+    return isProductionName(label) || this.trimmedVariable('ALLOWED_RECIPIENTS') === '*';
   }
 
   /** The binding of the Durable Object that holds the database. Undefined if the database is at Turso. */
@@ -216,14 +223,19 @@ export function filesAt(
 }
 
 /**
- * Finds an environment by name. '' and `top-level` mean the file's top level, and so does `production` if there is
- * no `[env.production]`.
+ * Finds an environment by name. '' and `top-level` mean the file's top level, and so does `production` if that is
+ * the production.
  */
 export function findEnvironment(name: string): Environment {
   const knownNames = environmentNames();
   if (knownNames.includes(name)) return new Environment(name);
-  if (name === 'production' || name === TOP_LEVEL) return new Environment('');
-  const titles = knownNames.map((each) => each || new Environment('').title).join(', ');
+  const topLevel = new Environment('');
+  if (name === TOP_LEVEL || name === topLevel.title) return topLevel;
+  if (name === 'production')
+    throw new Failure(
+      `${whereProductionIs()}. Nothing was changed. Name ${productionAmong(knownNames)} in place of production.`,
+    );
+  const titles = knownNames.map((each) => each || topLevel.title).join(', ');
   throw new Failure(
     `wrangler.toml has no environment "${name}". It has: ${titles}. \`npx sealpost init --env ${name}\` adds one.`,
   );
@@ -231,10 +243,12 @@ export function findEnvironment(name: string): Environment {
 
 /** Stops a command without an environment's name, which would take a top level that is not production. */
 export function refuseUnnamed(command: 'deploy' | 'check'): never {
-  throw new Failure(`Production is [env.production] of ${configFile()}, and you have named no environment. Nothing was changed. Run:
-  npx sealpost ${command} production
+  throw new Failure(`${whereProductionIs()}, and you have named no environment. Nothing was changed. Run:
+  npx sealpost ${command} ${productionAmong(environmentNames())}
 If you do mean the file's top level, run \`npx sealpost ${command} ${TOP_LEVEL}\`.`);
 }
+
+const whereProductionIs = (): string => `Production is [env.${productionAmong(environmentNames())}] of ${configFile()}`;
 
 function environmentNames(): string[] {
   return ['', ...Object.keys(readRawConfig().env ?? {})];

@@ -118,7 +118,7 @@ export function wranglerToml(
   names: Omit<Names, 'environmentLabel'> = { worker: 'sealpost' },
   app?: WorkerApp,
 ): string {
-  const environmentLabel = environments.includes('production') ? 'development' : 'production';
+  const environmentLabel = environments.some((env) => env && isProductionName(env)) ? 'development' : 'production';
   let text = `${head(names.worker, app?.config.account_id)}\n${environmentToml(choices, { ...names, environmentLabel }, true)}\n`;
   for (const env of environments) if (env !== undefined) text = withEnvironment(text, env, {}, app);
   return text;

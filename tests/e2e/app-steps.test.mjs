@@ -10,7 +10,7 @@ import { parseConfig } from '../../npm/init/config.ts';
 import { connect } from '../../npm/init/connect.ts';
 import { missingHandler } from '../../npm/init/events.ts';
 import { addSetupSteps, firstMailInstructions } from '../../npm/init/next-steps.ts';
-import { wranglerToml } from '../../npm/init/template.ts';
+import { withEnvironment, wranglerToml } from '../../npm/init/template.ts';
 
 /** Plans the project `mail` for an app with these files. An object is written as JSON. */
 function plan(context, files, environments = []) {
@@ -39,7 +39,14 @@ test('an environment mails everybody exactly if the advice takes it for producti
     const { project, printed } = plan(context, worker({ env: { [env]: {} } }), [env]);
     assert.equal(!project.env[env].vars.ALLOWED_RECIPIENTS, live.includes(env), env);
     assert.equal(printed.includes(`sealpost deploy ${env}`), live.includes(env), env);
+    assert.equal(project.vars.ENVIRONMENT, live.includes(env) ? 'development' : 'production', env);
   }
+});
+
+test("a new staging does not get production's word that it emails everybody", () => {
+  const production = wranglerToml({}).replace('\n[vars]', '$&\nALLOWED_RECIPIENTS = "*"');
+  const { vars, env } = parseConfig('a.toml', withEnvironment(production, 'staging', {}));
+  assert.deepEqual([vars.ALLOWED_RECIPIENTS, env.staging.vars.ALLOWED_RECIPIENTS], ['*', '@nobody.invalid']);
 });
 
 test('Previews get staging or a warning', (context) => {
