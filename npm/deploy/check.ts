@@ -24,7 +24,7 @@ import { compileProject } from '../lib/project.mjs';
 import { Failure, sayPart } from '../lib/say.mjs';
 import { lacksAddress } from './address.ts';
 import { sayWhoGetsAlarms } from './alarms.ts';
-import { readUnheardApp } from './app/facts.ts';
+import { readSharedDatabase, readUnheardApp } from './app/facts.ts';
 import { dnsLines } from './check-dns.ts';
 import { type Deployment, followEvents, followMail, mainProviderPause, StageFailure } from './check-mail.ts';
 import { projectLine } from './check-project.ts';
@@ -81,6 +81,8 @@ interface Family {
 export async function check(options: Record<string, string>): Promise<void> {
   const environment = findEnvironment(options.environment ?? '');
   if (!options.environment && !environment.isProduction && lacksAddress(environment)) refuseUnnamed('check');
+  const sharedDatabase = readSharedDatabase(environment);
+  if (sharedDatabase) throw new StageFailure('app', sharedDatabase);
   await checkStages(environment, readDeployedFile(environment), options).catch((error) => {
     if (error instanceof StageFailure) error.message += `\nThen run \`${environment.checkCommand}\` again.`;
     throw error;
@@ -134,22 +136,18 @@ export async function checkStages(
   const activeProvider = fallback && (await mainProviderPause(deployment)) ? fallback : provider;
   const recipient =
     to ?? PROVIDER_SETUPS[activeProvider]?.testAddress ?? (await defaultRecipient(environment, settings));
-  if (recipient !== undefined) {
-    const id = await submitMail(deployment, appTokens, family, recipient);
-    sayPart('recorded', `${id}, to ${recipient}`);
-    const waitMs = Number(wait) * 1_000;
-    await followMail(deployment, id, recipient, waitMs);
-    if (environment.webhooks.length + environment.handlers.length > 0) await followEvents(deployment, id, waitMs);
-  } else {
+  if (recipient === undefined) {
     // The last resort was the team's own address. Either it is stored as a secret, which this command cannot read, or
     // mail to it would probably bounce.
-    if (settings.team === UNREADABLE_ADDRESS) throw new Failure('Say with --to who gets the email.');
+    const why = settings.team === UNREADABLE_ADDRESS ? '' : `An email to ${settings.team} would probably bounce. `;
     const command = `${environment.checkCommand}${requestedFamily ? ` --family ${family}` : ''} --to YOUR_ADDRESS`;
-    sayPart(
-      'warning',
-      `sending was not checked, nor was the queue, because an email to ${settings.team} would probably bounce. Run:\n  ${command}`,
-    );
+    throw new Failure(`Sending was not checked. ${why}Say with --to who gets the email:\n  ${command}`);
   }
+  const id = await submitMail(deployment, appTokens, family, recipient);
+  sayPart('recorded', `${id}, to ${recipient}`);
+  const waitMs = Number(wait) * 1_000;
+  await followMail(deployment, id, recipient, waitMs);
+  if (environment.webhooks.length + environment.handlers.length > 0) await followEvents(deployment, id, waitMs);
   const unheardApp = readUnheardApp(environment);
   if (unheardApp) throw new StageFailure('app', `${unheardApp}, and then \`${environment.deployCommand}\`.`);
   checkRelay(environment, health);

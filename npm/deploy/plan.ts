@@ -264,6 +264,8 @@ function describeUpload(facts: Facts, databasePlan: DatabasePlan, deferred: Serv
   const deferredBindings = bindingsOf(deferred);
   return joinClauses([
     `upload the Worker ${config.name}, with its emails in ${database}`,
+    environment.trimmedVariable('ALLOWED_RECIPIENTS') === '*' &&
+      'as a production, which emails everybody, since ALLOWED_RECIPIENTS is "*"',
     bucket?.bucket_name && `with the bucket ${bucket.bucket_name}, which is made if it is missing`,
     region && `placed in ${region}, since wrangler.toml has no [${environment.table('placement')}]`,
     deferredBindings && `without the binding ${deferredBindings} until ${describeAwaited(deferred)}: its events wait`,

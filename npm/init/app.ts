@@ -162,7 +162,7 @@ export function appName(worker: string): string {
 }
 
 /** The usual folders of packages and build outputs. This also works for an app without a Git repository. */
-const GENERATED = /(^|\/)(\.[^./][^/]*|node_modules|dist|build|out|_worker\.js)(\/|$)/;
+export const GENERATED = /(^|\/)(\.[^./][^/]*|node_modules|dist|build|out|_worker\.js)(\/|$)/;
 
 /** Whether a file is hand-written source. An edit of a build output would be lost with the next build. */
 function isSource(app: string, path: string): boolean {

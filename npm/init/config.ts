@@ -22,7 +22,7 @@ export interface RawConfig {
   send_email?: { name?: string }[];
   queues?: { consumers?: { queue?: string }[] };
   d1_databases?: { binding: string; database_id?: string; database_name?: string }[];
-  hyperdrive?: { id?: string }[];
+  hyperdrive?: { binding: string; id?: string }[];
   /** The settings of Previews, which inherit no binding. */
   previews?: RawConfig;
   env?: Record<string, RawConfig>;

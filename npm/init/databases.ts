@@ -1,8 +1,11 @@
 // Recognises the databases of an app, in which it may keep an outbox.
-import type { WorkerApp } from './app.ts';
+import { type Dirent, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { GENERATED, type WorkerApp } from './app.ts';
 import { environmentsOf, type RawConfig } from './config.ts';
 import { dependsOn } from './packages.ts';
 import { isProductionName } from './production.ts';
+import { textOf } from './text.ts';
 
 const POSTGRES_DRIVERS = [
   'pg',
@@ -16,18 +19,74 @@ const POSTGRES_DRIVERS = [
 export const SHARED_DATABASE =
   "Previews and staging must not share production's database: production would send the emails in their outbox.";
 
-const d1Of = (table?: RawConfig) => [table?.d1_databases ?? []].flat();
-const hyperdrivesOf = (table?: RawConfig) => [table?.hyperdrive ?? []].flat();
+export type DatabaseKind = 'd1_databases' | 'hyperdrive';
+type Databases = Pick<RawConfig, DatabaseKind | 'account_id'>;
+
+const d1Of = (table?: Databases) => [table?.d1_databases ?? []].flat();
+const hyperdrivesOf = (table?: Databases) => [table?.hyperdrive ?? []].flat();
 
 /** Whether `table` names a D1 database or a Hyperdrive that the production of `config` has too. */
 export function sharesProductionDatabase(config: RawConfig, table: RawConfig | undefined): boolean {
   const named = environmentsOf(config).flatMap(([env, worker]) => (isProductionName(env) ? [worker] : []));
-  const live = named.length > 0 ? named : [config];
-  const [liveD1, liveHyperdrives] = [live.flatMap(d1Of), live.flatMap(hyperdrivesOf)];
-  const sharesD1 = d1Of(table).some(({ database_id: id, database_name: name }) =>
-    liveD1.some((other) => (id && other.database_id ? id === other.database_id : name && name === other.database_name)),
+  return productionBindings(named.length > 0 ? named : [config], table).length > 0;
+}
+
+/** The bindings of `table` to a D1 database or a Hyperdrive that one of `live` has too. */
+export function productionBindings(live: Databases[], table: Databases | undefined): string[] {
+  // A name identifies a database only within its account.
+  const neighbours = live.filter(({ account_id: id }) => !id || !table?.account_id || id === table.account_id);
+  const d1 = d1Of(table).filter(({ database_id: id, database_name: name }) =>
+    neighbours
+      .flatMap(d1Of)
+      .some((other) => (id && other.database_id ? id === other.database_id : name && name === other.database_name)),
   );
-  return sharesD1 || hyperdrivesOf(table).some(({ id }) => id && liveHyperdrives.some((other) => id === other.id));
+  const hyperdrives = hyperdrivesOf(table).filter(
+    ({ id }) => id && live.flatMap(hyperdrivesOf).some((other) => id === other.id),
+  );
+  return [...d1, ...hyperdrives].map(({ binding }) => binding);
+}
+
+/** The code that opens an outbox in each kind of database. MySQL's recipe has no function of the client. */
+const OPENS_OUTBOX: [DatabaseKind, RegExp][] = [
+  ['d1_databases', /\bcreateOutbox\b/],
+  ['hyperdrive', /\bcreateSqlOutbox\b|\bsealpost-sweep\b/i],
+];
+
+const SOURCE_FILE = /(?<!\.(d|test|spec))\.([cm]?[jt]sx?|svelte|vue|astro)$/;
+
+/** A folder may be another user's, such as the volume of a database's container. */
+function entriesOf(folder: string): Dirent[] {
+  try {
+    return readdirSync(folder || '.', { withFileTypes: true });
+  } catch {
+    return [];
+  }
+}
+
+function sourcesIn(folder: string): string[] {
+  return entriesOf(folder).flatMap((entry) => {
+    const path = join(folder, entry.name);
+    // React Router keeps server code in `.server`.
+    if (entry.isDirectory()) return GENERATED.test(entry.name) && entry.name !== '.server' ? [] : sourcesIn(path);
+    return entry.isFile() && SOURCE_FILE.test(entry.name) ? [path] : [];
+  });
+}
+
+/**
+ * The source files of the app in `folder` that open an outbox. Each has the bindings of `table` that may hold it: those
+ * that the file names, or else all of its kind.
+ */
+export function outboxesIn(folder: string, table: Databases) {
+  return sourcesIn(folder).flatMap((file) => {
+    const text = textOf(file);
+    if (!/sealpost/i.test(text)) return [];
+    return OPENS_OUTBOX.filter(([, code]) => code.test(text)).map(([kind]) => {
+      const all = [table[kind] ?? []].flat().map(({ binding }) => binding);
+      const words = new Set(text.match(/[\w$]+/g));
+      const named = all.filter((binding) => words.has(binding));
+      return { kind, file, bindings: named.length > 0 ? named : all };
+    });
+  });
 }
 
 /** The kinds of database that the app seems to have, each with its page of the manual. */

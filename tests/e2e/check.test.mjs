@@ -147,8 +147,12 @@ test('check and deploy say no more than the responses of the Worker show', async
     assert.match(await outputOf(context, environment, tokens, { wait: 0 }), expected);
   }
 
-  // A missing DNS record is reported before the mail is sent, and does not stop the check.
+  // Without anybody to mail, nothing shows that sending works.
   changes = {};
+  const withNoReply = staging(url, { PROVIDER: 'smtp', MAIL_FROM: 'noreply@acme.example' });
+  assert.match(await outputOf(context, withNoReply, tokens), /\nSending was not checked.*\n.*check staging --to /);
+
+  // A missing DNS record is reported before the mail is sent, and does not stop the check.
   const dns = await startDns(context, { 'acme.com': [] });
   const withSender = staging(url, { MAIL_FROM: 'mail@acme.com' });
   assert.match(

@@ -257,7 +257,7 @@ async function changeSenderDomain(project) {
     /^warning .*Turn off "Email preview"/m,
   );
   assert.doesNotMatch(
-    await assertCommand('npx sealpost check', 0, /sending was not checked.*\n.*check --to /),
+    await assertCommand('npx sealpost check', 1, /Sending was not checked.*probably bounce.*\n.*check --to /),
     /^recorded/m,
   );
 }

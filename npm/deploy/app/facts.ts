@@ -11,6 +11,7 @@ import { project } from '../../lib/paths.mjs';
 import { loadWrangler, readRawConfig } from '../../lib/wrangler.mjs';
 import type { Api, Deployed } from '../api.ts';
 import { type Config, configFile, type Environment } from '../environment.ts';
+import { describeSharedDatabase } from './shared-database.ts';
 
 /** One environment of the app; `env` is '' for its top level. */
 export type AppConfig = Config & {
@@ -46,6 +47,8 @@ export interface AppFacts {
   productionWorkers: string[];
   /** Set if the app's Worker for this environment would get no events: says so, and what to run. */
   unheardApp?: string;
+  /** Set if the app would keep this environment's mails in production's outbox: says so, and what to do. */
+  sharedDatabase?: string;
 }
 
 export async function readAppFacts(environment: Environment, api: Api): Promise<AppFacts> {
@@ -56,15 +59,23 @@ export async function readAppFacts(environment: Environment, api: Api): Promise<
   if (config?.name) workerNames.add(config.name);
   const workers: AppFacts['workers'] = {};
   for (const name of workerNames) workers[name] = await api.deployed(name);
-  const production = environment.others().find((other) => other.isProduction);
+  const productions = environment
+    .others()
+    .filter((other) => other.isProduction || (other.servesUsers && !environment.servesUsers));
   return {
     local,
     localFault,
     workers,
     accountId: (await api.accountId()).result,
-    productionWorkers: production?.handlers.map(({ service }) => service) ?? [],
+    productionWorkers: productions.flatMap(({ handlers }) => handlers.map(({ service }) => service)),
     unheardApp: describeUnheardApp(environment, local),
+    sharedDatabase: describeSharedDatabase(environment, local),
   };
+}
+
+/** `sharedDatabase`, for `check`. */
+export function readSharedDatabase(environment: Environment): string | undefined {
+  return environment.runsAsProduction ? undefined : describeSharedDatabase(environment, readLocalApp().local);
 }
 
 /** `unheardApp`, for `check`. Reading the app may run its configuration, so that is done only where it can matter. */

@@ -38,6 +38,7 @@ export function planApp(facts: Facts): AppPlan {
   );
   const faults = [...handlerFaults(facts, deferred), ...(config ? appFaults(facts, local, config) : [])];
   if (facts.app.unheardApp) faults.push(`${facts.app.unheardApp}.`);
+  if (facts.app.sharedDatabase) faults.push(facts.app.sharedDatabase);
   if (faults.length > 0) throw new Failure(`${faults.join('\n')}\nNothing was uploaded.`);
   const warnings = checkRemovedBindings(facts);
   if (localFault !== undefined && environment.usesBindings)
