@@ -62,7 +62,7 @@ codes! {
         409 => DecidedOtherwise = "decided_otherwise";
         /// The [letterbox](flows.md#the-letterbox) needs Turso, because no app can write into a Durable Object. Send the intents to `/v1/intents`.
         409 => NoLetterbox = "no_letterbox";
-        /// The app's outbox has [the mark](outbox.md#productions-table) of a production or an app with other keys, so its rows stay. `detail` says how to take the table over.
+        /// The app's outbox has [the mark](outbox.md#productions-table) of a production or an app with other keys, so its rows stay. Give this app a database of its own. `detail` says when and how to take the table over instead.
         409 => TableTaken = "table_taken";
         /// Store this response's `mark` in the app's outbox, and [repeat the request with it](outbox.md#marking-from-your-own-code). The client does that by itself.
         409 => TableUnmarked = "table_unmarked";
