@@ -67,6 +67,8 @@ export function addBindings(app: WorkerApp, project: Project, changes: Changes):
       existingBinding: bindingIn(table, 'SEALPOST'),
       format: (binding) => formatList(path, keys, binding),
     };
+    const ownBinding = inPlaceOfProduction(place, project);
+    if (ownBinding) askToRebind(place, ownBinding, changes);
     const binding = chooseBinding(app, place, project, changes);
     if (path && binding) changes.addItem(path, describe(place, binding), keys, binding);
     if (!table.previews) continue;
@@ -84,6 +86,20 @@ export function addBindings(app: WorkerApp, project: Project, changes: Changes):
   }
 }
 
+/** The binding for an environment that has a Sealpost of its own, and still sends through production's. */
+function inPlaceOfProduction({ env, existingBinding }: Place, { config }: Project): Service | undefined {
+  const service = env && tableOf(config, env) && workerOf(config, env);
+  const isWrong = existingBinding && existingBinding.service !== service && leadsToProduction(existingBinding, config);
+  return service && isWrong ? { ...existingBinding, service } : undefined;
+}
+
+function askToRebind({ path, label, existingBinding, format }: Place, binding: Service, changes: Changes): void {
+  changes.addManualStep(
+    `In ${label}, the app still sends through ${existingBinding?.service}. Give it this binding there in ${relative('', path ?? '')}:`,
+    format(binding),
+  );
+}
+
 function bindCfFile(app: WorkerApp, file: CfFile, project: Project, changes: Changes): void {
   const { path, config, environments, failed } = file;
   const isRemoved = unbindMigratedPreviews(app, file, project, changes);
@@ -96,25 +112,13 @@ function bindCfFile(app: WorkerApp, file: CfFile, project: Project, changes: Cha
     const format = (binding: Service) => formatForMode(file, env, binding);
     const place = { path, label, env: deployedEnvironment(app, config, env), existingBinding, format };
     // Unlike an environment of wrangler, a new mode inherits the binding that was written for production.
-    const own = place.env && tableOf(project.config, place.env) && workerOf(project.config, place.env);
-    if (
-      own &&
-      existingBinding &&
-      existingBinding.service !== own &&
-      leadsToProduction(existingBinding, project.config)
-    ) {
-      const ownBinding = { ...existingBinding, service: own };
-      // A live app leaves its keys and suppressions behind with its Sealpost, so that change is the user's.
-      if (mayBeProduction(place.env))
-        changes.addManualStep(
-          `In ${label}, the app still sends through ${existingBinding.service}. Give that mode this binding in ${relative('', path)}:`,
-          format(ownBinding),
-        );
-      else
-        changes.add(path, describe(place, ownBinding), format(ownBinding), (text) =>
-          withOwnSealpost(file, text, env, own),
-        );
-    }
+    const ownBinding = inPlaceOfProduction(place, project);
+    // A live app leaves its keys and suppressions behind with its Sealpost, so that change is the user's.
+    if (ownBinding && mayBeProduction(place.env)) askToRebind(place, ownBinding, changes);
+    else if (ownBinding)
+      changes.add(path, describe(place, ownBinding), format(ownBinding), (text) =>
+        withOwnSealpost(file, text, env, ownBinding.service),
+      );
     const binding = chooseBinding(app, place, project, changes);
     if (!binding) continue;
     for (const mode of modes) wanted.set(mode, binding);

@@ -1,7 +1,7 @@
 // Decides from its name whether an environment serves real users, for `init` and `deploy`.
 import { program } from '../lib/parser.mjs';
 
-/** `prod-eu` does, but `pre-prod` and `live-test` do not. The Worker has the rule, in src/config/allowed.rs. */
+/** `prod` does, but no name with a suffix. The Worker has the rule, in src/config/allowed.rs. */
 export const isProductionName = (name: string): boolean => program().isProductionName(name);
 
 /** The top level ('') may be live beside any other environment. */

@@ -21,14 +21,10 @@ impl Config {
     }
 }
 
-/// Whether an environment's name says that it serves real users. `prod-eu` does, but `pre-prod` and `live-test` do not.
+/// Whether an environment's name says that it serves real users. No name with a suffix does, since `prod-eu` and
+/// `prod-copy` look alike.
 pub fn is_production_name(name: &str) -> bool {
-    const FIRST_WORDS: [&str; 4] = ["production", "prod", "prd", "live"];
-    const TRIAL_PREFIXES: [&str; 6] = ["test", "stag", "preview", "dev", "local", "qa"];
-    let name = name.to_ascii_lowercase();
-    let mut words = name.split(['-', '_']);
-    words.next().is_some_and(|first| FIRST_WORDS.contains(&first))
-        && !words.any(|word| TRIAL_PREFIXES.iter().any(|prefix| word.starts_with(prefix)))
+    ["production", "prod", "prd", "live"].contains(&name.to_ascii_lowercase().as_str())
 }
 
 /// See [`Config::is_production`].
@@ -79,7 +75,7 @@ mod tests {
     #[test]
     fn an_environment_is_a_production_by_its_name_or_its_word_unless_it_is_local() {
         let is_production = |settings: &[_]| read(settings).unwrap().is_production();
-        for name in ["production", "Prod", "prd_2", "prod-eu", "live"] {
+        for name in ["production", "Prod", "prd", "live"] {
             assert!(is_production(&[("ENVIRONMENT", name)]), "{name}");
         }
         for name in [
@@ -88,7 +84,8 @@ mod tests {
             "pre-prod",
             "products",
             "live-test",
-            "prod_eu-Staging",
+            "prod-uat",
+            "prod-eu",
         ] {
             assert!(!is_production(&[("ENVIRONMENT", name)]), "{name}");
         }

@@ -34,13 +34,19 @@ function plan(context, files, environments = []) {
 const worker = (config) => ({ 'wrangler.json': { name: 'shop', main: 'a.js', ...config } });
 
 test('an environment mails everybody exactly if the advice takes it for production', (context) => {
-  const live = ['production', 'prod', 'live', 'prd-eu'];
-  for (const env of [...live, 'pre-prod', 'live-test', 'products']) {
+  const live = ['production', 'prod', 'live', 'prd'];
+  for (const env of [...live, 'pre-prod', 'prod-uat', 'products']) {
     const { project, printed } = plan(context, worker({ env: { [env]: {} } }), [env]);
     assert.equal(!project.env[env].vars.ALLOWED_RECIPIENTS, live.includes(env), env);
     assert.equal(printed.includes(`sealpost deploy ${env}`), live.includes(env), env);
     assert.equal(project.vars.ENVIRONMENT, live.includes(env) ? 'development' : 'production', env);
   }
+});
+
+test("an environment of wrangler with a copy of production's binding is told its own", (context) => {
+  const services = [{ binding: 'SEALPOST', service: 'mail', entrypoint: 'SealpostBinding', props: { app: 'shop' } }];
+  const { printed } = plan(context, worker({ services, env: { staging: { services } } }), ['staging']);
+  assert.match(printed, /In env.staging, the app still sends through mail\..*"mail-staging"/s);
 });
 
 test("a new staging does not get production's word that it emails everybody", () => {
@@ -108,7 +114,7 @@ test("Previews with production's D1 are not bound to staging, and a staging with
 
 test('a shared D1 is also found by its name, and in any production', (context) => {
   const d1 = (more) => ({ d1_databases: [{ binding: 'DB', database_name: 'shop', ...more }] });
-  const env = { 'prod-eu': {}, 'prod-us': { ...d1(), previews: d1({ database_id: 'a' }) } };
+  const env = { production: {}, live: { ...d1(), previews: d1({ database_id: 'a' }) } };
   assert.match(plan(context, worker({ env }), ['staging']).printed, /Previews have production's database/);
 });
 

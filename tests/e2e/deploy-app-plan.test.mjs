@@ -158,7 +158,7 @@ test('Previews that send through production are reported, and those on staging a
 
 test("an app's top level is deployed unasked only if nothing else can be its production", () => {
   const beside = (env) => plan({ others: [{ env, name: `shop-${env}` }] });
-  for (const env of ['production', 'prod', 'Live', 'prod-eu']) {
+  for (const env of ['production', 'prod', 'Live']) {
     assert.equal(beside(env).pendingApp.how, 'say');
     assert.match(beside(env).warnings.join(), new RegExp(`production seems to be env.${env}`));
   }

@@ -44,7 +44,7 @@ test('an environment that is not named as production must say whom it mails', ()
   assert.throws(() => checkRecipients(factsOf('', { ENVIRONMENT: 'prodution' })), /correct a misspelt name/);
   for (const [table, vars] of [
     ['', { ENVIRONMENT: 'production' }],
-    ['prod-eu', { ENVIRONMENT: 'prod-eu' }],
+    ['prod', { ENVIRONMENT: 'prod' }],
     ['main', { ENVIRONMENT: 'main', ALLOWED_RECIPIENTS: '*' }],
     ['main', { ENVIRONMENT: 'production', ALLOWED_RECIPIENTS: '*' }],
     ['staging', { ENVIRONMENT: 'staging', ALLOWED_RECIPIENTS: '' }],

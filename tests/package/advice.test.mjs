@@ -105,14 +105,14 @@ test("the project takes the app's accounts, and the advice names its production"
       name: 'shop',
       main: 'dist/a.js',
       account_id: 'a',
-      env: { production: { account_id: 'b' }, 'prod-eu': {}, Live: {} },
+      env: { production: { account_id: 'b' }, prd: {}, Live: {} },
     },
   });
   await assertCommand(INIT, 0, /Run `npx sealpost deploy production`/);
   const config = readWrangler(join(home, 'mail/wrangler.toml'));
   assert.deepEqual([config.account_id, config.env.production.account_id], ['a', 'b']);
   // `Live` cannot be part of a queue's name.
-  assert.deepEqual(Object.keys(config.env), ['prod-eu', 'production']);
+  assert.deepEqual(Object.keys(config.env), ['prd', 'production']);
 });
 
 test('Vite+ formats the changed files, and a package.json that the installation has left unsorted', async (context) => {

@@ -67,6 +67,13 @@ test("production's outbox is found in each kind of configuration", async (contex
   await run('check staging', 1, /Previews of wrangler\.json have production's database as DB/);
 });
 
+test("a staging that would replace production's app is refused until it has a name of its own", async (context) => {
+  const { run, edit } = await newApp(context, wrangler({ env: { staging: { name: 'shop' } } }), 'staging');
+  await run('deploy staging --dry-run', 1, /shop .* has the name of production's app.*such as shop-staging/);
+  edit('wrangler.json', /(staging.*?)"shop"/s, '$1"trial"');
+  await run('deploy staging --dry-run', 0);
+});
+
 test('an environment that emails everybody is a production, and the plan says so', async (context) => {
   const files = { ...wrangler({ env: { main: LIVE, staging: LIVE } }), 'a.ts': OUTBOX };
   const { run, edit } = await newApp(context, files, 'main', 'staging');

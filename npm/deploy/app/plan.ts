@@ -17,6 +17,7 @@ import { isWorkersBuilds } from '../ci.ts';
 import { configFile, isHandler, type Service } from '../environment.ts';
 import type { Facts } from '../facts.ts';
 import { type AppConfig, configFor, type LocalApp } from './facts.ts';
+import { productionsOf } from './shared-database.ts';
 
 export interface AppPlan {
   /** The handlers that Sealpost's first upload leaves out, because their Worker or its export does not exist yet. */
@@ -99,16 +100,16 @@ function previewWarnings({ environment: { name, workerName } }: Facts, { file, c
   return isUsed && mayBeProduction(name) ? [previewWarning(file, workerName)] : [];
 }
 
-/** A mode of cloudflare.config.ts that was added after `init` inherits production's binding. */
+/** A mode of cloudflare.config.ts inherits production's binding, and an environment of wrangler is often a copy. */
 function inheritedBindingWarnings({ environment }: Facts, { file, configs }: LocalApp, live?: AppConfig): string[] {
   const { name, workerName } = environment;
   if (!live || !mayBeProduction(name)) return [];
   return configs
-    .filter((each) => each.cf && !mayBeProduction(each.env) && each.name !== live.name)
+    .filter((each) => !mayBeProduction(each.env) && each.name !== live.name)
     .filter((each) => sendersOf(each).some(({ service }) => service === workerName))
     .map(
-      ({ env }) =>
-        `the mode ${env} of ${file} sends through ${workerName}, so it emails real people. To give it a Sealpost of its own, run \`npx sealpost init --env ${env}\``,
+      ({ env, cf }) =>
+        `${cf ? 'the mode ' : 'env.'}${env} of ${file} sends through ${workerName}, so it emails real people. To give it a Sealpost of its own, run \`npx sealpost init --env ${env}\``,
     );
 }
 
@@ -133,15 +134,11 @@ function handlerFaults({ environment, bindings, app }: Facts, deferred: Service[
 }
 
 /** Finds mistakes in the app's wrangler file that would keep it from sending through this Sealpost. */
-function appFaults(
-  { environment, app: { accountId, workers } }: Facts,
-  { file }: LocalApp,
-  config: AppConfig,
-): string[] {
+function appFaults({ environment, app: { accountId, workers } }: Facts, local: LocalApp, config: AppConfig): string[] {
   const { name, vars } = environment.config;
   const senders = sendersOf(config);
   const ourSenders = senders.filter(({ service }) => service === name);
-  const theApp = `The app ${config.name} (${file})`;
+  const theApp = `The app ${config.name} (${local.file})`;
   // Without a sender that names this Sealpost, the app is still meant to use it if Sealpost is set up for bound apps.
   const shouldSendThroughUs = ourSenders.length > 0 || environment.usesBindings;
   if (!senders[0] || !shouldSendThroughUs) return [];
@@ -152,6 +149,11 @@ function appFaults(
         : 'Correct `service` there, or the names in wrangler.toml';
     return [`${theApp} sends through ${senders[0].service}, and this would deploy ${name} for it. ${remedy}.`];
   }
+  const isLive = ({ name: worker }: AppConfig): boolean => worker === config.name;
+  if (!environment.runsAsProduction && productionsOf(environment, local).some(isLive))
+    return [
+      `${theApp} has the name of production's app, which deploying it for ${environment.title} would replace. Give it a name of its own there, such as ${config.name}-${environment.title}.`,
+    ];
   if (config.account_id && config.account_id !== accountId)
     return [
       `${theApp} has another account_id than ${name}, and a binding stays within one account. Put the same one ${environment.name ? `under [env.${environment.name}] in` : 'at the top of'} ${configFile()}.`,

@@ -43,7 +43,7 @@ Create a database for ${environment.title} with ${HOW_TO_CREATE[kind]}, put it i
 }
 
 /** The app's environments that are named as production, or belong to a production of Sealpost. */
-function productionsOf(environment: Environment, local: LocalApp): AppConfig[] {
+export function productionsOf(environment: Environment, local: LocalApp): AppConfig[] {
   const named = local.configs.filter(({ env }) => isProductionName(env));
   // Beside those, a top level that was never deployed serves only local development, whatever its label.
   const isInUse = (other: Environment): boolean => Boolean(other.name) || named.length === 0 || !lacksAddress(other);
