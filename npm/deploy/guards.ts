@@ -26,7 +26,7 @@ import type { Facts, WorkerVersion } from './facts.ts';
 
 /** Fails unless the Worker that wrangler would replace is this environment's own, or there is none. */
 export function checkWorkerIsOurs(facts: Facts): void {
-  const { environment, shell, saved, running, domainOwner } = facts;
+  const { environment, shell, running, domainOwner } = facts;
   const { name } = environment.config;
   const ciWorkerName = shell.WRANGLER_CI_OVERRIDE_NAME;
   if (ciWorkerName && ciWorkerName !== name)
@@ -36,11 +36,6 @@ Give ${environment.title} a build of its own, on a Worker named ${name}. docs/ci
   if (domainOwner && domainOwner !== name)
     throw new Failure(`${environment.variable('PUBLIC_URL')} belongs to the Worker ${domainOwner}, and ${name} would take it over. Nothing was uploaded.
 Give Sealpost another domain in \`routes\` and PUBLIC_URL, or remove this one from ${domainOwner} first.`);
-  const fileOwner =
-    saved.worker && saved.worker !== name && environment.others().find(({ workerName }) => workerName === saved.worker);
-  if (fileOwner)
-    throw new Failure(`${deployedFilePath(environment)} has the secrets of ${fileOwner.title}, whose Worker is ${saved.worker}. Nothing was uploaded.
-If ${deployedFilePath(fileOwner)} exists, delete this copy, and otherwise give it that name. Then ${environment.title} gets secrets of its own.`);
   if (isUnrelatedWorker(facts))
     refuseClash(
       environment,

@@ -31,8 +31,8 @@ const CHANGES = [
 /** Runs a command among these files. `reached` has each request's origin and token, or the options that Node.js got. */
 async function run(files, line, variables = {}, response = {}) {
   const result = { out: '', err: '', reached: [] };
-  const machine = new Machine(async (_, { url, token, env }) => {
-    result.reached.push({ url, token, env });
+  const machine = new Machine(async (_, { url, token, env, environment }) => {
+    result.reached.push({ url, token, env, environment });
     return 0;
   });
   Object.assign(machine, {
@@ -97,6 +97,7 @@ test('each command names its environment on standard error', async () => {
     ['token remove ada --env staging', 'staging'],
     ['deploy', 'production'],
     ['check staging', 'staging'],
+    ['check --env staging', 'staging'],
   ];
   for (const [line, name] of cases) {
     const { code, first, out } = await run(DEPLOYED, line);
@@ -105,6 +106,59 @@ test('each command names its environment on standard error', async () => {
   assert.equal((await run({ 'wrangler.toml': '[env.production]' }, 'deploy')).first, 'sealpost: using top-level');
   const { first } = await run({}, 'migrate status --url libsql://db.example?authToken=secret');
   assert.equal(first, 'sealpost: using the database at https://db.example');
+});
+
+test('deploy and check take their environment in either form, but not in both', async () => {
+  for (const verb of ['deploy', 'check']) {
+    for (const name of ['staging', '--env staging'])
+      assert.equal((await run(DEPLOYED, `${verb} ${name}`)).reached[0].environment, 'staging');
+    const both = await run(DEPLOYED, `${verb} production --env staging`);
+    assert.deepEqual([both.code, both.reached], [2, []]);
+  }
+});
+
+const record = (worker, workerUrl, operatorToken) => JSON.stringify({ worker, workerUrl, operatorToken });
+const OF_PRODUCTION = record('mail', PRODUCTION, 'of-production');
+const NAMED = {
+  'wrangler.toml': `name = "mail"\n${DEPLOYED['wrangler.toml']}`,
+  '.sealpost/deployed.json': OF_PRODUCTION,
+};
+
+test("no command uses a saved file that is another environment's", async () => {
+  const renamed = record('former', 'https://former.example', 'of-production');
+  for (const copy of [OF_PRODUCTION, saved(PRODUCTION, 'of-production'), renamed]) {
+    const files = { ...NAMED, '.sealpost/deployed-staging.json': copy };
+    for (const line of [...CHANGES, 'stats', 'token list', 'deploy', 'check']) {
+      const { code, err, reached } = await run(files, `${line} --env staging`);
+      assert.deepEqual([code, reached], [1, []], line);
+      assert.match(err, /deployed-staging\.json has the secrets of production.*keep \.sealpost\/deployed\.json/);
+    }
+    assert.equal((await run(files, 'tick --yes --env production')).code, 0);
+  }
+  const misplaced = { ...NAMED, '.sealpost/deployed.json': record('mail-staging', STAGING, 'of-staging') };
+  assert.match((await run(misplaced, 'deploy')).err, /secrets of staging.*right name is \S+deployed-staging\.json/);
+  const { first } = await run(misplaced, `tick --yes --url ${STAGING} --token a`);
+  assert.equal(first, `sealpost: using staging at ${STAGING}`);
+});
+
+test('a saved file still serves after a renaming, and after a change of address', async () => {
+  for (const own of [
+    record('mail-qa', STAGING, 'of-staging'),
+    record('mail-qa', 'https://mail-qa.example', 'of-staging'),
+    record('mail-staging', 'https://former.example', 'of-staging'),
+    // Production has staging's former address now.
+    record('mail-staging', PRODUCTION, 'of-staging'),
+  ]) {
+    const { code, first, reached } = await run(
+      { ...NAMED, '.sealpost/deployed-staging.json': own },
+      'tick --yes --env staging',
+    );
+    assert.deepEqual([code, first], [0, `sealpost: using staging at ${STAGING}`], own);
+    assert.ok(
+      reached.every(({ url, token }) => url !== PRODUCTION && token === 'of-staging'),
+      own,
+    );
+  }
 });
 
 test('two targets, or a local stack that does not run, reach nothing', async () => {

@@ -1,9 +1,10 @@
 //! Finds a deployed Worker's URL, operator token and secrets in the project's folder, for example for `--env staging`.
 //!
 //! There are two sources. `wrangler.toml` is committed, and has each environment's `PUBLIC_URL`. `sealpost deploy` also
-//! saves URL, token and secrets in `.sealpost/`, but those local files may be outdated or missing.
+//! saves URL, token and secrets in `.sealpost/`, but those local files may be outdated or missing, or be a copy
+//! of another environment's. No command uses such a copy.
 
-use anyhow::{Context as _, ensure};
+use anyhow::{Context as _, bail, ensure};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
@@ -29,6 +30,8 @@ const PROBE_TIMEOUT_MS: u32 = 15_000;
 pub(super) struct SavedDeployment {
     pub(super) worker_url: Option<String>,
     pub(super) operator_token: Option<String>,
+    /// The name of the Worker that was uploaded.
+    worker: Option<String>,
     key_secrets: Option<String>,
     recipient_secret: Option<String>,
 }
@@ -73,15 +76,108 @@ pub(super) fn top_level_name(host: &impl Host) -> &'static str {
     if has_production { TOP_LEVEL } else { PRODUCTION }
 }
 
+/// An environment, with what `wrangler.toml` says about it and what this machine has saved under its name.
+struct Environment {
+    name: String,
+    worker: Option<String>,
+    public_url: Option<String>,
+    /// The path of `saved`.
+    file: String,
+    saved: SavedDeployment,
+}
+
+impl Environment {
+    /// Reads `[env.NAME]`, which may be missing, or the top level for `None`.
+    fn read(host: &impl Host, project: &Value, name: Option<&str>) -> Self {
+        let table = name.map_or(Some(project), |name| project.get("env")?.get(name));
+        let worker_in = |table: &Value| Some(table.get("name")?.as_str()?.to_owned());
+        // This is wrangler's default.
+        let derived_worker = || Some(format!("{}-{}", worker_in(project)?, name?));
+        let file = name.map_or_else(|| "deployed".to_owned(), |name| format!("deployed-{name}"));
+        Self {
+            name: name.unwrap_or_else(|| top_level_name(host)).to_owned(),
+            worker: table.and_then(worker_in).or_else(derived_worker),
+            public_url: table.and_then(public_url).map(str::to_owned),
+            file: path(host, &file),
+            saved: SavedDeployment::read(host, &file).unwrap_or_default(),
+        }
+    }
+
+    /// The top level, and each `[env.NAME]`.
+    fn all(host: &impl Host, project: &Value) -> Vec<Self> {
+        let names = environments(project).map(|(name, _)| Some(name.as_str()));
+        let names = [None].into_iter().chain(names);
+        names.map(|name| Self::read(host, project, name)).collect()
+    }
+
+    /// `production` and `top-level` mean the top level, unless an environment has that name.
+    fn named(host: &impl Host, project: &Value, name: &str) -> Self {
+        let is_top_level = [PRODUCTION, TOP_LEVEL].contains(&name) && environments(project).all(|(own, _)| own != name);
+        let named = Self::read(host, project, Some(name));
+        // Without a valid `wrangler.toml`, only its file shows that an environment has the name.
+        let has_only_file = project.is_null() && named.saved.worker_url.is_some();
+        if is_top_level && !has_only_file {
+            Self::read(host, project, None)
+        } else {
+            named
+        }
+    }
+
+    /// The other environment to which its saved file belongs, if any. The Worker's name decides. Where that fits no
+    /// environment, as after a renaming, the address decides, and then the token in a file that is in its right place.
+    fn other_owner<'a>(&self, all: &'a [Self]) -> Option<&'a Self> {
+        let saved = &self.saved;
+        let signs: [&dyn Fn(&Self) -> bool; 3] = [
+            &|each| is_same([&each.worker, &saved.worker]),
+            &|each| is_same([&each.public_url, &saved.worker_url]),
+            &|each| {
+                is_same([&each.worker, &each.saved.worker])
+                    && is_same([&each.saved.operator_token, &saved.operator_token])
+            },
+        ];
+        let mut signs_of_others = signs.into_iter().take_while(|fits| !fits(self));
+        signs_of_others.find_map(|fits| all.iter().find(|each| fits(each)))
+    }
+
+    fn require_own_file(&self, all: &[Self]) -> anyhow::Result<()> {
+        let Some(owner) = self.other_owner(all) else {
+            return Ok(());
+        };
+        let remedy = if owner.saved.worker_url.is_some() && owner.other_owner(all).is_none() {
+            format!("Remove it from that folder, and keep {}", owner.file)
+        } else {
+            format!("Its right name is {}", owner.file)
+        };
+        bail!(
+            "nothing was done: {} has the secrets of {}, and not those of {}. {remedy}. Each environment gets a file of its own from `sealpost deploy`.",
+            self.file,
+            owner.name,
+            self.name
+        )
+    }
+}
+
+fn is_same([one, other]: [&Option<String>; 2]) -> bool {
+    one.is_some() && one == other
+}
+
+/// Fails if the file that is saved under this environment's name is another environment's.
+pub(super) fn require_own_file(host: &impl Host, environment: &str) -> anyhow::Result<()> {
+    let project = project(host).unwrap_or_default();
+    Environment::named(host, &project, environment).require_own_file(&Environment::all(host, &project))
+}
+
 /// Each deployed environment's name with its addresses: the committed one, and the one that this machine has saved.
 fn addresses(host: &impl Host) -> Vec<(String, Vec<String>)> {
-    let project = project(host).unwrap_or_default();
-    let top_level = (top_level_name(host), "deployed".to_owned(), &project);
-    let named = environments(&project).map(|(name, table)| (name.as_str(), format!("deployed-{name}"), table));
-    let deployed = [top_level].into_iter().chain(named).filter_map(|(name, file, table)| {
-        let saved = SavedDeployment::read(host, &file).and_then(|saved| saved.worker_url);
-        let urls = Vec::from_iter(public_url(table).map(str::to_owned).into_iter().chain(saved));
-        (!urls.is_empty()).then(|| (name.to_owned(), urls))
+    let all = Environment::all(host, &project(host).unwrap_or_default());
+    let deployed = all.iter().filter_map(|each| {
+        let saved = each
+            .saved
+            .worker_url
+            .iter()
+            .filter(|_| each.other_owner(&all).is_none());
+        let urls = Vec::from_iter(each.public_url.iter().chain(saved).cloned());
+        (!urls.is_empty()).then(|| (each.name.clone(), urls))
     });
     deployed.collect()
 }
@@ -113,8 +209,7 @@ fn is_shared(project: &Value, url: &str) -> bool {
     tables.filter(|table| public_url(table) == Some(url)).count() > 1
 }
 
-/// Finds the URL and token for an environment of `wrangler.toml`. `production` and `top-level` mean the file's top
-/// level, unless an environment has that name. `token` is the one that the user supplied.
+/// Finds the URL and token for an environment of `wrangler.toml`. `token` is the one that the user supplied.
 pub(super) async fn find(
     host: &impl Host,
     environment: &str,
@@ -122,18 +217,19 @@ pub(super) async fn find(
 ) -> anyhow::Result<(String, String)> {
     let project = project(host).unwrap_or_default();
     let is_production = environment == PRODUCTION;
-    let mut table = project.get("env").and_then(|tables| tables.get(environment));
-    let mut saved = SavedDeployment::read(host, &format!("deployed-{environment}"));
-    if (is_production || environment == TOP_LEVEL) && table.is_none() {
-        table = Some(&project);
-        saved = saved.or_else(|| SavedDeployment::read(host, "deployed"));
-    }
-    let saved = saved.unwrap_or_default();
+    let all = Environment::all(host, &project);
+    let own = Environment::named(host, &project, environment);
+    own.require_own_file(&all)?;
+    let saved = &own.saved;
     // A shared `PUBLIC_URL` was probably copied, and would send a command meant for staging to production.
-    let configured_url = table
-        .and_then(public_url)
+    let configured_url = own
+        .public_url
+        .as_deref()
         .filter(|url| is_production || !is_shared(&project, url));
-    let urls = [configured_url, saved.worker_url.as_deref()];
+    // A custom address may have passed to another environment since it was saved.
+    let is_given_away =
+        own.public_url != saved.worker_url && all.iter().any(|each| each.public_url == saved.worker_url);
+    let urls = [configured_url, saved.worker_url.as_deref().filter(|_| !is_given_away)];
     let urls = distinct(urls.map(|url| Some(url?.trim().trim_end_matches('/'))));
     ensure!(
         !urls.is_empty(),

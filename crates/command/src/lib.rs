@@ -94,7 +94,11 @@ async fn run_in_host(host: &impl Host, verb: &str, matches: &ArgMatches) -> anyh
     };
     let mut options: Map<_, _> = matches.ids().filter_map(option_entry).collect();
     match verb {
-        tools::DEPLOY | tools::CHECK => target::announce_deployment(host, matches),
+        tools::DEPLOY | tools::CHECK => {
+            let name = target::announce_deployment(host, matches)?;
+            options.remove(settings::ENV);
+            options.extend(name.map(|name| (tools::ENVIRONMENT.to_owned(), name.into())));
+        }
         tools::TOKENS => target::announce_token_store(host, matches, words != "token list")?,
         // These subcommands call the Worker from Node.js, so pass on its URL and token. For a deployed Worker, also
         // pass hashes of the locally saved secrets, to check that they match those of a backup.

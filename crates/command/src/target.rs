@@ -60,19 +60,22 @@ pub(super) fn without_credentials(url: &str) -> String {
 }
 
 /// Names the target of `deploy` or `check`. They never act on the local stack, and take the top level by default.
-pub(super) fn announce_deployment(host: &impl Host, matches: &ArgMatches) {
-    let name = non_empty(matches, ENVIRONMENT);
-    announce(
-        host,
-        name.as_deref().unwrap_or_else(|| deployment::top_level_name(host)),
-    );
+/// Returns the name that was given.
+pub(super) fn announce_deployment(host: &impl Host, matches: &ArgMatches) -> anyhow::Result<Option<String>> {
+    let given = non_empty(matches, ENVIRONMENT).or_else(|| non_empty(matches, ENV));
+    let name = given.as_deref().unwrap_or_else(|| deployment::top_level_name(host));
+    deployment::require_own_file(host, name)?;
+    announce(host, name);
+    Ok(given)
 }
 
 /// Names the target of a subcommand of `token`, which finds the address by itself.
-pub(super) fn announce_token_store(host: &impl Host, matches: &ArgMatches, is_change: bool) -> Result<(), Unclear> {
+pub(super) fn announce_token_store(host: &impl Host, matches: &ArgMatches, is_change: bool) -> anyhow::Result<()> {
     let name = non_empty(matches, ENV);
-    if name.is_none() && is_change {
-        allow_unnamed_change(host)?;
+    match &name {
+        Some(name) => deployment::require_own_file(host, name)?,
+        None if is_change => allow_unnamed_change(host)?,
+        None => {}
     }
     announce(host, &describe(Some(name.as_deref().unwrap_or(LOCAL)), None));
     Ok(())

@@ -50,6 +50,7 @@ pub(super) fn tools() -> [Command; 12] {
             .about("Deploys the project to Cloudflare step by step; run it again at any point")
             .args([
                 environment(),
+                environment_option(),
                 wait("180", "How long the new Worker may take to respond at PUBLIC_URL"),
                 flag(
                     "leave-mails",
@@ -131,6 +132,11 @@ fn environment() -> Arg {
         .help("The environment of wrangler.toml, where it has several")
 }
 
+/// The form in which all other subcommands take it.
+fn environment_option() -> Arg {
+    option(settings::ENV, "ENVIRONMENT", "The same as the argument ENVIRONMENT").conflicts_with(ENVIRONMENT)
+}
+
 fn wait(default: &'static str, help: &'static str) -> Arg {
     option("wait", "SECONDS", help)
         .default_value(default)
@@ -142,6 +148,7 @@ fn check() -> Command {
         .about("Sends one email through a deployment and follows it until it is delivered")
         .args([
             environment(),
+            environment_option(),
             option("to", "ADDRESS", "Who gets the email; a no-reply address is never chosen by default [default: Resend's test address; with Cloudflare, TEAM_MAIL or the sender]"),
             option("family", "FAMILY", "The kind of email; it must have no template [default: notice, or the first that fits]"),
             wait("120", "How long the email may take"),
