@@ -44,7 +44,10 @@ function unknownName(name, where) {
   if (isKnown) return [];
   // Show invisible and non-ASCII characters by their code, since they may be the misspelling.
   const printableName = name.replace(/[^!-~]/gu, (character) => `<${codeOf(character)}>`);
-  const text = `${printableName} ${where} is not a setting of Sealpost, and has no effect${nearest ? `. Did you mean ${nearest}?` : ''}`;
+  // A name such as WEBHOOK_URL does not tell which webhook is meant.
+  const caution =
+    nearest === 'APP_WEBHOOK_URL' ? " That gets your recipients' events. A chat's address goes into ALARM_URL." : '';
+  const text = `${printableName} ${where} is not a setting of Sealpost, and has no effect${nearest ? `. Did you mean ${nearest}?` : ''}${caution}`;
   return [{ text, meant: meansNearest ? nearest : null }];
 }
 

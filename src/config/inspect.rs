@@ -157,12 +157,36 @@ pub fn parse<T: serde::Serialize>(
 /// Whether a name is that of a setting or a secret, which known name is the nearest, and whether it is so near that it
 /// must have been meant. That holds for `ALLOWED_RECIPIENT`, but not for `SENTRY_ENVIRONMENT`.
 pub fn describe_name(name: &str) -> Value {
-    let nearest = suggest::nearest(name, names::all());
+    let nearest = suggest::nearest(name, names::all().filter(|known| !replaces_a_word(name, known)));
+    let meant = nearest
+        .filter(|known| suggest::is_typo_of(name, known))
+        .or_else(|| names::all().find(|known| inserts_a_word(name, known)));
     json!({
         "isKnown": names::is_known(name),
         "isSecret": names::is_secret(name),
-        "nearest": nearest,
-        "meansNearest": nearest.is_some_and(|known| suggest::is_typo_of(name, known)),
+        "nearest": meant.or(nearest),
+        "meansNearest": meant.is_some(),
+    })
+}
+
+/// Whether each name has a word that the other lacks, even misspelt. However many letters they share, they then mean
+/// different things, like `SLACK_WEBHOOK_URL` and `APP_WEBHOOK_URL`.
+fn replaces_a_word(name: &str, known: &str) -> bool {
+    let name = name.to_ascii_uppercase();
+    let has_own_word = |one: &str, other: &str| {
+        one.split(['_', '-']).any(|word| {
+            let is_alike = |theirs| strsim::osa_distance(word, theirs) <= word.len() / 2;
+            !other.contains(word) && !other.split(['_', '-']).any(is_alike)
+        })
+    };
+    has_own_word(&name, known) && has_own_word(known, &name)
+}
+
+/// Whether `name` is `known` with more in its middle, as `ALARM_WEBHOOK_URL` is `ALARM_URL`.
+fn inserts_a_word(name: &str, known: &str) -> bool {
+    known.match_indices('_').any(|(at, _)| {
+        let parts = known.get(..=at).zip(known.get(at..));
+        parts.is_some_and(|(start, end)| name.starts_with(start) && name.ends_with(end))
     })
 }
 
@@ -277,6 +301,25 @@ mod tests {
             ("OWN", false),
         ] {
             assert_eq!(describe_name(name)["meansNearest"], means_setting, "{name}");
+        }
+    }
+
+    #[test]
+    fn no_setting_with_another_meaning_is_suggested() {
+        for (name, meant) in [
+            ("ALARM_WEBHOOK_URL", Some("ALARM_URL")),
+            ("ALERT_URL", Some("ALARM_URL")),
+            ("DATABASE_AUTH_TOKEN", Some("DATABASE_TOKEN")),
+            ("APP_WEBHOK_URL", Some("APP_WEBHOOK_URL")),
+            ("ALOWEDRECIPIENTS", Some("ALLOWED_RECIPIENTS")),
+            ("OPERATOR_ROLES", Some("OPERATOR_RULES")),
+            ("SLACK_WEBHOOK_URL", None),
+            ("CHAT_WEBHOOK_URL", None),
+            ("BLOCKED_RECIPIENTS", None),
+        ] {
+            let described = describe_name(name);
+            assert_eq!(described["nearest"], json!(meant), "{name}");
+            assert_eq!(described["meansNearest"], meant.is_some(), "{name}");
         }
     }
 }

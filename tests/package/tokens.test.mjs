@@ -214,7 +214,11 @@ suite('sealpost token', { concurrency: 2 }, () => {
     await assertCommand(tokenCommand('list'), 0, /app +shop +mails=shared per_day=0$/m);
     await assertCommand(tokenCommand('remove shop.removed'), 0, /No email of shop waits/);
     // The local stack is not running, and so cannot count waiting mails.
-    const refusal = await assertCommand('npx sealpost token add blog --app --env local', 1, /blog is a new app/);
+    const refusal = await assertCommand(
+      'npx sealpost token add blog --app --env local',
+      1,
+      /blog has no token.*If blog has sent before, choose what it had/s,
+    );
     await addToken(project, suggestedCommand(refusal, 'mails=shared'));
     assert.match(readFileSync(join(project.home, 'said.txt'), 'utf8'), /^Its events go only to the feed/m);
     await assertCommand(

@@ -34,7 +34,7 @@ export function requireSharingRule(known: KnownTokens, name: string, rules = '')
   if (!tokens && name === 'app' && secretNames.includes('PRODUCER_TOKENS')) return;
   const hasTokens = tokens ? tokens.length > 0 : secretNames.some((each) => each.startsWith('PRODUCER_TOKEN'));
   if (!hasTokens && boundApps.length === 0) return;
-  const problem = `${name} is a new app, and ${store.title} has others. Nothing was added.`;
+  const problem = `${name} has no token, and ${store.title} has other apps. Nothing was added.`;
   if (entry)
     throw new Failure(`${problem}
 Add mails=own to its entry in PRODUCER_RULES, to give it its own keys, emails and events, or mails=shared, to let it share them.`);
@@ -45,7 +45,8 @@ To give it its own keys, emails and events, run:
   ${commandWith('mails=own')}
 To let it share them, so that the same key in both apps is one email, and each reads the other's events and addresses:
   ${commandWith('mails=shared')}
-For a new token of an app that has sent already, use that app's name from \`${store.command('token list')}\`.`);
+If ${name} has sent before, choose what it had then, which is mails=shared unless it had mails=own. Otherwise a repeated request is a second email.
+For a further token of another app, use that app's name from \`${store.command('token list')}\`.`);
 }
 
 /** Says where the events of the app's mails go by wrangler.toml. `secret` is the stored value of its new token. */
