@@ -4,7 +4,7 @@ import { networkAdvice } from '../lib/network.mjs';
 import { Failure, sayPart } from '../lib/say.mjs';
 import { withVariables } from '../lib/shell.mjs';
 import { migrate } from '../lib/stack.mjs';
-import { readDeployedFile } from './deployed-file.ts';
+import { readOthersFiles } from './deployed-file.ts';
 import type { Environment } from './environment.ts';
 import { readSettings, sharedDatabase } from './settings.ts';
 import type { Deploying } from './steps.ts';
@@ -101,7 +101,7 @@ export async function readTurso(
   // Another environment may have this database, or a copy of it. Its deployments have then saved the same creation
   // time.
   const other =
-    createdAt && environment.others().find((each) => readDeployedFile(each).databaseCreatedAt === createdAt);
+    createdAt && readOthersFiles(environment).find(({ file }) => file.databaseCreatedAt === createdAt)?.owner;
   if (other) return { tursoFault: `${sharedDatabase(environment, other)}; a copy will not do. Nothing was uploaded.` };
   // A database with mails has had its migrations. If a new one needs a taken name, it stops before it writes.
   const takenNames = hasMails ? undefined : await findTakenNames(environment, token);

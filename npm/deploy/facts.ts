@@ -12,7 +12,7 @@ import { type AppFacts, readAppFacts } from './app/facts.ts';
 import { isCi } from './ci.ts';
 import { type CloudflarePlan, type PlanLine, readCloudflarePlan } from './cloudflare-plan.ts';
 import type { Turso } from './database.ts';
-import { type DeployedFile, readDeployedFile } from './deployed-file.ts';
+import { type DeployedFile, type OthersFile, readDeployedFile, readOthersFiles } from './deployed-file.ts';
 import { databaseName, type Environment, filesAt } from './environment.ts';
 import { findLoweredLimits } from './plan-limits.ts';
 import type { Listing } from './tokens/token.ts';
@@ -33,6 +33,7 @@ export interface Facts {
   shell: Record<string, string | undefined>;
   /** This machine's `.sealpost/deployed.json`, which may be outdated or empty. */
   saved: DeployedFile;
+  othersFiles: OthersFile[];
   now: number;
   /** The account's workers.dev subdomain. */
   subdomain: string | undefined;
@@ -142,6 +143,7 @@ export async function readFacts(
     isAddressNew,
     abandonFlag,
     saved,
+    othersFiles: readOthersFiles(environment),
     subdomain: subdomain.result,
     newDomain,
     domainOwner: owner.result && !isSealpost((await api.bindings(owner.result)) ?? []) ? owner.result : undefined,

@@ -13,7 +13,7 @@ import { hostOf } from './url.ts';
 interface ProviderSetup {
   /** The secrets that the user must supply, each with where to find it and an example of its form. */
   secrets?: Record<string, { source: string; form: string }>;
-  /** Secrets that may accompany `secrets`, such as a session token. New credentials make the saved ones obsolete. */
+  /** Secrets that may accompany `secrets`, such as a session token. New credentials make the former ones obsolete. */
   optionalSecrets?: string[];
   /** The secrets that are refused as plain variables under `[vars]`. */
   neverPlain?: string[];
@@ -29,7 +29,7 @@ interface ProviderSetup {
   /** Matches the reasons for a pause in sending that suggest wrong credentials. */
   secretsFail?: RegExp;
   /** Returns a warning about the planned secrets, if any. `secrets.nextFile` has the values that this machine knows. */
-  warning?(secrets: SecretPlan, environment: Environment): string | undefined;
+  warning?(secrets: SecretPlan): string | undefined;
   /** Instructions for connecting the events of these senders' domains by hand. Absent if the provider has no events. */
   eventSteps?(environment: Environment, url: string, domains: string[]): string;
   beforeUpload?(deploying: Deploying): Promise<void>;
@@ -79,12 +79,16 @@ export const PROVIDER_SETUPS: Record<string, ProviderSetup> = {
     neverPlain: ['AWS_SECRET_ACCESS_KEY', 'AWS_SESSION_TOKEN'],
     testAddress: 'success@simulator.amazonses.com',
     secretsFail: /unauthorized/,
-    warning: (secrets, environment) =>
+    warning: (secrets) =>
       secrets.has('AWS_SESSION_TOKEN')
-        ? `the Worker has AWS_SESSION_TOKEN, so sending stops when that expires. Deploy with an IAM user's own key, and remove the token with \`${environment.wrangler('secret delete AWS_SESSION_TOKEN')}\``
+        ? "the Worker has AWS_SESSION_TOKEN, so sending stops when that expires. Deploy with an IAM user's own key, which removes the token"
         : undefined,
     eventSteps: (environment, url, domains) => sesSteps(environment, url, domains).join('\n'),
-    afterUpload: newSesSteps,
+    async afterUpload(deploying) {
+      // After a crash before this, the secret stays blank, which does no harm.
+      for (const name of deploying.secrets.obsolete) await deploying.account.succeeds(['secret', 'delete', name]);
+      return newSesSteps(deploying);
+    },
   },
 };
 

@@ -85,18 +85,30 @@ export function resendSteps(environment: Environment, workerUrl: string): string
   return `${addByHand(environment, workerUrl)}\nResend's free plan allows one webhook. ${advice}`;
 }
 
+/** The way to a webhook without a larger plan. Nobody's events are given up for a test, and a production's never. */
+function otherWay(environment: Environment, workerUrl: string, webhooks: Webhook[]): string {
+  const ownAccount = `Give ${environment.title} the key of another account at Resend, which needs a domain of its own, such as a subdomain.`;
+  if (!environment.servesUsers) return ownAccount;
+  const ofTests = webhooks.map((each) => holderOf(environment, each)).find((holder) => holder?.servesUsers === false);
+  if (ofTests)
+    return `Run \`${environment.deployCommand}\`, which replaces the webhook of ${ofTests.title}. That then gets no events.`;
+  // wrangler.toml may lack the address of a production, so any Sealpost may be one.
+  const isFree = (each: Webhook): boolean =>
+    !holderOf(environment, each) && (environment.isProduction || !each.endpoint.endsWith(resendEndpoint('')));
+  const free = webhooks.find(isFree);
+  if (!free) return ownAccount;
+  const which = webhooks.length === 1 ? "that webhook's address" : `the address ${describe(environment, free)}`;
+  return `At https://resend.com/webhooks, change ${which} to ${resendEndpoint(workerUrl)}. Its present receiver then gets no events from Resend. Sealpost can pass them on, if you set that up first: see "Events" in docs/from-resend.md.`;
+}
+
 /**
  * Names the account's `webhooks`, none of which leads to the Worker, and the ways to get one, each with its price.
  * `connect` says what follows once there is room.
  */
 export function takenSteps(environment: Environment, workerUrl: string, webhooks: Webhook[], connect: string): string {
-  // Nobody's events are given up for a test.
-  const otherWay = environment.servesUsers
-    ? `At https://resend.com/webhooks, change that webhook's address to ${resendEndpoint(workerUrl)}. Its present receiver then gets no events from Resend. Sealpost can pass them on, if you set that up first: see "Events" in docs/from-resend.md.`
-    : `Give ${environment.title} the key of another account at Resend, which needs a domain of its own, such as a subdomain.`;
   return `Its free plan allows one webhook, and this account has ${webhooks.length === 1 ? 'one' : webhooks.length}, to ${webhooks.map((each) => describe(environment, each)).join(' and ')}. Unless your plan has room for another, choose one:
 - Change to a larger plan at Resend. Pro costs $20 a month.
-- ${otherWay}
+- ${otherWay(environment, workerUrl, webhooks)}
 ${connect}`;
 }
 

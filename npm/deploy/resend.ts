@@ -5,7 +5,7 @@
 // `secrets.upload` goes to the Worker, and `secrets.nextFile` is saved on this machine for later deployments.
 // `secrets.has` is true if the Worker has a secret already, or gets it with this upload.
 import { sayPart } from '../lib/say.mjs';
-import { writeDeployedFile } from './deployed-file.ts';
+import { hasSecret, writeDeployedFile } from './deployed-file.ts';
 import type { ProviderRecords } from './dns/provider-records.ts';
 import type { Environment } from './environment.ts';
 import {
@@ -52,14 +52,14 @@ export function resendRecords(environment: Environment, domain: string): Provide
 export async function connectResend(deploying: Deploying): Promise<void> {
   const { environment, secrets, running, url: workerUrl } = deploying;
   const { nextFile } = secrets;
-  const hasSecret = secrets.has('WEBHOOK_SECRETS');
-  const listing = hasSecret && !nextFile.webhookId ? undefined : await listWebhooks(environment, nextFile);
+  const isConnected = secrets.has('WEBHOOK_SECRETS');
+  const listing = isConnected && !nextFile.webhookId ? undefined : await listWebhooks(environment, nextFile);
   // An interrupted deployment may have created the webhook already, or the user may have pointed one here.
   const existing = listing && webhookTo(resendEndpoint(workerUrl), listing.webhooks);
   const made = listing?.webhooks.find(({ id }) => id === nextFile.webhookId);
-  // Production may have taken over the webhook that this environment made, or the key may be another account's now.
+  // Production may have replaced the webhook that this environment made, or the key may be another account's now.
   const isLost = listing && (made ? holderOf(environment, made) : !existing);
-  if (hasSecret && !isLost) {
+  if (isConnected && !isLost) {
     // A webhook exists already. `moveResend` needs its URL, to notice a change of the Worker's address. If none was
     // saved, as when the user added the webhook by hand, assume that it leads to the Worker that is running now.
     const previousWorkerUrl = trimUrl(running?.vars.PUBLIC_URL);
@@ -70,51 +70,83 @@ export async function connectResend(deploying: Deploying): Promise<void> {
   await (existing ? adoptWebhook(deploying, listing, existing) : createWebhook(deploying, listing));
 }
 
+function postWebhook({ environment, url }: Deploying, { key }: Listing): Promise<Response> {
+  return requestJson(webhooksApiUrl(environment), key, { endpoint: resendEndpoint(url), events: RESEND_EVENTS });
+}
+
 /** Resend does not show how many webhooks a plan allows, so only its refusal tells that there is no room. */
 async function createWebhook(deploying: Deploying, listing: Listing): Promise<void> {
   const { environment, url: workerUrl } = deploying;
-  const { key, webhooks } = listing;
-  const endpoint = resendEndpoint(workerUrl);
-  const response: Response = await requestJson(webhooksApiUrl(environment), key, { endpoint, events: RESEND_EVENTS });
+  const { webhooks } = listing;
+  const response = await postWebhook(deploying, listing);
   const { status, body } = response;
   if (body.signing_secret) return keepWebhook(deploying, body.signing_secret, body.id, 'was made');
   const mayBeFull = webhooks.length > 0 && status >= 400 && status < 500 && status !== 429;
   if (!mayBeFull) return noteFailure(deploying, response);
   const ofTests = webhooks.find((each) => holderOf(environment, each)?.servesUsers === false);
-  if (ofTests && environment.servesUsers) return adoptWebhook(deploying, listing, ofTests);
+  const holder = ofTests && holderOf(environment, ofTests);
+  if (holder && environment.servesUsers) return replaceWebhook(deploying, listing, ofTests, holder);
   const steps = takenSteps(environment, workerUrl, webhooks, `Then ${environment.deployAgain}.`);
   deploying.webhookRefusal = `Resend refused a further webhook (${reasonOf(response)}), so ${environment.title} learns of no bounce. ${steps}`;
 }
 
-/** Takes an existing webhook's secret, and makes sure that it is enabled, has all events, and leads to the Worker. */
-async function adoptWebhook(deploying: Deploying, { key }: Listing, webhook: Webhook): Promise<void> {
-  const { environment } = deploying;
+/**
+ * Puts a new webhook in the place of one whose signing secret `former` has, because changing the address would keep that
+ * secret. A crash between the two requests leaves the account without either. The next `deploy` then finds room, and
+ * creates it.
+ */
+async function replaceWebhook(
+  deploying: Deploying,
+  listing: Listing,
+  { id }: Webhook,
+  former: Environment,
+): Promise<void> {
+  const deleted: Response = await requestJson(
+    `${webhooksApiUrl(deploying.environment)}/${id}`,
+    listing.key,
+    undefined,
+    'DELETE',
+  );
+  if (deleted.status !== 200) return noteFailure(deploying, deleted);
+  sayPart(
+    'events',
+    `Resend's webhook of ${former.title} was deleted to make room, so ${former.title} gets no more events`,
+  );
+  const made = await postWebhook(deploying, listing);
+  if (!made.body.signing_secret) return noteFailure(deploying, made);
+  keepWebhook(deploying, made.body.signing_secret, made.body.id, 'was made');
+}
+
+/** Takes the secret of a webhook that leads to the Worker, and makes sure that it is enabled and has all events. */
+async function adoptWebhook(deploying: Deploying, listing: Listing, webhook: Webhook): Promise<void> {
+  const { environment, othersFiles } = deploying;
+  const holder = holderOf(environment, webhook);
+  if (holder && !environment.isProduction) {
+    deploying.webhookRefusal = `Resend's webhook to ${webhook.endpoint} is left to ${holder.title}, which has the same PUBLIC_URL. Give ${environment.title} an address of its own, and ${environment.deployAgain}.`;
+    return;
+  }
   const address = `${webhooksApiUrl(environment)}/${webhook.id}`;
-  const read: Response = await requestJson(address, key);
-  if (!read.body.signing_secret) return noteFailure(deploying, read);
-  const endpoint = resendEndpoint(deploying.url);
+  const read: Response = await requestJson(address, listing.key);
+  const { signing_secret: secret } = read.body;
+  if (!secret) return noteFailure(deploying, read);
+  // The user has pointed another environment's webhook here.
+  const former = othersFiles.find(({ file }) => hasSecret(file, 'WEBHOOK_SECRETS', secret));
+  if (former) return replaceWebhook(deploying, listing, webhook, former.owner);
   const missingEvents = missingEventsOf(read.body);
   const change = {
-    ...(webhook.endpoint !== endpoint && { endpoint }),
     ...(webhook.status === 'disabled' && { status: 'enabled' }),
     ...(missingEvents.length > 0 && { events: [...(read.body.events ?? []), ...missingEvents] }),
   };
   if (Object.keys(change).length > 0) {
-    const changed: Response = await requestJson(address, key, change, 'PATCH');
+    const changed: Response = await requestJson(address, listing.key, change, 'PATCH');
     if (changed.status !== 200) return noteFailure(deploying, changed);
   }
-  const former = change.endpoint && holderOf(environment, webhook)?.title;
   const notes = [
-    former ? `was taken from ${former}, which gets no more events, since Resend refused a further one` : 'is there',
+    'is there',
     change.status && 'is enabled again',
     change.events && `now also has ${missingEvents.join(', ')}`,
   ];
-  keepWebhook(
-    deploying,
-    read.body.signing_secret,
-    former ? webhook.id : undefined,
-    notes.filter(Boolean).join(', and '),
-  );
+  keepWebhook(deploying, secret, undefined, notes.filter(Boolean).join(', and '));
 }
 
 /**

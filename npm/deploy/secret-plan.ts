@@ -14,6 +14,7 @@ import { withSecrets } from '../lib/webhook.mjs';
 import { isCi, isWorkersBuilds } from './ci.ts';
 import { type DeployedFile, deployedFilePath } from './deployed-file.ts';
 import type { Facts } from './facts.ts';
+import { checkSecretsAreOwn } from './own-secrets.ts';
 import { exampleValues, providersInUse, shellNameOf } from './provider-setups.ts';
 import type { Settings } from './settings.ts';
 import { sha256 } from './tokens/token.ts';
@@ -47,6 +48,11 @@ export class SecretPlan {
   /** The new content of `.sealpost/deployed.json`. It starts as a copy of `saved`, and is written before the upload. */
   readonly nextFile: DeployedFile;
   readonly warnings: string[] = [];
+  /**
+   * The secrets that belonged to a replaced key. An upload cannot delete a secret, so it makes them blank, which the
+   * Worker reads as unset. So no version has the new key with the old token.
+   */
+  readonly obsolete: string[] = [];
   /** Whether that file has the current `APP_WEBHOOK_SECRETS`, with which the Worker signs events for apps. */
   readonly hasSigningSecrets: boolean;
   /**
@@ -68,7 +74,7 @@ export class SecretPlan {
 
   /** Whether the Worker has this secret after the upload. */
   has(name: string): boolean {
-    return this.#facts.secretNames.includes(name) || name in this.upload;
+    return (this.#facts.secretNames.includes(name) || name in this.upload) && !this.obsolete.includes(name);
   }
 
   /** Lists the uploaded secrets whose values come from `origin`, for a message. */
@@ -81,7 +87,7 @@ export class SecretPlan {
   /**
    * Adds `KEY_SECRETS` and `RECIPIENT_SECRET` unless the Worker has them. Stored idempotency keys and suppressions are
    * hashed with these two, so new values are refused if there are earlier mails. `earlierMails` is then the sentence
-   * that explains where those are.
+   * that explains where those are. The upload is then complete, and is refused if it has another environment's secrets.
    */
   addHashSecrets(earlierMails: string | undefined): void {
     const { environment, shell, saved } = this.#facts;
@@ -101,6 +107,7 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
       const value = shell[name] ?? saved[fileKey] ?? `${idPrefix}${random('base64')}`;
       this.#set(name, value, { fileKey });
     }
+    checkSecretsAreOwn(this.#facts, this, Boolean(earlierMails));
   }
 
   /**
@@ -155,6 +162,20 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
     this.#addIfSupplied(name, mayBeDeletedOnPurpose ? undefined : this.nextFile[name]);
   }
 
+  /** A secret such as AWS's session token belongs to one key. The user has passed a key, in the secrets `keyNames`. */
+  #addWithKey(name: string, keyNames: string[]): void {
+    const { saved } = this.#facts;
+    const isSavedKey = keyNames.every((each) => saved[each] === this.nextFile[each]);
+    if (!isSavedKey) delete this.nextFile[name];
+    const value = this.#passed(name) ?? this.nextFile[name];
+    if (value) this.#set(name, value);
+    else if (this.has(name)) {
+      this.upload[name] = ' ';
+      this.obsolete.push(name);
+      this.warnings.push(`the Worker's ${name} is removed, since this key was passed without ${shellNameOf(name)}`);
+    }
+  }
+
   /** Uploads the shell's value in any case, but `savedValue` only if the Worker lacks the secret. */
   #addIfSupplied(name: string, savedValue: string | undefined): void {
     const value = this.#passed(name) ?? (this.has(name) ? undefined : savedValue);
@@ -190,17 +211,15 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
           throw this.missing(name, source, exampleValues(secrets));
       }
       for (const name of optionalSecrets) {
-        // An optional secret, such as AWS's session token, belongs to the credentials with which it was saved. Forget
-        // it if the shell supplies new ones.
-        if (isNew) delete this.nextFile[name];
-        this.#addOptional(name);
+        if (isNew) this.#addWithKey(name, Object.keys(secrets));
+        else this.#addOptional(name);
       }
       const ignored = Object.keys(secrets).filter((name) => shell[name] && !this.#passed(name));
       if (ignored.length > 0)
         this.warnings.push(
           `the Worker does not get this shell's ${ignored.join(' and ')}. To replace its key, pass ${ignored.map(shellNameOf).join(' and ')}`,
         );
-      const text = warning?.(this, environment);
+      const text = warning?.(this);
       if (text) this.warnings.push(text);
     }
     const accountKeySource = 'the rule resend= needs a key with full access, from https://resend.com/api-keys';

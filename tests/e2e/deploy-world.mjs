@@ -203,6 +203,7 @@ export class World {
       abandonFlag,
       shell: machine.shell,
       saved: machine.saved,
+      othersFiles: [],
       now: this.now,
       queues,
       hasOwnBucket: false,

@@ -44,6 +44,7 @@ export async function startResendAccount(context: TestContext, webhooks: ReturnT
     }
     if (url.includes('?')) return [200, { data: account.webhooks.map(({ signing_secret: _, ...listed }) => listed) }];
     const found = account.webhooks.find(({ id }) => url === `/webhooks/${id}`);
+    if (found && method === 'DELETE') account.webhooks.splice(account.webhooks.indexOf(found), 1);
     return found ? [200, Object.assign(found, body)] : [404, { name: 'not_found' }];
   });
   return Object.assign(account, { url });
