@@ -62,7 +62,10 @@ test("production gets Resend's only webhook although staging came first, and kee
   const { project, resend, secretOf } = await withResend(context);
   const endpoints = () => resend.webhooks.map(({ endpoint }) => endpoint);
   await project.assertCommand(`${DEPLOY} staging`, 0, /^events .* was made/m);
-  await project.assertCommand(DEPLOY, 0, /^events .* was taken from staging/m);
+  const sourced = `KEY_SECRETS=${project.readSaved('deployed-staging').keySecrets} ${DEPLOY}`;
+  await project.assertCommand(sourced, 1, /would get these secrets of staging: KEY_SECRETS\./);
+  await project.assertCommand(DEPLOY, 0, /^events .* of staging was deleted/m, /^events .* was made/m);
+  assert.notEqual(secretOf('sealpost'), secretOf('sealpost-staging'));
   assert.equal(secretOf('sealpost'), resend.webhooks[0].signing_secret);
 
   const taken = /resend \(production's\)\. .*the key of another account/s;
@@ -87,6 +90,17 @@ test("production gets Resend's only webhook although staging came first, and kee
     1,
     /deployed-staging\.json has the secrets of production/,
   );
+});
+
+test("a new key of AWS removes the Worker's session token", async (context) => {
+  const project = await newProject(context, { init: initFor('ses') });
+  await project.startEdge('sealpost');
+  project.setVars({ SES_REGION: 'eu-west-1' });
+  const deploy = (key) => `SEALPOST_AWS_ACCESS_KEY_ID=${key} SEALPOST_AWS_SECRET_ACCESS_KEY=${key} npx sealpost deploy`;
+  await project.assertCommand(`SEALPOST_AWS_SESSION_TOKEN=old ${deploy('ASIAOLD')}`, 0, /has AWS_SESSION_TOKEN/);
+  await project.assertCommand(`${deploy('AKIANEW')} --env production`, 0, /AWS_SESSION_TOKEN is removed/);
+  const { AWS_ACCESS_KEY_ID, AWS_SESSION_TOKEN } = project.account.workers.sealpost.secrets;
+  assert.deepEqual([AWS_ACCESS_KEY_ID, AWS_SESSION_TOKEN], ['AKIANEW', undefined]);
 });
 
 const subscription = (id, domain, more) => ({
