@@ -104,6 +104,9 @@ test('each command names its environment on standard error', async () => {
     assert.deepEqual([code, first, out.includes('using')], [0, `sealpost: using ${name}`, false], line);
   }
   assert.equal((await run({ 'wrangler.toml': '[env.production]' }, 'deploy')).first, 'sealpost: using top-level');
+  const besideProd = { 'wrangler.toml': `[vars]\nENVIRONMENT = "development"\nPUBLIC_URL = "${STAGING}"\n[env.prod]` };
+  assert.equal((await run(besideProd, 'tick --yes --env top-level --token a')).code, 0);
+  assert.match((await run(besideProd, 'tick --yes --env production --token a')).first, /no address of production/);
   const { first } = await run({}, 'migrate status --url libsql://db.example?authToken=secret');
   assert.equal(first, 'sealpost: using the database at https://db.example');
 });

@@ -11,12 +11,13 @@ use serde_json::{Value, json};
 use super::host::{Host, Request};
 use super::invocation::RESPONSE_BYTES_MAX;
 use sealpost::api::secret_proof;
+use sealpost::config::is_production_name;
 use sealpost::mail::proof::keys::{KeyRing, Secret};
 
 /// The name by which `--env` takes the local stack.
 pub(super) const LOCAL: &str = "local";
 const PRODUCTION: &str = "production";
-/// The name of the top level of a `wrangler.toml` that has `[env.production]`.
+/// The name of the top level of a `wrangler.toml` whose production is another environment.
 const TOP_LEVEL: &str = "top-level";
 /// What `PUBLIC_URL` contains until the first deployment.
 const PLACEHOLDER: &str = "change-me";
@@ -72,8 +73,13 @@ fn environments(project: &Value) -> impl Iterator<Item = (&String, &Value)> {
 
 /// The name of the top level of `wrangler.toml`.
 pub(super) fn top_level_name(host: &impl Host) -> &'static str {
-    let has_production = project(host).is_some_and(|project| project.pointer("/env/production").is_some());
-    if has_production { TOP_LEVEL } else { PRODUCTION }
+    let project = project(host).unwrap_or_default();
+    let variable = |name: &str| Some(project.get("vars")?.get(name)?.as_str()?.trim());
+    let runs_as_production =
+        variable("ENVIRONMENT").is_none_or(is_production_name) || variable("ALLOWED_RECIPIENTS") == Some("*");
+    let is_beside_production =
+        environments(&project).any(|(name, _)| name == PRODUCTION || (is_production_name(name) && !runs_as_production));
+    if is_beside_production { TOP_LEVEL } else { PRODUCTION }
 }
 
 /// An environment, with what `wrangler.toml` says about it and what this machine has saved under its name.
@@ -110,9 +116,10 @@ impl Environment {
         names.map(|name| Self::read(host, project, name)).collect()
     }
 
-    /// `production` and `top-level` mean the top level, unless an environment has that name.
+    /// `top-level` and [`top_level_name`] mean the top level, unless an environment has that name.
     fn named(host: &impl Host, project: &Value, name: &str) -> Self {
-        let is_top_level = [PRODUCTION, TOP_LEVEL].contains(&name) && environments(project).all(|(own, _)| own != name);
+        let is_top_level =
+            [top_level_name(host), TOP_LEVEL].contains(&name) && environments(project).all(|(own, _)| own != name);
         let named = Self::read(host, project, Some(name));
         // Without a valid `wrangler.toml`, only its file shows that an environment has the name.
         let has_only_file = project.is_null() && named.saved.worker_url.is_some();
