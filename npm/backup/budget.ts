@@ -5,7 +5,6 @@
 import { Refusal, sayPart } from '../lib/say.mjs';
 import { type Commands, counted, paidPlanAdvice } from './advice.ts';
 import type { BackupFile } from './file.ts';
-import { lacksNothing } from './losses.ts';
 import type { DayRows, Phase, RowCount, State } from './state.ts';
 import type { Worker } from './worker.ts';
 
@@ -24,8 +23,8 @@ const WRITTEN_PER_COPY = 2;
 const WRITTEN_PER_LATER_ROW = 8;
 /** Deleting reads the most for each written row. */
 const READS_PER_WRITTEN = 6;
-/** An outdated backup is added to the present rows of these tables. */
-const KEPT_TABLES = ['suppressions', 'suppression_history'];
+/** Except in a move, the backup is added to the present rows of these tables. */
+const KEPT_TABLES = ['suppressions', 'suppression_history', 'pauses_behind', 'operator_orders'];
 
 /** The entries in a table's indexes, apart from one that is the table itself. */
 function indexEntries(file: BackupFile, table: string): number {
@@ -52,7 +51,7 @@ export function rowsToLoad(file: BackupFile, { tables, deletesOldMails }: State,
 
 /** The rows that it takes to replace the present ones. Counting reads them too, so it stops at `rowsMax`. */
 async function rowsToDelete(worker: Worker, state: State, file: BackupFile, rowsMax: number): Promise<number> {
-  const kept = lacksNothing(state, file) ? [] : KEPT_TABLES;
+  const kept = state.awaits ? [] : KEPT_TABLES;
   let rows = 0;
   for (const [table] of state.tables) {
     if (rows >= rowsMax || kept.includes(table)) continue;

@@ -1,10 +1,9 @@
 // Describes what restoring a backup would lose. `sealpost restore` prints this before it replaces existing mails. If
-// Monday's backup is restored on Tuesday, there are three kinds of loss:
+// Monday's backup is restored on Tuesday, there are two kinds of loss:
 //
-// - Mails that were accepted since Monday are dropped, unless they went out or may have. Those lose their content.
+// - Mails that were accepted since Monday are dropped, if they still wait. The others lose their content.
 // - Mails that were waiting on Monday may have been sent since. Unless the database knows that, they get the status
 //   `unknown`, and an operator must give a verdict on each: sent or not.
-// - Cancellations since Monday are undone.
 //
 // `file` is the backup. `state` describes the present database, and `worker.step` queries it. The first row of each
 // result holds the column names, and is skipped.
@@ -13,8 +12,7 @@ import type { BackupFile } from './file.ts';
 import { losslessBackupId, type State } from './state.ts';
 import type { Cell, Rows, Worker } from './worker.ts';
 
-// The rows of the Worker's lists.
-type CanceledMail = [id: string, isPurged: number];
+// A row of the Worker's list.
 type AcceptedMail = [cursor: number, id: string, isWaiting: number, isKept: number];
 
 export async function losses(worker: Worker, state: State, file: BackupFile): Promise<string> {
@@ -26,51 +24,18 @@ export async function losses(worker: Worker, state: State, file: BackupFile): Pr
   // - waiting mails from the `/emails` API, because the app may have moved them to an earlier time.
   const [maybeSentCount] = file.column(`SELECT count(*) FROM outbox
     WHERE status = 'dead_letter' OR (relay_at IS NOT NULL AND (coalesce(not_before, 0) <= ${Date.now()} OR via_emails))`);
-  const unknownNotice = `${counted(Number(maybeSentCount), 'email')} of the backup would become unknown, except those that this database has sent, and sending would be paused.`;
-  return [
-    await describeDroppedMails(worker, state, file),
-    unknownNotice,
-    ...(await undoneOperations(worker, state, file)),
-  ].join('\n');
-}
-
-/** Lists what the restore would undo: cancellations, and purges (bulk cancellations). */
-export async function undoneOperations(worker: Worker, state: State, file: BackupFile): Promise<string[]> {
-  // An empty or half-restored database has nothing to compare with.
-  if (state.phase === 'restoring' || !state.holdsData || lacksNothing(state, file)) return [];
-  const mails = await findCanceledMails(worker, file);
-  const canceledIds = mails.flatMap(([id, isPurged]) => (isPurged ? [] : [id]));
-  const purged = mails.length - canceledIds.length;
-  const howToCancel = `The restore undoes ${counted(canceledIds.length, 'cancellation')}. After your verdicts on its unknown emails, run ${worker.commands.command('cancel ID')} for each of:\n  ${canceledIds.join('\n  ')}`;
-  return [
-    ...(canceledIds.length > 0 ? [howToCancel] : []),
-    ...(purged > 0 ? [`The restore brings back ${counted(purged, 'purged email')}.`] : []),
-    'The present suppressions and erasures stay.',
-  ];
+  const unknownNotice = `${counted(Number(maybeSentCount), 'email')} of the backup would become unknown, except those that have ended in this database, and sending would be paused.`;
+  const kept = state.holdsData ? ['The present cancellations, suppressions, pauses and erasures stay.'] : [];
+  return [await describeDroppedMails(worker, state, file), unknownNotice, ...kept].join('\n');
 }
 
 /**
  * Whether nothing has happened since this backup. `backup --close` stops the database and marks the file `isFinal`, and
  * the database remembers that backup's id.
  */
-export function lacksNothing(state: State, file: BackupFile): boolean {
+function lacksNothing(state: State, file: BackupFile): boolean {
   const info = file.info();
   return info?.isFinal === true && info.id === losslessBackupId(state);
-}
-
-/** Returns each mail that is unfinished in the backup and has been canceled since. */
-async function findCanceledMails(worker: Worker, file: BackupFile): Promise<CanceledMail[]> {
-  // Neither finished, nor resolved by an operator, nor canceled.
-  const unfinishedIds = file.column(
-    'SELECT id FROM outbox WHERE settled_at IS NULL AND resolved_at IS NULL AND called_off_at IS NULL',
-  );
-  const found: CanceledMail[] = [];
-  while (unfinishedIds.length > 0) {
-    const ids = unfinishedIds.splice(0, worker.batchSize.rows);
-    const [, ...rows]: Rows<CanceledMail> = await worker.step('canceled', { ids });
-    found.push(...rows);
-  }
-  return found;
 }
 
 /**
@@ -94,10 +59,7 @@ async function describeDroppedMails(worker: Worker, { phase, holdsData }: State,
   }
   const { dropped, waiting, kept } = missing;
   const stillWaiting = dropped > 0 ? `: ${waiting.toLocaleString('en')} of them still waiting` : '';
-  const keys =
-    kept > 0
-      ? ` The keys of ${counted(kept, 'later email')} that went out or may have would stay, but no content.`
-      : '';
+  const keys = kept > 0 ? ` The keys of ${counted(kept, 'later email')} would stay, but no content.` : '';
   return `${counted(dropped, 'accepted email')} would be dropped${stillWaiting}.${keys}`;
 }
 

@@ -4,7 +4,7 @@
 // 2. If the database is in use (open, and not empty), or with `--dry-run`, the command only prints what would be lost.
 //    The user must first close a database in use with `backup --close`. A closed database accepts no mail.
 // 3. The tables are emptied and filled. The database stays closed, so an interrupted restore can go on later. It keeps
-//    its suppressions, its erasures, and the keys of the mails that went out or may have.
+//    whatever stops a mail (src/db/backup/kept.rs).
 // 4. The Worker opens the database. Unless the backup is up to date, it pauses sending, because mails that are waiting
 //    in the backup may have gone out since.
 //
@@ -14,7 +14,7 @@ import { type Commands, closedAdvice, counted } from './advice.ts';
 import { checkBudget } from './budget.ts';
 import type { BackupFile } from './file.ts';
 import { load } from './load.ts';
-import { losses, undoneOperations } from './losses.ts';
+import { losses } from './losses.ts';
 import { findPosition, type Position } from './position.ts';
 import { isClosed, losslessBackupId, needsRestore, type State } from './state.ts';
 import { checkFits, openBackup } from './validate.ts';
@@ -81,9 +81,6 @@ async function printLosses(worker: Worker, state: State, file: BackupFile, path:
 async function replaceDatabase(worker: Worker, state: State, file: BackupFile, start: Position): Promise<void> {
   const { url, commands } = worker;
   const summary = summaryOf(file);
-  // Mails that were canceled since the backup come back with it. Print those operations now, because the restore
-  // deletes the record of them.
-  for (const line of await undoneOperations(worker, state, file)) say(line);
   worker.backup = start.backup;
   const begin = () => worker.step('begin-restore');
   if (start.rows === 0) await begin();
@@ -122,7 +119,7 @@ const stepsAfterDataLoss = ({
   command,
 }: Commands): string => `The database lacks some or all of what happened after the backup, so sending is paused.
 New emails of urgent families go out, unless ${command('pauses')} lists their family or *.
-Emails that were accepted since are missing, except those that this database has sent or may have. If another database has sent some, stop your apps from repeating those requests. Follow every step of "After a restore" in node_modules/sealpost/docs/backups.md. Otherwise emails are lost or sent twice.
+Emails that were accepted since are missing, except those that have ended in this database or may have gone out from it. If another database has sent some, stop your apps from repeating those requests. Follow every step of "After a restore" in node_modules/sealpost/docs/backups.md. Otherwise emails are lost or sent twice.
 These commands help with some of those steps:
   ${command('unknown')} lists the emails that may have gone out since the backup.
   ${command('resolve --restored --verdict send_again --note restored --dry-run')} counts them. That verdict repeats any that went out.

@@ -26,7 +26,6 @@ const OK = 0;
 const FAILED = 1;
 const REFUSED = 3;
 const NOT_CONFIRMED = 4;
-const NOT_CANCELED = 6;
 const INTERRUPTED = 130;
 
 const stack = await startStack({ vars: STEADY, isObject: true, isGated: false });
@@ -174,9 +173,9 @@ test('a dry run predicts the restore, and the mails that become unknown can be r
   await assertDryRunAndClose();
   const output = await assertCommand(OK, 'restore --file mail.db');
   await resolveUnknownMails(output);
-  await repeatUndoneChanges(output, { canceledId: dueIds[0], scheduledId });
+  await assertChangesStay({ canceledId: dueIds[0], scheduledId });
   await assertCommand(OK, `${suggestedCommand(output, 'lift-pause')} --yes`);
-  // Of the three mails to send again, one was canceled.
+  // Of the three due notices, one was canceled.
   await until(async () => (await stack.accepted()).length === dueIds.length - 1);
 });
 
@@ -214,10 +213,7 @@ async function assertDryRunAndClose() {
     dryRunOutput,
     /\n2 accepted emails would be dropped: 2 of them still waiting.*\n103 emails of the backup would become unknown/,
   );
-  assert.match(
-    dryRunOutput,
-    /undoes 1 cancellation.*brings back 100 purged emails.*erasures stay.*retry-dead --scope purged/s,
-  );
+  assert.match(dryRunOutput, /cancellations, suppressions, pauses and erasures stay.*retry-dead --scope purged/s);
   await record(stack, notices('still-open', 1));
 
   // The recommended command closes the database, and saves its current state as present.db.
@@ -230,28 +226,21 @@ async function assertDryRunAndClose() {
 
 /** A restore marks the due mails as `unknown`, because they may have been sent since the backup. */
 async function resolveUnknownMails(output) {
-  assert.match(await assertCommand(OK, suggestedCommand(output, 'resolve')), /mails\s+103/i);
+  assert.match(await assertCommand(OK, suggestedCommand(output, 'resolve')), /mails\s+2\b/i);
   await assertCommand(NOT_CONFIRMED, 'resolve --restored --verdict send_again --note asked');
   /** Decides all unknown mails with this verdict, and returns their number. `send_again` creates a replacement mail. */
   const resolveAndCount = async (args) => {
     const json = await assertCommand(OK, `resolve --restored --note decided --yes --json --verdict ${args}`);
     return /"resolved": ?(\d+)/.exec(json)[1];
   };
-  assert.equal(await resolveAndCount('not_sent --family report'), '100');
-  assert.equal(await resolveAndCount('send_again'), '3');
+  assert.equal(await resolveAndCount('not_sent --family report'), '0');
+  assert.equal(await resolveAndCount('send_again'), '2');
   assert.equal(await resolveAndCount('send_again'), '0');
 }
 
-/** Cancels again, with the command that the restore's `output` recommends. */
-async function repeatUndoneChanges(output, { canceledId, scheduledId }) {
-  // The restore lists the cancellations that it has undone, on indented lines.
-  assert.deepEqual(output.match(/(?<=^ {2})\w+$/gm), [canceledId]);
-  // That mail became unknown in the restore, and was then sent again as a new mail. The command cancels that
-  // replacement, but exits with NOT_CANCELED, because the original may have gone out.
-  await assertCommand(NOT_CANCELED, `${suggestedCommand(output, 'cancel').replace('ID', canceledId)} --yes`);
-  assert.deepEqual(await stack.sql('SELECT status FROM outbox WHERE resend_of = ?', [canceledId]), [
-    { status: 'canceled' },
-  ]);
+async function assertChangesStay({ canceledId, scheduledId }) {
+  assert.equal((await stack.intent(canceledId)).status, 'canceled');
+  assert.equal((await stack.sql("SELECT 1 FROM outbox WHERE cause = 'purged'")).length, 100);
   // The erased person's mail is still canceled and without content (`letters`), and the blocked address has survived.
   assert.equal((await stack.intent(scheduledId)).status, 'canceled');
   assert.deepEqual(await stack.sql('SELECT 1 FROM letters WHERE outbox_id = ?', [scheduledId]), []);

@@ -4,7 +4,7 @@
 //!
 //! - A backup is `begin`, `page` through each table, `changes` until none is left, and `end`.
 //! - A restore is `begin-restore`, `clear` and `insert` for each table, `erasures`, `settle` and `finish`. Beforehand,
-//!   `mails` and `canceled` list what it would lose, and `count` what it would delete.
+//!   `mails` lists what it would lose, and `count` what it would delete.
 //! - A move to another database adds `close` and `retire`, which `reopen` and `unretire` undo.
 //!   `src/api/backup/phase.rs` explains moves.
 //!
@@ -51,10 +51,7 @@ pub(super) async fn respond<W: World>(
     name: &str,
 ) -> Result<Response, Failure> {
     let arguments: Arguments = serde_json::from_slice(request.body.unwrap_or_default()).map_err(|_| invalid())?;
-    let needs_backup_id = !matches!(
-        name,
-        "state" | "count" | "mails" | "canceled" | "reopen" | "retire" | "unretire"
-    );
+    let needs_backup_id = !matches!(name, "state" | "count" | "mails" | "reopen" | "retire" | "unretire");
     // A backup's id has the same format as a mail's.
     let has_backup_id = is_outbox_id(&arguments.backup);
     if needs_backup_id && !has_backup_id {
@@ -75,7 +72,6 @@ pub(super) async fn respond<W: World>(
         "state" => describe(&step, world.file_store().is_some()).await,
         "count" => step.count().await,
         "mails" => step.mails().await,
-        "canceled" => step.canceled().await,
         "begin" => step.begin().await,
         "page" => step.page().await,
         "changes" => step.changes().await,
@@ -122,8 +118,6 @@ struct Arguments {
     /// For `insert`: the column names of `rows`.
     columns: Vec<String>,
     rows: Vec<Vec<Json>>,
-    /// For `canceled`: the ids of the mails to check.
-    ids: Vec<String>,
     /// For `erasures` and `settle`: texts that may contain the addresses of erased people.
     words: Vec<String>,
     /// Whether the backup has been written to its file.

@@ -26,7 +26,7 @@ impl<D: Database> StepContext<'_, D> {
     pub(super) async fn begin_restore(&self) -> Result<Json, Failure> {
         let view = self.unmoved_view().await?;
         require_known_schema(&view)?;
-        load::begin(self.database, &view.state, &self.arguments.backup).await?;
+        load::begin(self.database, &view.state, &self.arguments.backup, self.by.now).await?;
         Ok(json!({}))
     }
 
@@ -40,17 +40,14 @@ impl<D: Database> StepContext<'_, D> {
     /// Deletes a batch of a table's rows. The command repeats this step until nothing is deleted.
     pub(super) async fn clear(&self) -> Result<Json, Failure> {
         let table = self.table()?;
-        let view = self.view().await?;
-        // An outdated backup lacks the latest suppressions (recipients who must get no mail), so their tables keep
-        // their present rows.
-        if table.outlasts_restore() && !self.is_up_to_date_backup(&view) {
+        // Even the restore of an up-to-date backup keeps things, since it may be given up for an older one. A move
+        // accepts no other.
+        let keeps = self.view().await?.awaited_by_move().is_none();
+        if keeps && table.outlasts_restore() {
             return Ok(json!({ "deleted": 0 }));
         }
         self.require_below_ceiling().await?;
-        // Even the restore of an up-to-date backup keeps the mails, since it may be given up for an older one. A move
-        // accepts no other.
-        let keeps_mails = view.awaited_by_move().is_none();
-        let deleted = load::clear(self.database, &self.arguments.backup, table, keeps_mails).await?;
+        let deleted = load::clear(self.database, &self.arguments.backup, table, keeps).await?;
         Ok(json!({ "deleted": deleted }))
     }
 

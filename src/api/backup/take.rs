@@ -8,7 +8,7 @@
 //! If the mails are to move to another database, the command also calls `close`. This database then stops accepting
 //! mail, so that the backup lacks nothing.
 //!
-//! `sealpost restore` uses `mails` and `canceled` to report what going back to a backup would lose.
+//! `sealpost restore` uses `mails` to report what going back to a backup would lose.
 //!
 //! `self.arguments` has the request's arguments, and `self.by` the operator and the time.
 
@@ -130,13 +130,6 @@ impl<D: Database> StepContext<'_, D> {
         let before = self.arguments.after.as_i64().unwrap_or(SEQ_MAX);
         Ok(rows_to_json(
             losses::newest_mails(self.database, before, self.read_options().rows_max).await?,
-        ))
-    }
-
-    /// Lists which of the given mails have been canceled.
-    pub(super) async fn canceled(&self) -> Result<Json, Failure> {
-        Ok(rows_to_json(
-            losses::canceled(self.database, &self.arguments.ids).await?,
         ))
     }
 

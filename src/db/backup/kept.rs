@@ -1,7 +1,10 @@
-//! What a restore keeps of the database that it replaces: the mails that went out or may have, with their keys, and the
-//! erasures of personal data.
+//! What a restore keeps of the database that it replaces. The rule is that it takes back nothing that stops a mail:
 //!
-//! These wait in tables `outbox_kept_…`, which exist from the restore's beginning until the database opens:
+//! - A mail that has ended, was called off or may have gone out keeps its outcome and its keys.
+//! - Erasures are repeated.
+//! - Suppressions and operators' pauses stay beside the backup's, in the tables of `Table::outlasts_restore`.
+//!
+//! Mails and erasures wait in tables `outbox_kept_…`, which exist from the restore's beginning until the database opens:
 //!
 //! 1. `begin` creates the tables, and copies the erasures from the operator log.
 //! 2. The transaction that deletes a mail or a key copies it there (`keep`). The one that loads the same from the
@@ -26,17 +29,19 @@ use crate::ports::database::{Database, DatabaseError, Statement};
 /// The most mails, keys or recipients that one transaction puts back.
 const ROWS_MAX: u32 = 500;
 
-/// Creates the tables unless an interrupted restore has, and keeps the erasures.
-pub(super) fn begin(transaction: &mut TransactionBuilder) {
+/// Creates the tables unless an interrupted restore has, and keeps the erasures and the pauses.
+pub(super) fn begin(transaction: &mut TransactionBuilder, now: Millis) {
     transaction.add(query!("backup/create_kept_mails"));
     transaction.add(query!("backup/create_kept_keys"));
     transaction.add(query!("backup/create_kept_recipients"));
     transaction.add(query!("backup/create_kept_erasures"));
     transaction.add(query!("backup/keep_erasures"));
+    transaction.add(query!("backup/save_operator_pauses", now));
 }
 
-/// Drops the tables, if there are any.
+/// Drops the tables, if there are any, and the copies of those pauses that are in force.
 pub(super) fn end(transaction: &mut TransactionBuilder) {
+    transaction.add(query!("monitoring/drop_pause_copies"));
     for name in ["mails", "keys", "recipients", "erasures"] {
         let sql = format!("DROP TABLE IF EXISTS outbox_kept_{name}");
         transaction.add(Statement::new(sql, Vec::new()));

@@ -49,7 +49,7 @@ fn table_names() -> Value {
 
 /// Closes the database and drops its triggers, which would treat restored rows as new ones. Their definitions are saved
 /// for `complete`. Here and below, `backup` is the backup's id.
-pub async fn begin(database: &impl Database, state: &State, backup: &str) -> Result<(), DatabaseError> {
+pub async fn begin(database: &impl Database, state: &State, backup: &str, now: Millis) -> Result<(), DatabaseError> {
     #[derive_with(row)]
     struct Trigger {
         name: String,
@@ -61,7 +61,7 @@ pub async fn begin(database: &impl Database, state: &State, backup: &str) -> Res
     transaction.add(serve_from(CLOSED));
     let definitions = json(&Vec::from_iter(triggers.iter().map(|trigger| trigger.sql.as_str())));
     transaction.add(query!("backup/begin_loading", backup, triggers = definitions));
-    kept::begin(&mut transaction);
+    kept::begin(&mut transaction, now);
     // The temporary triggers of a backup are not among `triggers`, because they must not come back.
     drop_change_triggers(&mut transaction);
     for Trigger { name, .. } in &triggers {
@@ -73,7 +73,7 @@ pub async fn begin(database: &impl Database, state: &State, backup: &str) -> Res
 
 /// Deletes rows of a table, and returns how many. Repeatable: a second run deletes the next ones.
 ///
-/// With `keeps_mails`, the mails that went out or may have are set aside, with their keys.
+/// With `keeps_mails`, what must outlast the restore is set aside first.
 pub async fn clear(
     database: &impl Database,
     backup: &str,
@@ -260,14 +260,13 @@ pub async fn pause(
     transaction.add(query!("backup/delete_automatic_pause"));
     // Operators' pauses may be overwritten next. Their saved copies apply again once the restore's are lifted.
     transaction.add(query!("backup/save_operator_pauses", now));
+    transaction.add(query!("backup/return_pauses", now));
     transaction.add(query!(
         "backup/pause",
         families = json(&families),
         now,
         until = now.plus(UNTIL_LIFTED)
     ));
-    // A pause that was not overwritten needs no copy.
-    transaction.add(query!("monitoring/drop_pause_copies"));
     transaction.run(database).await.map(drop)
 }
 

@@ -155,9 +155,13 @@ impl Table {
         TABLES.iter().find(|table| table.name == name)
     }
 
-    /// Whether its rows survive the restore of an outdated backup, so that people who opted out since get no mail.
+    /// Whether a restore adds the backup's rows to its present ones, because each of them stops something: mail to a
+    /// person, a scope's mail, a dashboard session, or the repetition of an operation.
     pub fn outlasts_restore(&self) -> bool {
-        matches!(self.name, "suppressions" | "suppression_history")
+        matches!(
+            self.name,
+            "suppressions" | "suppression_history" | "pauses_behind" | "operator_orders"
+        )
     }
 
     /// Whether its column `body` can be longer than a Durable Object allows for one value.

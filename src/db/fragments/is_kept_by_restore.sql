@@ -1,8 +1,10 @@
--- Condition: a restore keeps what has become of the mail `o`.
+-- Condition: a restore keeps what has become of the mail `o`. It replaces only a mail that is still owed and is known
+-- to be unsent, since sending that one after all can be neither a second mail nor an unwanted one.
 (
-  {may_have_gone_out}
-  -- It had ended when its recipient was erased. In the backup it may still wait, and could then not be erased again.
-  OR EXISTS (SELECT 1 FROM outbox_kept_erasures e WHERE e.subject = o.recipient_hash AND e.at >= o.settled_at)
-  -- An interrupted restore has kept it, and `o` is the older version from that one's backup.
-  OR EXISTS (SELECT 1 FROM outbox_kept_mails k WHERE k.created_at = +o.created_at AND k.id = +o.id)
+  o.status IN ('sent', 'external', 'shadowed', 'unknown') OR o.doubts > 0 OR o.called_off_at IS NOT NULL
+  -- The app's key points to an original, so the mails that an operator sent in its place count for it.
+  OR EXISTS (SELECT 1 FROM outbox m WHERE m.first_id = o.id AND (m.status IN ('sent', 'unknown') OR m.doubts > 0))
+  OR o.settled_at IS NOT NULL AND NOT EXISTS (
+    SELECT 1 FROM outbox m WHERE m.first_id = o.first_id AND (+m.relay_at IS NOT NULL OR +m.status = 'dead_letter')
+  )
 )

@@ -1,13 +1,16 @@
-//! Tests what a restore keeps of a database in use: the mails that went out or may have, and the erasures.
+//! Tests what a restore keeps of a database in use: the mails that no longer wait, and whatever stops mail.
 
 use sealpost::ports::{Random as _, World as _};
+use sealpost_testkit::internals::{Database as _, Statement, Transaction};
 use sealpost_testkit::{
-    APP, DAY, MINUTE, TestWorld, forget_address, integer, message_ids, notice_to, ok, operator_get, operator_post,
-    post_provider_event, resolve, state, unknown_mails,
+    APP, DAY, MINUTE, TestWorld, forget_address, integer, list_items, message_ids, notice_to, ok, operator_get,
+    operator_post, post_provider_event, resolve, state, unknown_mails,
 };
 use serde_json::{Value, json};
 
-use super::{close, intent_for, lift_pause_and_run, pause, send_and_get_status, snapshot};
+use super::{
+    close, intent_for, lift_pause_and_run, pause, run_step, send_and_get_status, snapshot, with_urgent_notices,
+};
 
 const ADA: &str = "ada@example.com";
 
@@ -64,7 +67,7 @@ async fn is_known(world: &TestWorld, name: &str) -> bool {
 }
 
 #[tokio::test]
-async fn a_later_mail_keeps_its_key_only_if_it_went_out_or_may_have() {
+async fn a_later_mail_keeps_its_key_unless_it_surely_still_waits() {
     let world = TestWorld::new().await;
     let backup = snapshot(&world).await;
     let unknown = unknown_mails(&world, 1).await.remove(0);
@@ -163,6 +166,97 @@ async fn a_mail_that_has_bounced_since_the_backup_stays_bounced() {
 }
 
 #[tokio::test]
+async fn a_mail_that_was_canceled_after_the_backup_never_goes_out() {
+    let world = TestWorld::new().await;
+    let mut scheduled = intent_for("notice", "scheduled");
+    scheduled["notBefore"] = world.clock.now().plus(MINUTE * 10).to_string().into();
+    let unknown = unknown_mails(&world, 1).await.remove(0);
+    let scheduled = world.record_one(scheduled).await;
+    let due = world.record_one(intent_for("notice", "due")).await;
+    let backup = snapshot(&world).await;
+    let later = world.record_one(intent_for("notice", "later")).await;
+    for id in [&unknown, &scheduled, &due, &later] {
+        world.cancel(id).await;
+    }
+    let accepted = world.mailer.accepted_count();
+    restore(&world, &backup).await;
+    for id in [&scheduled, &due, &later] {
+        assert_eq!(world.status(id).await, "canceled");
+    }
+    assert!(is_known(&world, "later").await);
+    let refused = resolve(&world, &unknown, &json!({ "verdict": "send_again", "note": "asked" })).await;
+    assert_eq!(refused.body["code"], "called_off");
+    lift_pause_and_run(&world).await;
+    world.run_with_redelivery_for(12 * MINUTE, MINUTE).await;
+    assert_eq!(world.mailer.accepted_count(), accepted);
+}
+
+#[tokio::test]
+async fn the_verdict_not_sent_outlasts_a_restore() {
+    let world = TestWorld::new().await;
+    let id = unknown_mails(&world, 1).await.remove(0);
+    let backup = snapshot(&world).await;
+    ok(resolve(&world, &id, &json!({ "verdict": "not_sent", "note": "log" })).await);
+    restore(&world, &backup).await;
+    assert_eq!(world.state(&id).await, state("failed", "verdict_not_sent"));
+}
+
+async fn paused_scopes(world: &TestWorld) -> Vec<Value> {
+    let pauses = list_items(world, "/v1/pauses").await;
+    let manual = pauses.iter().filter(|pause| pause["reason"] == "manual");
+    Vec::from_iter(manual.map(|pause| pause["scope"].clone()))
+}
+
+#[tokio::test]
+async fn an_operators_later_pauses_hold_beside_those_of_the_backup() {
+    let world = with_urgent_notices().await;
+    pause(&world, "report").await;
+    let backup = snapshot(&world).await;
+    for scope in ["announcement", "notice"] {
+        pause(&world, scope).await;
+    }
+    restore(&world, &backup).await;
+    assert_eq!(send_and_get_status(&world, intent_for("notice", "code")).await, "retry");
+    world.record_one(intent_for("announcement", "news")).await;
+    lift_pause_and_run(&world).await;
+    assert_eq!(world.mailer.accepted_count(), 0);
+    assert_eq!(paused_scopes(&world).await, ["announcement", "notice", "report"]);
+    ok(operator_post(&world, "/v1/pauses/notice/lift", &json!({})).await);
+    world.run_without_redelivery_for(2 * MINUTE, MINUTE).await;
+    assert_eq!(world.mailer.accepted_count(), 1);
+}
+
+#[tokio::test]
+async fn a_session_that_was_signed_out_after_the_backup_stays_so() {
+    let world = TestWorld::new().await;
+    let backup = snapshot(&world).await;
+    let signed_out = "INSERT INTO operator_orders (id, at) VALUES ('session-1', 1)";
+    let statement = Statement::new(signed_out, vec![]);
+    world.database().run(Transaction::write(vec![statement])).await.unwrap();
+    restore(&world, &backup).await;
+    assert_eq!(
+        count(&world, "SELECT count(*) FROM operator_orders WHERE id = 'session-1'").await,
+        1
+    );
+}
+
+#[tokio::test]
+async fn giving_up_the_restore_of_the_closing_backup_for_an_older_one_loses_no_suppression() {
+    let world = TestWorld::new().await;
+    let older = snapshot(&world).await;
+    world.suppress(ADA).await;
+    close(&world).await;
+    run_step(&world, "begin-restore", "bkp_present").await;
+    for table in older.iter().rev() {
+        let body = json!({ "backup": "bkp_present", "table": table["table"] });
+        ok(operator_post(&world, "/v1/backup/clear", &body).await);
+    }
+    restore(&world, &older).await;
+    lift_pause_and_run(&world).await;
+    assert_eq!(send_and_get_status(&world, notice_to("one", ADA)).await, "suppressed");
+}
+
+#[tokio::test]
 async fn a_new_database_keeps_its_mails_beside_those_of_the_lost_one() {
     let lost_world = TestWorld::new().await;
     lost_world
@@ -228,8 +322,8 @@ async fn what_a_person_has_submitted_after_their_erasure_is_restored() {
     assert_eq!(count(&world, "SELECT count(*) FROM pledges").await, 1);
 }
 
-/// Returns two backups. Ada's data is in both, and a sent mail only in the newer. After both, Ada is erased and another
-/// mail is sent.
+/// Returns two backups. Ada's data is in both, and a sent mail only in the newer. After both, Ada is erased, a mail
+/// is sent and one canceled, a person unsubscribes, and a family is paused.
 async fn two_backups_and_later_changes(world: &TestWorld) -> [Vec<Value>; 2] {
     pledge(world).await;
     pause(world, "announcement").await;
@@ -244,26 +338,50 @@ async fn two_backups_and_later_changes(world: &TestWorld) -> [Vec<Value>; 2] {
     )
     .await);
     send_and_get_status(world, intent_for("notice", "after")).await;
+    let canceled = world.record_one(intent_for("notice", "canceled")).await;
+    ok(world.cancel(&canceled).await);
+    let leaves = json!({ "address": "leaves@example.com", "family": "announcement", "reason": "unsubscribed" });
+    ok(operator_post(world, "/v1/suppressions", &leaves).await);
+    pause(world, "report").await;
     [older, newer]
 }
 
-#[tokio::test]
-async fn a_restore_that_dies_after_any_step_loses_no_key_and_no_erasure_even_if_an_older_backup_follows() {
+/// Stops the restore of the newer backup after each of its steps in turn, and then restores the backup `next`.
+async fn interrupt_after_each_step(next: usize) {
     for steps in 1.. {
         let world = TestWorld::new().await;
-        let [older, newer] = two_backups_and_later_changes(&world).await;
+        let backups = two_backups_and_later_changes(&world).await;
         close(&world).await;
-        let has_ended = restore_up_to(&world, &newer, steps).await;
-        restore(&world, &older).await;
+        let has_ended = restore_up_to(&world, &backups[1], steps).await;
+        restore(&world, &backups[next]).await;
         assert_eq!(rows_with_ada(&world).await, Vec::<String>::new(), "after {steps} steps");
-        for name in ["between", "after"] {
+        for name in ["between", "after", "canceled"] {
             assert!(is_known(&world, name).await, "{name}, after {steps} steps");
         }
-        assert_eq!(world.count_in_state("canceled").await, 1, "after {steps} steps");
-        let logged = "SELECT count(*) FROM operator_log WHERE action = 'person_forgotten'";
-        assert_eq!(count(&world, logged).await, 1, "after {steps} steps");
+        assert_eq!(world.count_in_state("canceled").await, 2, "after {steps} steps");
+        assert_eq!(
+            paused_scopes(&world).await,
+            ["announcement", "report"],
+            "after {steps} steps"
+        );
+        for one in [
+            "SELECT count(*) FROM operator_log WHERE action = 'person_forgotten'",
+            "SELECT count(*) FROM suppressions WHERE reason = 'unsubscribed'",
+        ] {
+            assert_eq!(count(&world, one).await, 1, "{one}, after {steps} steps");
+        }
         if has_ended {
             break;
         }
     }
+}
+
+#[tokio::test]
+async fn a_restore_that_dies_after_any_step_and_runs_again_loses_nothing_that_it_keeps() {
+    interrupt_after_each_step(1).await;
+}
+
+#[tokio::test]
+async fn a_restore_that_dies_after_any_step_loses_nothing_that_it_keeps_even_if_an_older_backup_follows() {
+    interrupt_after_each_step(0).await;
 }

@@ -169,7 +169,7 @@ async fn send_and_get_status(world: &TestWorld, intent: Value) -> String {
 }
 
 /// Takes a backup, and returns for each table the request that inserts its rows again.
-async fn snapshot(world: &TestWorld) -> Vec<Value> {
+pub async fn snapshot(world: &TestWorld) -> Vec<Value> {
     run_step(world, "begin", "bkp_nightly").await;
     let mut tables = Vec::new();
     for table in TABLES {
@@ -206,7 +206,7 @@ async fn load(world: &TestWorld, tables: &[Value]) -> Value {
 }
 
 /// Restores the snapshot over the database. The snapshot counts as outdated, so sending is paused.
-async fn restore(world: &TestWorld, tables: &[Value]) {
+pub async fn restore(world: &TestWorld, tables: &[Value]) {
     let finish_body = load(world, tables).await;
     // `finish` works in portions, and returns `isOpen` after the last.
     while ok(operator_post(world, "/v1/backup/finish", &finish_body).await)["isOpen"].is_null() {}

@@ -2,7 +2,7 @@
 INSERT INTO outbox_kept_mails ({kept_identity}, {kept_outcome}, status, cause, provider, provider_scope, copy_of)
 SELECT
   {kept_identity}, {kept_outcome},
-  -- The content is not kept, so a mail in doubt cannot go on.
+  -- The content is not kept, so an unfinished mail cannot go on.
   iif(settled_at IS NULL, 'unknown', status),
   iif(settled_at IS NULL AND status <> 'unknown', 'restored', cause),
   provider, provider_scope,

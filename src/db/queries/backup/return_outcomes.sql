@@ -1,4 +1,4 @@
--- Gives those of the next kept mails that the backup has in an earlier state, or with an earlier delivery, their last.
+-- Gives those of the next kept mails that the backup has with an earlier outcome their last.
 UPDATE outbox
 SET
   (status, cause, provider, provider_scope, {kept_outcome}) = (
@@ -18,7 +18,7 @@ WHERE seq IN (
     -- 'sent' wins, and otherwise the newer one. That may be the backup, if it comes from a database that was used in
     -- place of this one.
     AND (kept.status = 'sent', kept.updated_at) >= (o.status = 'sent', o.updated_at)
-    AND (o.status, o.resolved_at, o.delivery) IS NOT (kept.status, kept.resolved_at, kept.delivery)
+    AND NOT {is_as_kept}
     AND (o.status <> 'sent' OR o.provider_message_id = kept.provider_message_id)
     AND NOT EXISTS (
       SELECT 1 FROM outbox other
