@@ -10,7 +10,7 @@
 //!
 //! | Value           | Format               | Covers the operator's name, and |
 //! |-----------------|----------------------|---------------------------------|
-//! | session cookie  | `name.proof`         | the hash of their token         |
+//! | session cookie  | `proof.masked token` | the hash of their token         |
 //! | CSRF token      | `proof`              | the session cookie's proof      |
 //! | note, or search | `base64(text).proof` | the session cookie's proof      |
 //!
@@ -25,6 +25,7 @@ use crate::config::{Config, Token};
 use crate::http::auth::Operator;
 use crate::http::message::Request;
 use crate::mail::proof::confirmation::{ConfirmedRequest, confirmation, is_confirmed};
+use crate::mail::proof::mask::toggle_mask;
 use crate::mail::time::Millis;
 
 /// The session cookie. It lasts one working day.
@@ -114,15 +115,18 @@ pub(super) struct Session<'a> {
 }
 
 impl<'a> Session<'a> {
-    /// Returns the cookie for the holder of a token. Forging it takes both the token's hash and the signing secret, and
-    /// it is valid only while the token is configured.
-    pub(super) fn begin(config: &Config, token: &Token, now: Millis) -> String {
+    /// Returns the cookie for the person who has `entered` this token. It is valid only while the token is configured.
+    ///
+    /// A former admin may know the signing secret and every token's hash, so the cookie also holds the token itself. That
+    /// is masked, so that a copied cookie is worth no more than its session.
+    pub(super) fn begin(config: &Config, token: &Token, entered: &str, now: Millis) -> String {
         let proof = confirmation(
             &config.recipient_secret,
             &signed_data(&token.name, SESSION.purpose, &token.hash()),
             now.plus(SESSION.lifetime),
         );
-        SESSION.set(config, &format!("{}.{proof}", token.name))
+        let masked = toggle_mask(&config.recipient_secret, &proof, entered.as_bytes());
+        SESSION.set(config, &format!("{proof}.{}", URL_SAFE_NO_PAD.encode(masked)))
     }
 
     /// The session of a person whom Cloudflare Access has signed in.
@@ -141,17 +145,18 @@ impl<'a> Session<'a> {
 
     /// Returns the session of a request that has a valid cookie.
     pub(super) fn of(config: &'a Config, request: &Request<'_>, now: Millis) -> Option<Self> {
-        let (name, proof) = SESSION.value_in(request.cookie?)?.split_once('.')?;
-        let matches_cookie = |token: &&Token| {
-            token.name == name
-                && is_confirmed(
-                    &config.recipient_secret,
-                    &signed_data(name, SESSION.purpose, &token.hash()),
-                    proof,
-                    now,
-                )
+        let (proof, masked) = SESSION.value_in(request.cookie?)?.rsplit_once('.')?;
+        let entered = toggle_mask(&config.recipient_secret, proof, &URL_SAFE_NO_PAD.decode(masked).ok()?);
+        let is_signed_for = |token: &&Token| {
+            is_confirmed(
+                &config.recipient_secret,
+                &signed_data(&token.name, SESSION.purpose, &token.hash()),
+                proof,
+                now,
+            )
         };
-        let token = config.operators.tokens.all().iter().find(matches_cookie)?;
+        let tokens = &config.operators.tokens;
+        let token = tokens.find(str::from_utf8(&entered).ok()?).filter(is_signed_for)?;
         // A token without a role is an admin, so the misspelt rule `helpdsk: role=support` would leave the token
         // `helpdesk` with full access. Such a token is refused.
         (!config.operators.is_blocked_by_misspelt_rule(token)).then(|| Self {

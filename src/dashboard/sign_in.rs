@@ -59,12 +59,13 @@ pub(super) async fn session<'a>(
 
 /// Handles the submitted sign-in form, and starts a session if the token is valid.
 pub(super) fn with_token(config: &Config, params: &Fields, now: Millis) -> Response {
-    match config.operators.tokens.find(params.get("token")) {
+    let entered = params.get("token");
+    match config.operators.tokens.find(entered) {
         // A token without a role is an admin. It is refused if a misspelt rule may have been meant to restrict it.
         Some(token) if config.operators.is_blocked_by_misspelt_rule(token) => {
             page(503, params.back(), Some(STRAY_RULE))
         }
-        Some(token) => redirect(params.back()).with_header("set-cookie", Session::begin(config, token, now)),
+        Some(token) => redirect(params.back()).with_header("set-cookie", Session::begin(config, token, entered, now)),
         None => page(
             401,
             params.back(),

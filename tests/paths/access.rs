@@ -1,5 +1,7 @@
 //! Tests of access control: the dashboard's sessions, and how much of a request body is read for each kind of caller.
 
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use sha2::{Digest as _, Sha256};
 
 use sealpost_testkit::internals::{BodyReader, ConfirmedRequest, confirmation};
@@ -24,23 +26,31 @@ fn hash(token: &str) -> String {
 }
 
 #[tokio::test]
-async fn a_session_ends_with_its_token_and_cannot_be_signed_with_another_secret() {
+async fn a_session_ends_with_its_token_and_cannot_be_made_without_it() {
     let mut world = TestWorld::new().await;
     let cookie = crate::pauses::sign_in(&world).await;
     let status =
         async |world: &TestWorld, cookie: &str| send(world, "/dashboard/pauses", Some(cookie), None).await.status;
     assert_eq!(status(&world, &cookie).await, 200);
 
-    // Forge a session cookie. It has the right name (the first 8 digits of the token's hash, which the operator log
-    // shows), but is signed with another of the Worker's secrets.
-    let name = &hash("operator")[..8];
+    // A former admin knows the signing secret from `.sealpost/deployed.json`, and each token's hash from its listing.
+    let token_hash = hash("operator");
+    let name = &token_hash[..8];
     let session = ConfirmedRequest {
         operator: name,
         path: "/dashboard",
-        body: "",
+        body: &token_hash,
     };
     let proof = confirmation(&world.config.recipient_secret, &session, world.clock.now().plus(HOUR));
-    assert_eq!(status(&world, &format!("sealpost_operator={name}.{proof}")).await, 401);
+    let (_, masked_token) = cookie.rsplit_once('.').unwrap();
+    for value in [
+        format!("{name}.{proof}"),
+        format!("{proof}."),
+        format!("{proof}.{masked_token}"),
+    ] {
+        assert_eq!(status(&world, &format!("sealpost_operator={value}")).await, 401);
+    }
+    assert_ne!(URL_SAFE_NO_PAD.decode(masked_token).unwrap(), b"operator");
 
     // Replace the token by one whose hash has the same first 8 digits, and so the same name in the log.
     let other = format!("{name}{}", "0".repeat(56));

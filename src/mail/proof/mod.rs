@@ -6,4 +6,5 @@ pub mod confirmation;
 pub mod frozen;
 pub mod identity;
 pub mod keys;
+pub mod mask;
 pub(super) mod parts;

@@ -80,15 +80,19 @@ impl Parts {
         self.0.update(&length.saturating_as::<u32>().to_be_bytes());
     }
 
+    pub(super) fn digest(self) -> [u8; 32] {
+        self.0.finalize().into_bytes().into()
+    }
+
     /// Returns the HMAC as 64 hexadecimal digits.
     pub(super) fn finish(self) -> String {
-        hex::encode(self.0.finalize().into_bytes())
+        hex::encode(self.digest())
     }
 
     /// Returns the token `{payload}.{proof}`, whose proof is the truncated HMAC in URL-safe base64. The caller must
     /// have included the payload among the parts.
     pub(in crate::mail) fn sign(self, payload: &str) -> String {
-        let digest = self.0.finalize().into_bytes();
+        let digest = self.digest();
         let proof = digest.get(..PROOF_BYTES).unwrap_or_default();
         format!("{payload}.{}", URL_SAFE_NO_PAD.encode(proof))
     }
