@@ -24,7 +24,6 @@ use super::{message, personal};
 use crate::db::operate::send_again::original;
 use crate::http::message::Response;
 use crate::http::responses::Time;
-use crate::mail::attempt::Outcome;
 use crate::mail::id::is_outbox_id;
 use crate::mail::status::Status;
 use crate::operate::catalogue::OperationResponse;
@@ -35,8 +34,7 @@ use crate::operate::send_again::CanSendAgain;
 use crate::operate::timeline::{RecipientState, Timeline};
 use crate::operate::wording::lists::UNCLEAR;
 use crate::operate::wording::mail::{ROLE_SHOWS_NO_CONTENT, Standing};
-use crate::ports::{LookUp, World};
-use crate::provider::{self, ProviderSettings};
+use crate::ports::World;
 
 /// Shows one mail.
 pub(super) async fn show(context: &PageContext<'_, impl World>) -> Response {
@@ -81,14 +79,12 @@ pub(super) async fn show(context: &PageContext<'_, impl World>) -> Response {
     let can_copy = !matches!(can_send_again, CanSendAgain::No(_));
     let mut actions = Vec::new();
     for step in standing.steps(can_copy, can_send_again == CanSendAgain::ToAnybody) {
-        let (operation, query) = step.page.split_once('?').unwrap_or_default();
-        let fields = Fields::parse(query.as_bytes());
-        // A button that would fail is not offered. For retrying a stuck mail and for resolving an unknown outcome, only
-        // a dry run can tell. The verdict "sent" cannot be tried, because the operator has yet to enter the provider's
-        // id.
-        if operation == "retry_dead" || (operation == "resolve" && fields.get("verdict") != "sent") {
+        // A button that would fail is not offered.
+        if step.needs_trial() {
+            let (operation, query) = step.page.split_once('?').unwrap_or_default();
+            let fields = Fields::parse(query.as_bytes());
             actions.push(context.button_if_effective(operation, &fields, &step.label).await);
-        } else if operation != "look_up" || can_be_looked_up(visit, record) {
+        } else {
             actions.push(visit.step(&step));
         }
     }
@@ -161,28 +157,6 @@ fn standing<'a>(explained: &'a Explained, record: &'a MailRecord, history: &Time
         // The timeline lists the recipients only if there are several.
         has_several_recipients: !history.recipients.is_empty(),
     }
-}
-
-/// Whether any provider that may have accepted the mail has an API for looking it up.
-fn can_be_looked_up(visit: &Visit<'_>, record: &MailRecord) -> bool {
-    let provider = visit
-        .config
-        .providers
-        .of_mail(&record.family, record.provider.as_deref());
-    let ambiguous_attempts = record
-        .attempts
-        .iter()
-        .filter(|attempt| attempt.outcome.is_none_or(Outcome::is_ambiguous));
-    let names = ambiguous_attempts
-        .filter_map(|attempt| attempt.provider.as_deref())
-        .chain([provider]);
-    names.filter_map(provider::named).any(|provider| {
-        // Build a dummy request, which is never sent. A provider without such an API returns `None`.
-        let first_page = LookUp::Page { after: None };
-        provider
-            .look_up_call(&ProviderSettings::default(), &first_page)
-            .is_some()
-    })
 }
 
 /// Renders the mail's state with its reason, the provider's reports and advice. `facts` omits the empty rows.

@@ -3,6 +3,7 @@
 
 use super::handler::{Context, Failure, no_such_intent, time};
 use super::mail_record::{SecondCopy, second_copy};
+use crate::config::Config;
 use crate::db::operate::inspect::{AttemptRow, effective_row, explanation_data};
 use crate::http::responses::{Time, responses};
 use crate::mail::attempt::Outcome;
@@ -18,7 +19,8 @@ use crate::mail::time::Millis;
 use crate::mail::wait::Wait;
 use crate::pipeline::advice::aimed;
 use crate::pipeline::intake::Families;
-use crate::ports::World;
+use crate::ports::{LookUp, World};
+use crate::provider::{self, ProviderSettings};
 
 /// The advice for a bulk mail that expired before it was ever queued. No reason for its wait is stored in that case.
 const NEVER_QUEUED: &str = "It was a bulk email, and a pause, a hold or the rate limit kept it out of the queue.";
@@ -55,7 +57,10 @@ pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Explaine
             .check_content(families.shape(&mail.family)?, &content, &[])
             .err()
     });
-    let explanation = explain(&mail, &conditions, now);
+    let mut explanation = explain(&mail, &conditions, now);
+    explanation
+        .may
+        .retain(|remedy| *remedy != Remedy::LookUp || can_be_looked_up(config, &mail, &stored.attempts));
     // If an operator has sent the mail again as a new one, `state_of` is the id of that replacement. Status, cause and
     // delivery then come from the replacement's row, and otherwise from the mail's own.
     let reported = effective_row(world.database(), &row).await?;
@@ -108,6 +113,24 @@ pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Explaine
         may: explanation.may,
         attempts: stored.attempts.into_iter().map(describe_attempt).collect(),
         errors: invalid_data.into_iter().collect(),
+    })
+}
+
+/// Whether any provider that may have accepted the mail has an API for looking it up.
+fn can_be_looked_up(config: &Config, mail: &Mail, attempts: &[AttemptRow]) -> bool {
+    let provider = config.providers.of_mail(&mail.family, mail.provider.as_deref());
+    let ambiguous_attempts = attempts
+        .iter()
+        .filter(|attempt| attempt.outcome.is_none_or(Outcome::is_ambiguous));
+    let names = ambiguous_attempts
+        .filter_map(|attempt| attempt.provider.as_deref())
+        .chain([provider]);
+    names.filter_map(provider::named).any(|provider| {
+        // Build a dummy request, which is never sent. A provider without such an API returns `None`.
+        let first_page = LookUp::Page { after: None };
+        provider
+            .look_up_call(&ProviderSettings::default(), &first_page)
+            .is_some()
     })
 }
 

@@ -71,6 +71,7 @@ mod memory;
 mod message;
 mod migrations;
 mod monitoring;
+mod offered_steps;
 mod one_state;
 mod operations;
 mod overview;

@@ -27,6 +27,16 @@ impl Step {
         Self::new(label, &format!("mail/{id}"), &[])
     }
 
+    /// Whether only a dry run can tell if it works. The verdict "sent" cannot be tried, because the operator has yet to
+    /// enter the provider's id.
+    pub fn needs_trial(&self) -> bool {
+        let (operation, arguments) = self.call();
+        let is_sent = arguments
+            .iter()
+            .any(|(name, value)| name == "verdict" && value == "sent");
+        operation == "retry_dead" || (operation == "resolve" && !is_sent)
+    }
+
     /// The name of its operation, and its arguments.
     pub fn call(&self) -> (&str, Vec<(String, String)>) {
         if let Some(id) = self.page.strip_prefix("mail/") {

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::answer::Answer;
-use super::trial::{Trial, try_copy};
+use super::trial::{Trial, must_fail, try_copy};
 use crate::host::Host;
 use crate::invocation::Invocation;
 use crate::response::{is_set, list, number, parsed, text, texts, time};
@@ -120,7 +120,11 @@ async fn next_steps(
     // A corrected address cannot be tried. With several recipients, one person's copy does not settle the others'.
     let needs_address =
         (has_missed || standing.status == Status::DeadLetter) && (copies.is_empty() || !missed.is_empty());
-    steps.extend(standing.steps(can_copy, needs_address && is_set(send_again, "toAnotherAddress")));
+    for step in standing.steps(can_copy, needs_address && is_set(send_again, "toAnotherAddress")) {
+        if !must_fail(invocation, &step).await {
+            steps.push(step);
+        }
+    }
     if is_owed && copies.is_empty() && standing.may.contains(&Remedy::LiftSuppression) {
         steps.push(Step::open_mail("Then come back to send it again", id));
     }
