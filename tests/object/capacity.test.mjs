@@ -17,6 +17,8 @@ import { addOldMails } from './aged.ts';
 import { fillFreeSpace, runCommand, startObjectStack, TEST_PAGES } from './small-object.mjs';
 
 const FULL = [503, 'database_full'];
+const URGENT_TRIGGER =
+  'CREATE TRIGGER urgent AFTER INSERT ON outbox BEGIN UPDATE outbox SET priority = 0 WHERE seq = NEW.seq; END';
 const statusAndCode = ({ status, body }) => [status, body.code];
 /** Makes a mail a bulk mail, which waits until the scheduled job (`stack.tick`) queues it. */
 const BULK = { family: 'announcement' };
@@ -87,20 +89,22 @@ for (const plan of ['free', 'paid']) {
     const { stack, asOperator, isFull } = await startObjectStack({ DATABASE_LIMIT_MB: 3, CLOUDFLARE_PLAN: plan });
     context.after(() => stack.stop());
     const now = await stack.clock.now();
-    await addOldMails((text) => stack.sql(text), { mails: 800, days: 800, now: now - DAY_MS / 2 });
+    await addOldMails((text) => stack.sql(text), { mails: 950, days: 950, now: now - DAY_MS / 2 });
     await stack.sql(`UPDATE outbox SET status = 'unknown', provider_message_id = NULL, settled_at = NULL, pruned_at = NULL,
       delivery = NULL, delivery_at = NULL, delivery_rank = NULL WHERE seq = 1`);
     const count = async (from) => (await stack.sql(`SELECT count(*) AS count FROM ${from}`))[0].count;
     await stack.tick();
-    assert.equal(await count('outbox'), 800, 'there is still space');
+    assert.equal(await count('outbox'), 950, 'there is still space');
 
     const { bytes, limitBytes } = (await asOperator('/health')).body.database;
-    await stack.sql(`CREATE TABLE weight AS SELECT zeroblob(${limitBytes * 0.91 - bytes})`);
+    await stack.sql(`CREATE TABLE weight AS SELECT zeroblob(${Math.floor(limitBytes * 0.96) - bytes})`);
+    // The test project has no urgent family, so a trigger makes today's mail as urgent as a sign-in code.
+    await stack.sql(URGENT_TRIGGER);
     assert.deepEqual(statusAndCode(await stack.intents(notices('today', 1))), FULL);
     // The setting promises keys for longer.
     await stack.configure({ DELETE_AFTER_DAYS: 1000 });
     await stack.tick();
-    assert.equal(await count('outbox'), 800);
+    assert.equal(await count('outbox'), 950);
     await stack.sql('DELETE FROM outbox_deletion');
     for (const { name } of await stack.sql("SELECT name FROM sqlite_schema WHERE name GLOB 'outbox_deletion_*'"))
       await stack.sql(`DROP INDEX ${name}`);
@@ -133,9 +137,7 @@ describe('a full object', async () => {
     assert.deepEqual(statusAndCode(await stack.intents([...notices('mixed', 1), ...notices('mixed', 1, BULK)])), FULL);
     assert.ok((await submitUntilFull(stack, 'ordinary', tomorrow)).length > 30);
     // The test project has no urgent family, so a trigger gives new mails the urgent priority.
-    await stack.sql(
-      'CREATE TRIGGER urgent AFTER INSERT ON outbox BEGIN UPDATE outbox SET priority = 0 WHERE seq = NEW.seq; END',
-    );
+    await stack.sql(URGENT_TRIGGER);
     assert.ok((await submitUntilFull(stack, 'urgent', tomorrow)).length > 15);
     await stack.sql('DROP TRIGGER urgent');
   });

@@ -10,7 +10,8 @@
 //!
 //! A mail's keys are found through an index that the first page builds. That would write more rows than a day of
 //! Cloudflare's free plan has, but reading is fifty times cheaper. So there a page *scans* all keys, and is larger.
-//! So does one that deletes for lack of space.
+//! So does one that deletes for lack of space, since the index would add a written row to every mail. At worst, in an
+//! object of 10 GB, that is seven pages a day, each of which reads 4.5 million keys and holds up other work for seconds.
 
 use core::time::Duration;
 
