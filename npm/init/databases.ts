@@ -49,7 +49,7 @@ export function productionBindings(live: Databases[], table: Databases | undefin
 /** The code that opens an outbox in each kind of database. MySQL's recipe has no function of the client. */
 const OPENS_OUTBOX: [DatabaseKind, RegExp][] = [
   ['d1_databases', /\bcreateOutbox\b/],
-  ['hyperdrive', /\bcreateSqlOutbox\b|\bsealpost-sweep\b/i],
+  ['hyperdrive', /\bcreateSqlOutbox\b(?!\([^()]*\bsqlite\b)\(|\bsealpost-sweep\b/i],
 ];
 
 const SOURCE_FILE = /(?<!\.(d|test|spec))\.([cm]?[jt]sx?|svelte|vue|astro)$/;

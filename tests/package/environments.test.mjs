@@ -71,6 +71,7 @@ test("a staging that would replace production's app is refused until it has a na
   const { run, edit } = await newApp(context, wrangler({ env: { staging: { name: 'shop' } } }), 'staging');
   await run('deploy staging --dry-run', 1, /shop .* has the name of production's app.*such as shop-staging/);
   edit('wrangler.json', /(staging.*?)"shop"/s, '$1"trial"');
+  edit('mail/wrangler.toml', /(env\.staging\.services.*?)"shop"/s, '$1"trial"');
   await run('deploy staging --dry-run', 0);
 });
 
@@ -90,6 +91,11 @@ test("a staging that cannot reach production's outbox is not refused", async (co
     { ...shared, 'a.ts': '', 'node_modules/x/a.js': OUTBOX, 'dist/a.js': OUTBOX, 'notes.md': OUTBOX },
     // This outbox is behind a connection string.
     { ...shared, 'a.ts': SQL_OUTBOX },
+    // This one is in a Durable Object.
+    {
+      ...wrangler({ ...HYPERDRIVE, env: { staging: HYPERDRIVE } }),
+      'a.ts': SQL_OUTBOX.replace('{ sql }', '{ sqlite: sql }'),
+    },
     wrangler({ ...d1({ DB: 'live', GEO: 'a' }), env: { staging: d1({ DB: 'own', GEO: 'a' }) } }),
     wrangler({ ...inAccount('a'), env: { staging: inAccount('b') } }),
     // The top level only runs on developers' machines.

@@ -1,6 +1,7 @@
 //! What a restore keeps of the database that it replaces. The rule is that it takes back nothing that stops a mail:
 //!
-//! - A mail that has ended, was called off or may have gone out keeps its outcome and its keys.
+//! - A mail that has ended, was called off or may have gone out keeps its outcome and its keys. One that the backup
+//!   lacks, and that has merely ended unsent, is dropped.
 //! - Erasures are repeated.
 //! - Suppressions and operators' pauses stay beside the backup's, in the tables of `Table::outlasts_restore`.
 //!

@@ -192,6 +192,28 @@ async fn a_mail_that_was_canceled_after_the_backup_never_goes_out() {
 }
 
 #[tokio::test]
+async fn a_later_mail_that_has_ended_unsent_can_be_submitted_again() {
+    let world = TestWorld::new().await;
+    let backup = snapshot(&world).await;
+    let mut expired = intent_for("notice", "expired");
+    expired["notAfter"] = world.clock.now().plus(MINUTE).to_string().into();
+    let id = world.record_one(expired).await;
+    world.clock.advance(MINUTE * 2);
+    world.deliver_ids(&[&id]).await;
+    assert_eq!(world.status(&id).await, "expired");
+    let id = world.record_one(intent_for("notice", "purged")).await;
+    let purge = json!({ "family": "notice", "note": "a mistake" });
+    ok(operator_post(&world, "/v1/queues/main/purge", &purge).await);
+    assert_eq!(world.cause(&id).await, "purged");
+    restore(&world, &backup).await;
+    for name in ["expired", "purged"] {
+        world.record_one(intent_for("notice", name)).await;
+    }
+    lift_pause_and_run(&world).await;
+    assert_eq!(world.mailer.accepted_count(), 2);
+}
+
+#[tokio::test]
 async fn the_verdict_not_sent_outlasts_a_restore() {
     let world = TestWorld::new().await;
     let id = unknown_mails(&world, 1).await.remove(0);

@@ -13,6 +13,11 @@ SELECT
 FROM {next_kept_mails} kept
 -- A conflict would use up a sequence number, which the daily check would report as a missing mail.
 WHERE NOT EXISTS (SELECT 1 FROM outbox WHERE id = kept.id)
+  -- Without its content, no retry or undo can send a mail that has ended unsent. So its app must be able to submit it
+  -- again, unless it was called off or has a copy.
+  AND NOT (
+    (status IN ('failed', 'expired', 'suppressed') OR cause = 'purged') AND called_off_at IS NULL AND first_id IS NULL
+  )
   AND NOT EXISTS (
     SELECT 1 FROM outbox
     WHERE provider = kept.provider AND provider_scope = kept.provider_scope
