@@ -1,3 +1,26 @@
+-- For a row of an app's outbox or a replacement: its place among the requests of its key.
+ALTER TABLE outbox ADD COLUMN committed_at INTEGER;
+ALTER TABLE outbox ADD COLUMN committed_seq INTEGER;
+-- A hash of what the fingerprint leaves out: language, time zone and due time.
+ALTER TABLE outbox ADD COLUMN timing_hash TEXT;
+
+CREATE TABLE outbox_key_changes (
+  -- The last request to replace or cancel the mails of a key, under the key's hash with revision 0.
+  key TEXT NOT NULL PRIMARY KEY,
+  committed_at INTEGER NOT NULL,
+  committed_seq INTEGER NOT NULL,
+  request_hash TEXT NOT NULL,
+  is_refused INTEGER NOT NULL CHECK (is_refused IN (0, 1)),
+  -- The mail that a replacement has brought, or that it equals.
+  mail_id TEXT,
+  -- The last mail before it that has left or may have.
+  left_id TEXT,
+  -- A JSON list of the mails that it ends.
+  ended_ids TEXT NOT NULL
+) STRICT, WITHOUT ROWID;
+
+CREATE INDEX outbox_key_changes_by_age ON outbox_key_changes (committed_at);
+
 -- From whom the mail's content was hidden when it was stored, which no later setting undoes: 'operators' or 'everybody'.
 ALTER TABLE outbox ADD COLUMN hidden_from TEXT;
 

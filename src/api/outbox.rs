@@ -12,10 +12,12 @@ use crate::db::monitoring::refusals::Refusal;
 use crate::db::monitoring::sweeps;
 use crate::http::message::{Request, Response};
 use crate::http::responses::responses;
+use crate::mail::blame::Blame;
 use crate::mail::codes::{FieldCode, LogCode, RefusalCode};
 use crate::mail::intent::{BODY_BYTES_MAX, INTENTS_MAX, read_document};
 use crate::mail::message::address::Address;
 use crate::mail::message::fields::{self, Member, request};
+use crate::mail::order::Order;
 use crate::mail::problem::{Fault, FieldError, Problem, Problems};
 use crate::mail::proof::keys::recipient_hash;
 use crate::mail::row_budget::OVER_BUDGET;
@@ -29,6 +31,9 @@ use crate::ports::{Log as _, World};
 
 const ROWS_EXPECTED: Fault = Fault::new(FieldCode::IntentsExpected, "Send a list of at most 100 rows.");
 const TIME_EXPECTED: Fault = Fault::new(FieldCode::TimeInvalid, "Send a whole number of Unix milliseconds.");
+const SEQ_EXPECTED: Fault = Fault::new(FieldCode::ReplaceInvalid, "Send a whole number.");
+/// The `id` of a row that has no mail.
+const NO_MAIL: &str = "none";
 
 request! {
     /// Committed rows of an app's outbox, oldest first. An empty list only asks for `settings`, or reports a sweep.
@@ -44,7 +49,9 @@ request! {
     struct OutboxRow<'a> {
         /// When the app stored it, in Unix ms. The mail's delay and default deadline count from then.
         committed_at: i64,
-        /// One intent, as a JSON text.
+        /// Its place in its table, which orders the rows of one key that have the same time.
+        seq: Option<i64>,
+        /// One intent, as a JSON text. With `"cancel": true` it has only a family and a key, and ends that key's mails.
         intent: String,
         /// Records a new mail as canceled, so that no later hand-over sends it. A known mail stays as it is.
         canceled: Option<bool>,
@@ -100,13 +107,22 @@ async fn watch_sweeps(world: &impl World, config: &Config, request: &Request<'_>
 
 /// Nobody has seen an error, so a refused row is a lost mail, unless it repeats one or its address is mistyped.
 fn note_loss(refusal: &mut Refusal, row: &Row, verdict: &Verdict, config: &Config) {
-    let is_typo = refusal.fault.is_address();
     let kind = match verdict {
-        Verdict::RefusedBySettings(_) if !is_typo => RefusalKind::RowForNow,
-        Verdict::Refused(_) if !is_typo => RefusalKind::RowForGood,
-        Verdict::Recorded(_) | Verdict::Repeated(_) | Verdict::Refused(_) | Verdict::RefusedBySettings(_) => {
-            RefusalKind::Harmless
+        Verdict::RefusedChange(objection) => {
+            // Whoever has mistyped the address, the person has lost the mail that waited.
+            if refusal.fault.is_address() {
+                refusal.fault = Blame::Unclear;
+            }
+            if objection.depends_on_settings {
+                RefusalKind::ChangeForNow
+            } else {
+                RefusalKind::ChangeForGood
+            }
         }
+        Verdict::Refused(_) if refusal.fault.is_address() => RefusalKind::Harmless,
+        Verdict::Refused(objection) if objection.depends_on_settings => RefusalKind::RowForNow,
+        Verdict::Refused(_) => RefusalKind::RowForGood,
+        Verdict::Recorded(_) | Verdict::Done | Verdict::Repeated(_) => RefusalKind::Harmless,
     };
     refusal.kind = kind as u8;
     if refusal.code == RefusalCode::KeyKnownWithOtherFingerprint.as_str() {
@@ -157,11 +173,15 @@ fn parse_row(entry: &Member<'_>, problems: &mut Problems) -> Option<Row> {
     let committed_at = row
         .committed_at
         .required(problems, |at| at.as_i64().ok_or(TIME_EXPECTED));
+    let seq = row.seq.optional(problems, |seq| seq.as_i64().ok_or(SEQ_EXPECTED));
     let intent = row.intent.required(problems, fields::text);
     let canceled = row.canceled.optional(problems, fields::flag);
     Some(Row {
         is_canceled: canceled == Some(true),
-        committed_at: Millis::new(committed_at?),
+        order: Order {
+            at: Millis::new(committed_at?),
+            seq: seq.unwrap_or_default(),
+        },
         intent: intent?.to_owned(),
     })
 }
@@ -176,7 +196,8 @@ responses! {
 
     /// It has either `id` or `refusal`.
     struct OutboxResult<'a> {
-        /// The id of the row's mail, new or known. The app can delete the row.
+        /// The app can delete the row. This is the id of its mail, new or known, or `none` for a row without one, such as
+        /// a cancellation.
         #[serde(skip_serializing_if = "Option::is_none")]
         id: Option<&'a str>,
         #[serde(skip_serializing_if = "Option::is_none")]
@@ -195,16 +216,18 @@ responses! {
 
 impl<'a> OutboxResult<'a> {
     fn of(verdict: &'a Verdict) -> Self {
-        let (id, problem) = match verdict {
-            Verdict::Recorded(id) => (Some(id.as_str()), None),
-            Verdict::RefusedBySettings(problem) | Verdict::Refused(problem) | Verdict::Repeated(problem) => {
-                (None, Some(problem))
+        let (id, problem, depends_on_settings) = match verdict {
+            Verdict::Recorded(id) => (Some(id.as_str()), None, false),
+            Verdict::Done => (Some(NO_MAIL), None, false),
+            Verdict::Refused(objection) | Verdict::RefusedChange(objection) => {
+                (None, Some(&objection.problem), objection.depends_on_settings)
             }
+            Verdict::Repeated(problem) => (None, Some(problem), false),
         };
         Self {
             id,
             refusal: problem.map(|Problem { code, errors }| OutboxRefusal { code: *code, errors }),
-            depends_on_settings: matches!(verdict, Verdict::RefusedBySettings(_)),
+            depends_on_settings,
         }
     }
 }

@@ -18,6 +18,7 @@ pub mod message;
 pub(crate) mod money;
 pub mod next_step;
 pub(crate) mod numbers;
+pub mod order;
 pub mod owed;
 pub mod pause_changes;
 pub mod pause_end;

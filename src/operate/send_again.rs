@@ -323,6 +323,7 @@ pub(super) fn copy_intent(
         window,
         delay: None,
         send_id: None,
+        replaces: None,
         refusal: None,
         missing_codes: None,
     }

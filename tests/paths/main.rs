@@ -93,6 +93,7 @@ mod refusals_shown;
 mod refused_recipients;
 mod refused_requests;
 mod relay;
+mod replacing;
 mod requested;
 mod resend_handlers;
 mod resend_proxy;

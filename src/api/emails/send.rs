@@ -162,6 +162,7 @@ fn translate<W: World>(
         families: &Families::of(world, config),
         uploads: request.uploads,
         emails_request_hash: Some(&keyed_request.hash),
+        may_replace: false,
     };
     let mut well_formed = WellFormed::default();
     let mut problems = Vec::new();

@@ -26,6 +26,11 @@ pub const TABLES: &[Table] = &[
     table("outbox", "seq"),
     // The hashed keys that identify a repeated request.
     table("intent_keys", "key"),
+    // The last request with which an app has replaced or canceled the mails of a key.
+    Table {
+        since: 37,
+        ..table("outbox_key_changes", "key")
+    },
     // A mail's recipients and content, including one-time codes.
     table("letters", "outbox_id").with_bytes(MAIL_BYTES),
     // An attachment's bytes, or its key in R2 and its SHA-256.

@@ -14,7 +14,7 @@ use std::sync::Arc;
 use libsql::Value;
 use serde::Serialize;
 
-use super::record::{NewIntent, NewKey};
+use super::record::{Commit, NewIntent, NewKey};
 use crate::config::Owners;
 use crate::db::query::json;
 use crate::ports::database::Statement;
@@ -64,6 +64,8 @@ struct LookupFields<'a> {
     with_link: &'a [&'static str],
     #[serde(flatten)]
     former: &'a Former,
+    #[serde(flatten)]
+    commit: Option<&'a Commit>,
 }
 
 /// The argument `:intents` of statements that look for earlier mails.
@@ -72,7 +74,7 @@ pub(in crate::db) fn lookup_json(intents: &[NewIntent]) -> Value {
         keys: &intent.keys,
         spellings: &intent.spellings,
         fingerprint: &intent.fingerprint,
-        fingerprint_version: intent.fingerprint_version,
+        fingerprint_version: intent.compared_version(),
         recipient_hash: &intent.recipient_hash,
         secret_lookup_keys: &intent.secret_lookup_keys,
         send_id: intent.send_id.as_deref(),
@@ -82,6 +84,7 @@ pub(in crate::db) fn lookup_json(intents: &[NewIntent]) -> Value {
         requested: intent.requested,
         with_link: &intent.with_link,
         former: &intent.former,
+        commit: intent.commit.as_ref(),
     });
     json(&list.collect::<Vec<_>>())
 }

@@ -7,11 +7,11 @@
 use libsql::Value;
 use serde::Serialize;
 
-use super::record::{NewIntent, NewKey};
+use super::record::{Commit, NewIntent, NewKey};
 use crate::db::query::json;
 use crate::mail::status::Status;
 
-/// Some members of a [`NewIntent`]. The three groups at the end are written only for the mails that need them, and
+/// Some members of a [`NewIntent`]. The groups at the end are written only for the mails that need them, and
 /// otherwise read as NULL in SQL.
 #[derive(Serialize)]
 struct IntentSummary<'a> {
@@ -29,6 +29,8 @@ struct IntentSummary<'a> {
     copies: u32,
     /// Whether an earlier intent of the request has the same key, but another recipient or content.
     contradicts: bool,
+    #[serde(flatten)]
+    commit: Option<&'a Commit>,
     #[serde(flatten)]
     send: Option<WithSendId<'a>>,
     #[serde(flatten)]
@@ -80,9 +82,10 @@ pub(super) fn identities(intents: &[NewIntent]) -> Value {
         family: &intent.family,
         app: intent.app.as_deref(),
         status: intent.status,
-        fingerprint_version: intent.fingerprint_version,
+        fingerprint_version: intent.compared_version(),
         copies: intent.copies,
         contradicts: intent.contradicts,
+        commit: intent.commit.as_ref(),
         send: intent.send_id.as_deref().map(|send_id| WithSendId {
             send_id,
             relay_at: intent.relay_at,

@@ -23,6 +23,8 @@ pub struct Conflicting {
     pub recipient_hash: Option<String>,
     /// The cause of that mail's state, likewise.
     pub cause: Option<String>,
+    /// Whether the app has replaced or canceled the key since it committed the intent's row.
+    pub is_overtaken: bool,
 }
 
 /// Returns the positions of the intents that reuse a key for a different mail. It is called after recording has failed
@@ -49,7 +51,9 @@ pub struct Known {
     pub position: usize,
     /// Its mail's id.
     pub id: String,
-    /// Whether the caller recorded the mail, or is requesting an identical one.
+    /// Whether the caller is requesting an identical mail.
+    pub is_identical: bool,
+    /// Whether the caller recorded the mail.
     pub is_own: bool,
     /// Whether it was merged into another intent's mail.
     pub is_merged: bool,

@@ -2,6 +2,7 @@
 //! repeats it.
 
 pub(in crate::db) mod changed;
+pub mod changes;
 pub mod former;
 mod identities;
 pub mod known;

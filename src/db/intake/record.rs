@@ -15,6 +15,7 @@ use libsql::Value;
 use serde::Serialize;
 
 use super::changed::mark_readdressed;
+use super::changes::{self, Change};
 use super::former::{self, Former};
 use super::identities::identities;
 use super::limit::{self, Limit};
@@ -30,6 +31,7 @@ use crate::mail::codes::Cause;
 use crate::mail::daily::DailyLimit;
 use crate::mail::facts::Recipient;
 use crate::mail::message::attachment::Bytes;
+use crate::mail::order::Order;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, TransactionKind};
@@ -152,6 +154,35 @@ pub struct NewIntent {
     /// For its history: what happened to its row in an app's outbox and what was left out of it, and when (Unix ms).
     #[serde(skip)]
     pub notes: Vec<(Cause, i64)>,
+    /// A hash of its language, time zone and due time, in which a replacement may differ too.
+    pub timing_hash: String,
+    /// Its place among the requests of its key, if it is a row of an outbox or a replacement.
+    #[serde(flatten)]
+    pub commit: Option<Commit>,
+    /// Set if it replaces the earlier mails of its key.
+    #[serde(skip)]
+    pub change: Option<Change>,
+}
+
+/// What tells SQL whether a later change has overtaken a mail.
+#[derive(Clone, Serialize)]
+pub struct Commit {
+    committed_at: i64,
+    committed_seq: i64,
+    /// For a revision: the hashes of its key with revision 0.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    first_keys: Vec<String>,
+}
+
+impl Commit {
+    /// `first_keys` are empty unless the mail is a revision.
+    pub const fn new(order: Order, first_keys: Vec<String>) -> Self {
+        Self {
+            committed_at: order.at.get(),
+            committed_seq: order.seq,
+            first_keys,
+        }
+    }
 }
 
 /// An attachment to insert.
@@ -186,6 +217,15 @@ impl NewIntent {
         self.publish_count == 1
     }
 
+    /// The version under which SQL compares its fingerprint. A replacement has 0, which conflicts with no mail.
+    pub(super) const fn compared_version(&self) -> u32 {
+        if self.change.is_some() {
+            0
+        } else {
+            self.fingerprint_version
+        }
+    }
+
     /// The key under which it is recorded if it is new.
     pub fn key(&self) -> &str {
         let first = self.keys.iter().find(|key| !key.is_lookup_only);
@@ -211,6 +251,8 @@ pub struct RecordedIntent {
     pub not_before: Option<i64>,
     /// If it is canceled: when the app had committed it, or else when it was recorded (Unix ms).
     pub canceled_mail_asked_at: Option<i64>,
+    /// If it is canceled: whether the app has replaced or canceled the key since it committed the intent's row.
+    pub is_overtaken: bool,
     /// The cause, if `max_per_recipient` has stopped the mail or `per_day` holds it.
     pub limit_cause: Option<String>,
     /// Whether the intent was merged into another's mail by `send_id`, now or when it first came.
@@ -286,6 +328,7 @@ impl<'a> Recording<'a> {
             transaction.add(query!("intake/expire_keys", intents = &self.identities, recorded_until));
         }
         transaction.add_all(former::link_earlier_mails(self.intents));
+        transaction.add_all(changes::make_room(self.intents, self.now));
         transaction
     }
 
@@ -344,6 +387,7 @@ impl<'a> Recording<'a> {
         if !notes.is_empty() {
             transaction.add(query!("intake/record_notes", notes = json(&notes)));
         }
+        transaction.add_all(changes::cancel_overtaken(intents, &self.identities, now));
         if !self.options.skips_counters {
             transaction.add(query!("intake/count_duplicates", intents = &self.identities));
             if intents.iter().any(|intent| intent.status == Status::Shadowed) {

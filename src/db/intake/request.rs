@@ -40,8 +40,9 @@ impl Intake<'_> {
 
     /// Names the group of requests with which this one may share a transaction; `None` if it must run alone.
     fn sharing_group(&self) -> Option<String> {
-        // The statements for batches and revisions assume a single request.
-        if self.is_urgent || self.is_emails_batch() || !self.revisions.is_empty() {
+        let has_replacement = self.intents.iter().any(|intent| intent.change.is_some());
+        // The statements for batches and revisions assume a single request, and a replacement ends any revision.
+        if self.is_urgent || self.is_emails_batch() || !self.revisions.is_empty() || has_replacement {
             return None;
         }
         // Other statements assume a single app, so each app has its own group.

@@ -31,7 +31,8 @@ words!(Fate);
 #[rustfmt::skip]
 row!(Unsent {
     id, family, app, person, is_bulk, fate, cause, error, fault, field, sender, doubted_at, times, due_at, owed_since,
-    owed_as_row_since, failing_since, next_attempt_at, not_after, updated_at, ended_at, is_replayed, is_repeated
+    owed_as_row_since, failing_since, next_attempt_at, not_after, updated_at, ended_at, is_replayed, is_repeated,
+    is_change
 });
 #[rustfmt::skip]
 row!(LateHandOver { id, family, app, at, committed_at, refused_at });
@@ -177,7 +178,13 @@ impl Measuring {
         let (day, day_ago, rows_max, sender_codes) = (day_of(now), ago(DAY_MS), SAMPLE_MAILS, &json(&SENDER_CODES));
         let spans = [(ago(READ_FOR_MS), ago(STALL_MS)), (ago(STALL_MS), i64::MAX)];
         let mut lists = Vec::new();
-        for kind in [RefusalKind::Request, RefusalKind::RowForNow, RefusalKind::RowForGood] {
+        for kind in [
+            RefusalKind::Request,
+            RefusalKind::RowForNow,
+            RefusalKind::RowForGood,
+            RefusalKind::ChangeForNow,
+            RefusalKind::ChangeForGood,
+        ] {
             for fault in [Blame::SetUp, Blame::Unclear] {
                 lists.extend(spans.map(|(from, until)| (kind as u8, fault, from, until)));
             }

@@ -146,6 +146,7 @@ pub async fn delete_page(
     }
     // Also delete the old statistics of replays (backlogs that apps submitted).
     transaction.add(query!("relay/delete_replays", ended_until, rows_max = ROWS_MAX));
+    transaction.add(query!("relay/delete_changes", ended_until, rows_max));
     let has_more = transaction.fetch(query!("relay/end_deletion", next_pass_at));
     match transaction.run(database).await {
         Err(DatabaseError::OverBudget) => Ok(false),

@@ -46,7 +46,7 @@ codes! {
         SenderNotAllowed = "sender_not_allowed";
         /// The family's [provider would refuse](providers.md#what-a-provider-cannot-carry) this part of the email
         NotCarried = "not_carried";
-        /// The [family, key, revision and `id`](idempotency.md#one-fact-one-email) that identify the email
+        /// The [family, key, revision, `replace` and `id`](idempotency.md#one-fact-one-email) that identify the email
         FamilyUnknown = "family_unknown",
         IdentityRequired = "identity_required",
         IdempotencyKeyInvalid = "idempotency_key_invalid",
@@ -55,6 +55,7 @@ codes! {
         KeyPartInvalid = "key_part_invalid",
         KeyKnownWithOtherFingerprint = "key_known_with_other_meaning",
         RevisionInvalid = "revision_invalid",
+        ReplaceInvalid = "replace_invalid",
         SendIdInvalid = "send_id_invalid";
         /// The email's [content or template data](api.md#an-intent)
         ContentRequired = "content_required",

@@ -19,7 +19,7 @@ use super::left_out::{Readable, readable, zone_error};
 use super::repair::as_sent_or_repaired;
 use super::request::{IntentRequest, check_body};
 use super::undeployed::advise_deployment;
-use super::{Intent, invalid, schedule, send};
+use super::{Intent, invalid, replace, schedule, send};
 use crate::mail::codes::{Cause, FieldCode, RefusalCode};
 use crate::mail::message::attachment::check::Rules;
 use crate::mail::message::attachment::{self, Attachment, SMALL_FILE_BYTES_MAX, Upload, base64_len};
@@ -58,6 +58,8 @@ pub(crate) struct Checks<'a> {
     /// The request's hash, if it came through the Resend-compatible API. As at Resend, the tags of such mails are
     /// sent unchanged.
     pub(crate) emails_request_hash: Option<&'a str>,
+    /// Whether the caller carries `replace` out.
+    pub(crate) may_replace: bool,
 }
 
 impl<'a> Checks<'a> {
@@ -67,6 +69,14 @@ impl<'a> Checks<'a> {
             families,
             uploads,
             emails_request_hash: None,
+            may_replace: false,
+        }
+    }
+
+    pub(crate) const fn with_replace(self) -> Self {
+        Self {
+            may_replace: true,
+            ..self
         }
     }
 
@@ -163,6 +173,7 @@ impl<'a> Checks<'a> {
         } = readable(request, families);
         // While a mail with this `id` waits, another intent with the same one creates no second mail.
         let send_id = request.send.id.optional(problems, send::collapse_key);
+        let replaces = replace::check(request, revision, self.may_replace, problems);
         // `secret` holds the mail's one-time codes and links.
         let secret = if self.is_resend_api() {
             send::secrets_of_any_shape(request.send.secret.get().unwrap_or(&Value::Null))
@@ -239,6 +250,7 @@ impl<'a> Checks<'a> {
             window: schedule.window,
             delay: schedule.delay,
             send_id,
+            replaces,
             notes,
             refusal,
             missing_codes: lacks_codes.then(|| invalid(vec![NOTHING_TO_REPEAT.at(&path.field("secret"))])),

@@ -27,6 +27,7 @@ mod committed;
 mod families;
 mod left_out;
 mod repair;
+mod replace;
 pub(crate) mod replay;
 mod request;
 mod schedule;
@@ -37,6 +38,8 @@ pub(crate) use checks::Checks;
 use families::PermissiveSettings;
 pub use families::{FamilyLookup, FamilyShape};
 pub(crate) use left_out::zone_error;
+pub(crate) use replace::ReplaceRequest;
+pub use replace::Replacing;
 pub use replay::{
     BATCH_CHARS_MAX, BackfilledMail, REPLAY_INTENTS_MAX, ReplayMode, ReplayRequest, Replayed, parse_replay,
 };
@@ -110,6 +113,8 @@ pub struct Intent {
     pub delay: Option<Duration>,
     /// The collapse key (`id`). While a mail of the family with it waits, another intent to the same people makes none.
     pub send_id: Option<String>,
+    /// Set if it ends the earlier mails of its key, and takes their place.
+    pub replaces: Option<Replacing>,
     /// The notes for the mail's history about fields that were left out or cut.
     pub notes: Vec<Cause>,
     /// The deferred error, if the current configuration rejects the intent. Such an intent is never recorded.
@@ -138,7 +143,7 @@ pub fn parse_intents(body: &[u8], uploads: &[Upload], families: &dyn FamilyLooku
     let intents = root.open(&mut problems, IntentsRequest::take).map(|request| {
         let entries = request.intents.entries(INTENTS_MAX, LIST_EXPECTED, &mut problems);
         validate_entries(entries, &mut problems, |entry, problems| {
-            Checks::new(families, uploads).check(entry, problems)
+            Checks::new(families, uploads).with_replace().check(entry, problems)
         })
     });
     let mut intents = problems.into_value(intents, RefusalCode::IntentsInvalid)?;
@@ -162,8 +167,12 @@ pub(crate) struct MailKey {
 /// Parses a body that has only those fields of an intent. An error that depends on the current settings comes with the
 /// key, like [`Intent::refusal`].
 pub(crate) fn parse_mail_key(body: &[u8], families: &dyn FamilyLookup) -> Result<(MailKey, Option<Problem>), Problem> {
-    let document = read_document(body, BODY_BYTES_MAX)?;
-    let (root, mut problems) = (Member::<()>::root(&document), Problems::default());
+    check_mail_key(&read_document(body, BODY_BYTES_MAX)?, families)
+}
+
+/// The same for JSON that is parsed already.
+pub(crate) fn check_mail_key(key: &Value, families: &dyn FamilyLookup) -> Result<(MailKey, Option<Problem>), Problem> {
+    let (root, mut problems) = (Member::<()>::root(key), Problems::default());
     let request = root.open(&mut problems, MailKeyRequest::take);
     let request = problems.into_value(request, RefusalCode::IntentsInvalid)?;
     let check = |families: &dyn FamilyLookup| {

@@ -6,7 +6,7 @@
 use serde_json::Value;
 
 use super::undeployed::family_unknown;
-use super::{FamilyLookup, FamilyShape, ScheduleRequest, SendRequest};
+use super::{FamilyLookup, FamilyShape, ReplaceRequest, ScheduleRequest, SendRequest};
 use crate::mail::codes::FieldCode;
 use crate::mail::message::attachment::check::AttachmentRequest;
 use crate::mail::message::content::Body;
@@ -38,7 +38,7 @@ request! {
         ..identity: IdentityRequest,
         /// The kind of mail, as families.toml names it.
         family: String,
-        /// Raise it to send another mail with the same key.
+        /// Raise it to send a further mail with the same key.
         #[schemars(range(max = u32::MAX))]
         revision: Option<u32>,
     }
@@ -51,6 +51,7 @@ request! {
         ..head: HeadRequest,
         ..schedule: ScheduleRequest,
         ..send: SendRequest,
+        ..replace: ReplaceRequest,
         /// Replaces the subject of the family's template.
         subject: Option<String>,
         /// The data for the family's template.

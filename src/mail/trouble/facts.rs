@@ -48,6 +48,10 @@ pub enum RefusalKind {
     RowForNow = 2,
     /// A row stays until somebody corrects it.
     RowForGood = 3,
+    /// Like `RowForNow`, for a cancellation, or a replacement that has stopped a mail. Even one is trouble.
+    ChangeForNow = 4,
+    /// The same for `RowForGood`.
+    ChangeForGood = 5,
 }
 
 /// A mail that has not gone out, or is not known to have. Times are Unix ms.
@@ -99,6 +103,8 @@ pub struct Unsent {
     pub is_replayed: Option<bool>,
     /// Whether another mail has taken its place.
     pub is_repeated: Option<bool>,
+    /// Whether it is a refused row that was to replace or cancel a mail.
+    pub is_change: Option<bool>,
 }
 
 impl Unsent {

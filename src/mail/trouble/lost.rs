@@ -1,5 +1,5 @@
 //! Decides whether *lost* mails are trouble. One urgent mail is, and so are mails to three people. A large family needs
-//! more than its usual share.
+//! more than its usual share. One refused row that was to replace or cancel a mail always is.
 
 use az::SaturatingAs as _;
 
@@ -146,14 +146,15 @@ pub(super) fn find(mails: &[&Unsent], facts: &Facts, rules: &Rules<'_>, now: i64
         let own = Vec::from_iter(own.map(|loss| (loss.mail.person.as_str(), loss.at)));
         !are_usual(family, &own, facts, now)
     });
-    losses.retain(|loss| unusual.contains(&loss.mail.family.as_str()));
+    let is_change = |loss: &Loss<'_>| loss.mail.is_change == Some(true);
+    losses.retain(|loss| is_change(loss) || unusual.contains(&loss.mail.family.as_str()));
 
     // Those that were made good still count here, so that the alarm stands until the last one is.
     let are_many = people(losses.iter().map(|loss| loss.mail.person.as_str())) >= PEOPLE_MIN
         || losses.iter().map(|loss| loss.mail.times).sum::<i64>() >= MAILS_MIN;
     let mut found = Vec::new();
     for loss in losses.iter().filter(|loss| !loss.mail.is_made_good(rules)) {
-        if are_many || rules.is_urgent(loss.mail) {
+        if are_many || is_change(loss) || rules.is_urgent(loss.mail) {
             loss.finding(rules).add_to(&mut found);
         }
     }

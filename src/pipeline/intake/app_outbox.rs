@@ -1,37 +1,34 @@
 //! Records the rows of an outbox that an app keeps in its own database. They differ from the intents of a request in
 //! two ways: each is accepted or refused by itself, and its times count from the app's commit.
 //!
-//! The IO steps are those of the [intake](super). The app keeps a row until it has the response, so after a crash it
-//! posts the row again, whose key then finds its mail.
+//! The IO steps are those of the [intake](super), once each for the cancellations, the replacements and the plain rows
+//! that a request has. The app keeps a row until it has the response, so after a crash it posts the row again,
+//! whose key then finds its mail or its change.
 
-use core::time::Duration;
-
-use serde_json::Value;
 use sha2::{Digest as _, Sha256};
 
-use super::canceled_rows::{keep_only_key, mark_as_canceled, placeholder};
-use super::rows::REQUESTED_AT_MIN;
+use super::app_rows::{Form, Wish, overtaken};
+pub(crate) use super::app_rows::{Objection, Row};
+use super::canceled_rows::{keep_only_key, mark_as_canceled};
 use super::{
-    AcceptedIntent, Conflict, Families, IntakeError, KEY_CONFLICT, Recording, new_intents_without_store, record_rows,
-    refusals,
+    AcceptedIntent, Conflict, Families, IntakeError, KEY_CONFLICT, Recording, changes, new_intents_without_store,
+    record_rows, refusals,
 };
-use crate::config::Config;
+use crate::config::{Config, Owners};
+use crate::db::intake::changes::{Change, end};
 use crate::db::intake::record::{NewIntent, RecordedIntent};
 use crate::db::publish::MailToPublish;
 use crate::mail::codes::{Cause, FieldCode, RefusalCode};
-use crate::mail::intent::{BODY_BYTES_MAX, Checks, FamilyLookup, Intent, read_document};
-use crate::mail::message::attachment::{Extractor, Upload};
+use crate::mail::intent::Intent;
 use crate::mail::problem::{Fault, Pointer, Problem};
+use crate::mail::sorting::StableSort as _;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::mail::trouble::LATE_MAX;
 use crate::ports::World;
 use crate::ports::database::DatabaseError;
 
 /// The most tries to record a request's rows. One finds the conflicts, and another request may cause a further one.
 const ROUNDS_MAX: usize = 3;
-/// A shorter wait in the app's table is usual, and not worth the rows that its place in the timeline takes.
-const NOTED_WAIT_MIN: Duration = Duration::from_secs(5);
 /// Two times at which a mail is due are the same if they differ by no more than this.
 const SAME_TIME_MS_MAX: u64 = 60_000;
 /// The length of [`settings_hash`], in hex digits.
@@ -39,73 +36,39 @@ const SETTINGS_HASH_DIGITS: usize = 16;
 
 const KEY_CANCELED: Fault = Fault::new(
     FieldCode::KeyKnownWithOtherFingerprint,
-    "The app has canceled the email with this key, so this row is not sent. If it should go out, use another key or raise the revision.",
+    "The app has canceled the email with this key, so this row is not sent. If it should go out, store it with replace: true.",
 );
-
-/// A row of an app's outbox.
-pub(crate) struct Row {
-    pub(crate) committed_at: Millis,
-    /// As JSON. Each row is parsed by itself, so that a malformed one fails no other.
-    pub(crate) intent: String,
-    /// The app has canceled it. It is recorded all the same, because a sweep may be about to post it.
-    pub(crate) is_canceled: bool,
-}
-
-impl Row {
-    /// Parses the intent, and decodes its files as those of a request are.
-    pub(crate) fn read(&self) -> Result<(Value, Vec<Upload>), Problem> {
-        let (mut extractor, mut text) = (Extractor::new(1), Vec::new());
-        extractor.push(self.intent.as_bytes(), &mut text);
-        Ok((read_document(&text, BODY_BYTES_MAX)?, extractor.finish()))
-    }
-
-    fn check(&self, families: &dyn FamilyLookup, config: &Config) -> Result<(Intent, Form), Problem> {
-        let (document, uploads) = self.read()?;
-        let checked = Checks::new(families, &uploads).committed(&document);
-        if self.is_canceled
-            && !checked.as_ref().is_ok_and(|intent| intent.refusal.is_none())
-            && let Some(intent) = placeholder(&document, families, config)
-        {
-            return Ok((intent, Form::Placeholder));
-        }
-        let mut intent = checked?;
-        // A canceled mail needs no codes.
-        intent.missing_codes.take_if(|_| self.is_canceled);
-        Ok((intent, Form::Mail))
-    }
-
-    /// The notes of its new mail, with those about its wait. The commit comes first, where `waiting.sql` looks for it.
-    fn notes(&self, new: &NewIntent, now: Millis) -> Vec<(Cause, i64)> {
-        let has_waited = (REQUESTED_AT_MIN..now.minus(NOTED_WAIT_MIN)).contains(&self.committed_at);
-        let due_at = self.committed_at.max(Millis::new(new.not_before.unwrap_or_default()));
-        // One that has expired on its way is lost, and not late.
-        let is_late = has_waited && new.status == Status::Pending && due_at < now.minus(LATE_MAX);
-        let notes = [
-            has_waited.then_some((Cause::Committed, self.committed_at.get())),
-            is_late.then_some((Cause::HandedOverLate, now.get())),
-        ];
-        notes.into_iter().flatten().chain(new.notes.iter().copied()).collect()
-    }
-}
-
-/// How much of a row its mail has.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Form {
-    Mail,
-    /// See [`placeholder`].
-    Placeholder,
-}
 
 /// What has become of a row.
 pub(crate) enum Verdict {
     /// Its mail, new or known, has this id.
     Recorded(String),
-    /// Another deployment may accept it, such as one that has its family.
-    RefusedBySettings(Problem),
-    /// It is malformed, or its key belongs to another person's mail, or to a different one that the app has canceled.
-    Refused(Problem),
+    /// It has no mail: it is a cancellation, or a later row has ended it.
+    Done,
+    /// It is malformed or not allowed, or its key belongs to another person's mail, or to a different one that the app
+    /// has canceled.
+    Refused(Objection),
+    /// The same for a replacement that has stopped a mail, and for a cancellation, which may have missed one.
+    RefusedChange(Objection),
     /// It repeats a canceled mail, or one to the same person with other content, as when a webhook repeats a payment.
     Repeated(Problem),
+}
+
+/// Verdicts, each with the position of its row.
+type Verdicts = Vec<(usize, Verdict)>;
+
+/// A row that asks for a mail.
+struct MailRow<'a> {
+    at: usize,
+    row: &'a Row,
+    form: Form,
+}
+
+/// A row that only ends mails.
+struct EndingRow {
+    at: usize,
+    is_cancellation: bool,
+    objection: Option<Objection>,
 }
 
 /// Returns a verdict for each row, in order, and the mails to publish after the response.
@@ -116,46 +79,130 @@ pub(crate) async fn record(
 ) -> Result<(Vec<Verdict>, Vec<MailToPublish>), IntakeError> {
     // A row's files are small enough for the database, and an outage of the file store then holds no row back.
     let families = Families::of(world, config).without_file_store();
-    let (mut verdicts, mut intents, mut valid_rows) = (Vec::new(), Vec::new(), Vec::new());
-    for row in rows {
-        match row.check(&families, config) {
-            Ok((intent, form)) => {
-                verdicts.push(None);
-                intents.push(intent);
-                valid_rows.push((row, form));
+    let wishes = Vec::from_iter(rows.iter().map(|row| row.wish(&families, config)));
+    let now = world.now();
+    let are_overtaken = overtaken(rows, &wishes, now);
+
+    let (mut verdicts, mut endings) = (Verdicts::new(), Vec::new());
+    let (mut replacements, mut plain) = (Vec::new(), Vec::new());
+    for (at, ((row, wish), is_overtaken)) in rows.iter().zip(wishes).zip(are_overtaken).enumerate() {
+        match wish {
+            _ if is_overtaken => verdicts.push((at, Verdict::Done)),
+            Wish::Send(intent, form) if intent.replaces.is_some() => {
+                replacements.push((MailRow { at, row, form }, *intent));
             }
-            // A later release may know the field.
-            Err(problem) if problem.errors.iter().all(|error| error.code == FieldCode::FieldUnknown) => {
-                verdicts.push(Some(Verdict::RefusedBySettings(problem)));
+            Wish::Send(intent, form) => plain.push((MailRow { at, row, form }, *intent)),
+            Wish::End {
+                key,
+                is_cancellation,
+                objection,
+            } => {
+                let change = Change {
+                    is_refused: objection.is_some(),
+                    ..changes::of_row(
+                        config,
+                        &key.family,
+                        &key.identity,
+                        row.order.plausible(now),
+                        &row.intent,
+                    )
+                };
+                let ending = EndingRow {
+                    at,
+                    is_cancellation,
+                    objection,
+                };
+                endings.push((ending, change));
             }
-            Err(problem) => verdicts.push(Some(Verdict::Refused(problem))),
+            Wish::Refused {
+                objection,
+                is_cancellation: true,
+            } => verdicts.push((at, Verdict::RefusedChange(objection))),
+            Wish::Refused { objection, .. } => verdicts.push((at, Verdict::Refused(objection))),
         }
     }
-    let now = world.now();
-    let committed_at = Vec::from_iter(valid_rows.iter().map(|(row, _)| row.committed_at));
+
+    verdicts.extend(end_mails(world, config, endings, now).await?);
+    // The plain rows that are left follow their key's change.
+    let mut to_publish = Vec::new();
+    for mails in [replacements, plain] {
+        to_publish.extend(record_mails(world, config, mails, &mut verdicts, now).await?);
+    }
+    verdicts.order_by_key(|(at, _)| *at);
+    Ok((verdicts.into_iter().map(|(_, verdict)| verdict).collect(), to_publish))
+}
+
+async fn end_mails(
+    world: &impl World,
+    config: &Config,
+    endings: Vec<(EndingRow, Change)>,
+    now: Millis,
+) -> Result<Verdicts, DatabaseError> {
+    if endings.is_empty() {
+        return Ok(Vec::new());
+    }
+    let (rows, changes): (Vec<_>, Vec<_>) = endings.into_iter().unzip();
+    let results = end(world.database(), &changes, &Owners::of_caller(config), now).await?;
+    if results.len() != rows.len() {
+        return Err(DatabaseError::Shape);
+    }
+    Ok(Vec::from_iter(rows.into_iter().zip(results).map(|(row, result)| {
+        let objection = row.objection.filter(|_| result.is_open);
+        let verdict = match (objection, row.is_cancellation, result.has_stopped_mail) {
+            // A mail can outlive its family.
+            (None, ..) | (Some(_), true, true) => Verdict::Done,
+            (Some(objection), false, false) => Verdict::Refused(objection),
+            (Some(objection), ..) => Verdict::RefusedChange(objection),
+        };
+        (row.at, verdict)
+    })))
+}
+
+/// Adds the verdicts on these rows, and returns the mails to publish.
+async fn record_mails(
+    world: &impl World,
+    config: &Config,
+    mails: Vec<(MailRow<'_>, Intent)>,
+    verdicts: &mut Verdicts,
+    now: Millis,
+) -> Result<Vec<MailToPublish>, IntakeError> {
+    let (mut rows, mut intents): (Vec<_>, Vec<_>) = mails.into_iter().unzip();
+    let committed_at = Vec::from_iter(rows.iter().map(|mail| mail.row.order.at));
     // The ids are drawn once, so that each row gets the same one if the Worker repeats the Durable Object's work.
     let mut new_rows = new_intents_without_store(world, config, &intents, &committed_at, now);
-    for (new, (row, form)) in new_rows.iter_mut().zip(valid_rows) {
+    for ((new, intent), MailRow { row, form, .. }) in new_rows.iter_mut().zip(&intents).zip(&rows) {
+        let order = row.order.plausible(now);
+        if intent.replaces.is_some() {
+            let change = changes::of_row(config, &intent.family, &intent.identity, order, &row.intent);
+            changes::replace_with(new, change);
+        } else {
+            new.commit = Some(changes::commit_of(config, intent, new, order));
+        }
         if row.is_canceled {
             mark_as_canceled(new);
         }
-        if form == Form::Placeholder {
+        if *form == Form::Placeholder {
             keep_only_key(new);
         }
         new.notes = row.notes(new, now);
     }
     let by_settings = refusals(world, &intents, &new_rows).await?.into_iter();
-    let mut decided = Vec::from_iter(by_settings.map(|problem| problem.cloned().map(Verdict::RefusedBySettings)));
+    let mut decided = Vec::from_iter(
+        by_settings.map(|problem| problem.map(|problem| Verdict::Refused(Objection::by_settings(problem.clone())))),
+    );
 
-    // `decided`, `intents` and `new_rows` each have an item for every row that still lacks its verdict.
+    // `decided`, `rows`, `intents` and `new_rows` each have an item for every row that still lacks its verdict.
     let mut to_publish = Vec::new();
     for round in 0..=ROUNDS_MAX {
+        let positions = Vec::from_iter(rows.iter().map(|row| row.at));
+        keep_undecided(&mut rows, &decided);
         keep_undecided(&mut intents, &decided);
         keep_undecided(&mut new_rows, &decided);
-        for (open, verdict) in verdicts.iter_mut().filter(|verdict| verdict.is_none()).zip(decided) {
-            *open = verdict;
+        verdicts.extend((positions.into_iter().zip(decided)).filter_map(|(at, verdict)| Some((at, verdict?))));
+        if intents.is_empty() {
+            return Ok(to_publish);
         }
-        if intents.is_empty() || round == ROUNDS_MAX {
+        if round == ROUNDS_MAX {
             break;
         }
         decided = match record_rows(world, config, &intents, &new_rows, &[], now).await? {
@@ -170,8 +217,7 @@ pub(crate) async fn record(
         };
     }
     // Rows are left only if other requests keep recording their keys with other content.
-    let verdicts = verdicts.into_iter().collect::<Option<_>>();
-    Ok((verdicts.ok_or(DatabaseError::Busy)?, to_publish))
+    Err(DatabaseError::Busy.into())
 }
 
 fn keep_undecided<T>(items: &mut Vec<T>, decided: &[Option<Verdict>]) {
@@ -181,13 +227,13 @@ fn keep_undecided<T>(items: &mut Vec<T>, decided: &[Option<Verdict>]) {
 
 /// A row for a mail that its app has canceled stays in the table, since the app may have meant to send it after all.
 fn verdict_on_mail(mail: AcceptedIntent, row: &NewIntent, intent: &Intent, stored: &[RecordedIntent]) -> Verdict {
-    if mail.stopped_by.as_deref() != Some(Cause::CanceledByProducer.as_str()) || row.status == Status::Canceled {
+    let is_canceled = mail.stopped_by.as_deref() == Some(Cause::CanceledByProducer.as_str());
+    let stored = stored.iter().find(|stored| stored.id == mail.id);
+    let is_overtaken = stored.is_some_and(|stored| stored.is_overtaken);
+    if !is_canceled || row.status == Status::Canceled || row.change.is_some() || is_overtaken {
         Verdict::Recorded(mail.id)
-    } else if stored
-        .iter()
-        .any(|canceled| canceled.id == mail.id && is_moved(row, intent, canceled))
-    {
-        Verdict::Refused(key_problem(KEY_CANCELED))
+    } else if stored.is_some_and(|canceled| is_moved(row, intent, canceled)) {
+        Verdict::Refused(Objection::of_form(key_problem(KEY_CANCELED)))
     } else {
         Verdict::Repeated(key_problem(KEY_CANCELED))
     }
@@ -217,10 +263,12 @@ fn verdict_on(conflict: Conflict) -> Verdict {
     } else {
         KEY_CONFLICT
     });
-    if conflict.has_same_recipient && !conflict.is_canceled_by_app {
+    if conflict.is_overtaken {
+        Verdict::Done
+    } else if conflict.has_same_recipient && !conflict.is_canceled_by_app {
         Verdict::Repeated(problem)
     } else {
-        Verdict::Refused(problem)
+        Verdict::Refused(Objection::of_form(problem))
     }
 }
 

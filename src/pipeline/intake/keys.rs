@@ -203,6 +203,11 @@ impl Hashes {
         self.former.people = people;
     }
 
+    /// All hashes of the key in the app's own spaces.
+    pub(super) fn own_keys(&self) -> impl Iterator<Item = String> {
+        self.keys.iter().map(|key| &key.key).chain(&self.spellings).cloned()
+    }
+
     /// The key in the current space, under the secret that new mails get.
     pub(crate) fn current_key(&self) -> NewKey {
         self.keys

@@ -16,7 +16,9 @@
 //! As a shortcut, a mail may be sent *inline*: right away, without waiting for the queue.
 
 pub(crate) mod app_outbox;
+mod app_rows;
 mod canceled_rows;
+mod changes;
 mod duplicates;
 mod families;
 mod keys;
@@ -54,7 +56,12 @@ use crate::ports::{Field, Level, Log as _, World};
 
 const KEY_CONFLICT: Fault = Fault::new(
     FieldCode::KeyKnownWithOtherFingerprint,
-    "Another email has this key, and differs in to, cc, bcc, from, replyTo, subject, content, data, secret, headers, tags, attachments, notBefore or notAfter. If that email is already recorded and you meant it, do nothing, or repeat it unchanged, without a new random value or time. If a second email should go out, as for a new code, use another key or raise the revision.",
+    "Another email has this key, and differs in to, cc, bcc, from, replyTo, subject, content, data, secret, headers, tags, attachments, notBefore or notAfter. If that email is already recorded and you meant it, do nothing, or repeat it unchanged, without a new random value or time. If this email should take its place, add replace: true. If a second email should go out, as for a new code, use another key or raise the revision.",
+);
+
+const KEY_TWICE: Fault = Fault::new(
+    FieldCode::KeyKnownWithOtherFingerprint,
+    "An earlier email of this request has this key, and one of the two has replace. Send only the one that should go out.",
 );
 
 /// Why an intake failed.
@@ -91,11 +98,18 @@ pub(crate) async fn record_parsed(
     revisions: &[RevisionKey],
 ) -> Result<Accepted, IntakeError> {
     let now = world.now();
-    let new_rows = new_intents(world, config, intents, now);
+    let mut new_rows = new_intents(world, config, intents, now);
+    changes::add_to_request(config, intents, &mut new_rows, now);
+    let contradictions = changes::contradictions(&new_rows);
+    if contradictions.contains(&true) {
+        return Err(conflict_problem(contradictions, KEY_TWICE).into());
+    }
     refuse_unless_duplicate(world, intents, &new_rows).await?;
     match record_rows(world, config, intents, &new_rows, revisions, now).await? {
         Recording::Done(accepted, _) => Ok(accepted),
-        Recording::Conflicts(conflicts) => Err(conflict_problem(&conflicts).into()),
+        Recording::Conflicts(conflicts) => {
+            Err(conflict_problem(conflicts.iter().map(Option::is_some), KEY_CONFLICT).into())
+        }
     }
 }
 
@@ -111,6 +125,8 @@ enum Recording {
 struct Conflict {
     has_same_recipient: bool,
     is_canceled_by_app: bool,
+    /// Whether the app has replaced or canceled its key since it committed the intent's row.
+    is_overtaken: bool,
 }
 
 /// Records all intents or none. For example, a request has the keys A, B and A, and B is already stored:
@@ -200,7 +216,9 @@ pub(crate) async fn refusals<'a>(
         for known in known(world.database(), new_rows).await? {
             if let Some(refusal) = refusals.get_mut(known.position)
                 && let Some(problem) = refusal
-                && (known.is_own || problem.code != RefusalCode::NotAllowed)
+                // A replacement with other content is no repetition.
+                && (known.is_identical || intents.get(known.position).is_some_and(|intent| intent.replaces.is_none()))
+                && (known.is_own || known.is_identical || problem.code != RefusalCode::NotAllowed)
             {
                 *refusal = None;
             }
@@ -236,16 +254,17 @@ async fn find_conflicts(
             has_same_recipient: *stored.recipient_hash.as_ref().unwrap_or(&first.recipient_hash)
                 == intent.recipient_hash,
             is_canceled_by_app: Cause::CanceledByProducer == stored.cause.as_deref().unwrap_or(first.cause),
+            is_overtaken: stored.is_overtaken,
         })
     })))
 }
 
 /// The refusal with an error for each intent that conflicts.
-fn conflict_problem(conflicts: &[Option<Conflict>]) -> Problem {
+fn conflict_problem(conflicts: impl IntoIterator<Item = bool>, fault: Fault) -> Problem {
     let list = Pointer::default().field("intents");
-    let conflicting = conflicts.iter().enumerate().filter(|(_, conflict)| conflict.is_some());
+    let conflicting = conflicts.into_iter().enumerate().filter(|(_, conflicts)| *conflicts);
     Problem {
         code: RefusalCode::KeyKnownWithOtherFingerprint,
-        errors: conflicting.map(|(at, _)| KEY_CONFLICT.at(&list.index(at))).collect(),
+        errors: conflicting.map(|(at, _)| fault.at(&list.index(at))).collect(),
     }
 }

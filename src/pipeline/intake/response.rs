@@ -105,7 +105,7 @@ pub(crate) fn build_response_with_copies(
         let due_at = intent.not_before.unwrap_or(0);
         let is_due_soon = Millis::new(due_at) < now.plus(config.timing.tick);
         let is_held_by_limit = row.limit_cause.is_some();
-        if !duplicate && intent.is_queued_by_request() && is_due_soon && !is_held_by_limit {
+        if !duplicate && intent.is_queued_by_request() && is_due_soon && !is_held_by_limit && !row.is_overtaken {
             accepted.to_publish.push(MailToPublish {
                 id: row.id.clone(),
                 publish_count: 1,

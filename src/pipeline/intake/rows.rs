@@ -25,7 +25,8 @@ use crate::mail::message::attachment::{
     Attachment, FileContent, REQUEST_DATABASE_BYTES_MAX, SMALL_FILE_BYTES_MAX, StoredFile, base64_len,
 };
 use crate::mail::message::recipients::{Recipients, Role};
-use crate::mail::proof::keys::{FINGERPRINT_VERSION, domain_hash, recipient_hash};
+use crate::mail::order::REQUESTED_AT_MIN;
+use crate::mail::proof::keys::{FINGERPRINT_VERSION, domain_hash, recipient_hash, timing_hash};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::pipeline::files::object_key;
@@ -37,9 +38,6 @@ use crate::ports::World;
 const INHERITED_CODES_BYTES_MAX: usize = SECRETS_MAX * (SECRET_BYTES_MAX + SECRET_NAME_BYTES_MAX + 8);
 /// The priority of a row without a family: the column's own default.
 const PRIORITY_DEFAULT: u8 = 5;
-/// The lowest plausible time of an app's row, in Unix ms (the year 2001). A value in seconds, or 0, would make the mail
-/// expire at once.
-pub(super) const REQUESTED_AT_MIN: Millis = Millis::new(1_000_000_000_000);
 
 /// Makes a row with a new id for each intent. Large files go to the file store, if there is one.
 pub(crate) fn new_intents(world: &impl World, config: &Config, intents: &[Intent], now: Millis) -> Vec<NewIntent> {
@@ -81,6 +79,7 @@ fn build_rows(
         let times = send_times(world.zones(), config, intent, requested_at, now);
         let hashes = Hashes::of_intent(config, &owners, intent);
         let mut row = mail_row(config, intent, hashes, times, id, attachments, now);
+        row.timing_hash = timing_hash(&config.recipient_secret, intent, requested_at);
         // Mails of one `/emails/batch` request may share a provider call, unless they have attachments (which batch
         // calls do not support) or are bulk (which the relay schedules).
         let provider = config.providers.of_family(&row.family);

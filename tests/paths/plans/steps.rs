@@ -243,6 +243,18 @@ impl Tour {
     }
 
     async fn cover_cancellation(&mut self) {
+        let row = |name: &str, value: Json| {
+            let mut row = sealpost_testkit::notice_with_key("moved");
+            row[name] = value;
+            [row]
+        };
+        for (name, value) in [
+            ("revision", json!(1)),
+            ("replace", json!(true)),
+            ("cancel", json!(true)),
+        ] {
+            crate::app_outbox::hand_over(&self.world, Duration::ZERO, &row(name, value)).await;
+        }
         let waiting_id = self.world.record_one(notice_with_key("waits")).await;
         self.post_as_app(&format!("/v1/intents/{waiting_id}/cancel"), json!({}), 200)
             .await;

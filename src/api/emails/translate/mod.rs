@@ -24,7 +24,9 @@ use self::bodies::{EmailAttachment, EmailRequest, EmailTemplate, EmailUpdateRequ
 use self::times::time_of;
 use crate::mail::codes::FieldCode;
 use crate::mail::family::EMAILS;
-use crate::mail::intent::{Checks, Intent, IntentRequest, MailKeyRequest, ScheduleRequest, SendRequest, invalid};
+use crate::mail::intent::{
+    Checks, Intent, IntentRequest, MailKeyRequest, ReplaceRequest, ScheduleRequest, SendRequest, invalid,
+};
 use crate::mail::message::attachment::ATTACHMENTS_MAX;
 use crate::mail::message::attachment::check::AttachmentRequest;
 use crate::mail::message::fields::{self, Member, Object};
@@ -147,6 +149,11 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
         send: SendRequest {
             id: Member::default(),
             secret: mail.secret,
+        },
+        replace: ReplaceRequest {
+            replace: Member::default(),
+            requested_at: Member::default(),
+            seq: Member::default(),
         },
         subject: top_level_subject,
         data: Member::new(root.path.field("data"), variables),
@@ -321,6 +328,7 @@ mod tests {
             families: &families,
             uploads: &[],
             emails_request_hash: Some(""),
+            may_replace: false,
         };
         assert_eq!(
             intent_of(&mail, NOW, checks).unwrap().content.to_json(),

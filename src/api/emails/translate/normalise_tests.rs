@@ -58,6 +58,7 @@ fn intent(overrides: &Value) -> Result<Intent, &'static str> {
         families: &families,
         uploads: &uploads,
         emails_request_hash: Some(""),
+        may_replace: false,
     };
     let judged = |intent: Result<Intent, Problem>| {
         let intent = intent.and_then(|intent| intent.refusal.clone().map_or(Ok(intent), Err));

@@ -7,15 +7,15 @@ SELECT
   requested.key AS position,
   existing.id,
   {merged_fingerprint} IS NOT NULL AS is_merged,
-  -- `is_own`: the calling app submitted the stored mail, or is submitting an identical one. Otherwise an app that is
-  -- not allowed to send this mail stays refused, and learns nothing about another app's mail.
-  {belongs_to_caller} IS TRUE
-  OR EXISTS (
+  -- Unless the calling app is submitting an identical mail or has submitted the stored one, an app that is not allowed
+  -- to send this mail stays refused, and learns nothing about another app's mail.
+  EXISTS (
     SELECT 1
     -- `keys` has the fingerprint (content hash) of `requested` under each hashing secret.
     FROM json_each(requested.value, '$.keys') hashed
     WHERE existing.fingerprint IN (hashed.value ->> 'fingerprint', hashed.value ->> 'fingerprint_without_codes')
-  ) AS is_own
+  ) AS is_identical,
+  {belongs_to_caller} IS TRUE AS is_own
 FROM json_each(:intents) requested
 -- Find the mail by its deduplication key, such as `order-7`. Apps share these keys unless they are given private ones.
 -- {mail_by_shared_key} finds a mail that the app submitted before it got private keys.

@@ -11,7 +11,7 @@ INSERT INTO outbox (
   id, family, template, revision, fingerprint, fingerprint_version, fingerprint_secret_id, recipient_hash,
   idempotency_key, status, cause, publish_count, relay_at, not_before, not_after, letter_bytes, created_at,
   updated_at, settled_at, send_id, replay_batch, priority, bulk, domain_hash, app, via_emails, batch_of, app_tokens,
-  search_text, hidden_from, published_at
+  search_text, hidden_from, timing_hash, committed_at, committed_seq, published_at
 )
 -- json_each calls an item's position in the list `key`. So `requested.key` is a position, and has nothing to do with
 -- deduplication keys.
@@ -33,6 +33,7 @@ SELECT
   value ->> 'send_id', :replay, value ->> 'priority', value ->> 'bulk', value ->> 'domain_hash',
   value ->> 'app', value ->> 'via_emails', value ->> 'batch_of', value ->> 'app_tokens',
   value ->> 'search_text', value ->> 'hidden_from',
+  value ->> 'timing_hash', value ->> 'committed_at', value ->> 'committed_seq',
   -- `published_at` is when the mail was queued, and both 0 and NULL mean "not yet". With NULL, a trigger logs the
   -- mail's first event. An ordinary mail gets 0, which saves that write: its first event is derived from this row.
   iif(value ->> 'cause' = 'recorded' AND :replay IS NULL, 0, NULL)

@@ -3,7 +3,9 @@
 SELECT
   family, app, recipient_hash AS person, false AS is_bulk, fault, count AS times, last_at AS due_at,
   last_at AS owed_since, last_at AS updated_at, last_at AS ended_at, first_at AS failing_since, code AS cause, field,
-  CASE is_failure WHEN 2 THEN 'row_for_now' WHEN 3 THEN 'row_for_good' ELSE 'request' END AS fate,
+  CASE WHEN is_failure IN (2, 4) THEN 'row_for_now' WHEN is_failure IN (3, 5) THEN 'row_for_good' ELSE 'request' END
+    AS fate,
+  is_failure IN (4, 5) AS is_change,
   -- A later mail of its family to that person is taken for its repetition. A row's must have been committed before.
   EXISTS (
     SELECT 1

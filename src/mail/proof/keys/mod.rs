@@ -19,6 +19,7 @@ use crate::mail::intent::Intent;
 use crate::mail::message::address::Address;
 use crate::mail::message::attachment::{Attachment, DATABASE_BYTES_MAX, FileContent};
 use crate::mail::message::content::{Body, MailContent};
+use crate::mail::time::Millis;
 
 /// The version of the fingerprint's encoding. A stored mail of version 1 has [`fingerprint_without_codes`].
 pub const FINGERPRINT_VERSION: u32 = 2;
@@ -33,10 +34,15 @@ const REVISIONLESS_CALLER_LABEL: &str = "sealpost/fact/caller/1";
 const CODES_LABEL: &str = "sealpost/fingerprint/2";
 const SEND_ID_LABEL: &str = "sealpost/send-id/1";
 const INVITATION_LABEL: &str = "sealpost/invitation/1";
+const REQUEST_LABEL: &str = "sealpost/change/1";
+const TIMING_LABEL: &str = "sealpost/timing/1";
 const SEALPOST_ID_LABEL: &str = "sealpost/table-mark/1";
 
 /// The length of an invitation's id in hexadecimal digits: 128 bits, unguessable yet short enough for a link.
 const INVITATION_DIGITS: usize = 32;
+
+/// The length of a hash that is only compared with those of the same key.
+const COMPARED_DIGITS: usize = 16;
 
 /// Returns the business key of each of a key's spellings.
 ///
@@ -185,6 +191,37 @@ pub fn domain_hash(secret: &Secret, address: &Address) -> String {
     // The domain of a parsed address is lower-case ASCII already; the last @ is the one before it.
     let domain = address.email.rsplit('@').next().unwrap_or_default();
     Parts::new(secret, DOMAIN_LABEL, &[&domain.to_ascii_lowercase()]).finish()
+}
+
+/// Hashes the text of a request to replace or cancel. `secret` is `RECIPIENT_SECRET`, which never changes.
+pub fn request_hash(secret: &Secret, text: &str) -> String {
+    let mut hash = Parts::new(secret, REQUEST_LABEL, &[text]).finish();
+    hash.truncate(COMPARED_DIGITS);
+    hash
+}
+
+/// Hashes what the [`fingerprint`] leaves out and a replacement must equal too: the language, the time zone, the end of
+/// a delay, and the family's window. It is empty if the intent has none of them. `secret` is `RECIPIENT_SECRET`.
+pub fn timing_hash(secret: &Secret, intent: &Intent, requested_at: Millis) -> String {
+    let texts = [&intent.content.locale, &intent.content.time_zone];
+    let times = [
+        intent.delay.map(|delay| requested_at.plus(delay)),
+        intent.window.opens.filter(|&at| Some(at) != intent.not_before),
+        intent.window.closes.filter(|&at| Some(at) != intent.not_after),
+    ];
+    if texts.iter().all(|text| text.is_none()) && times.iter().all(Option::is_none) {
+        return String::new();
+    }
+    let mut parts = Parts::new(secret, TIMING_LABEL, &[]);
+    for text in texts {
+        parts.optional_text(text.as_deref());
+    }
+    for time in times {
+        parts.integer(time.unwrap_or_default().get());
+    }
+    let mut hash = parts.finish();
+    hash.truncate(COMPARED_DIGITS);
+    hash
 }
 
 /// Identifies this Sealpost in the mark of an app's outbox. `secret` is `RECIPIENT_SECRET`, which never changes.

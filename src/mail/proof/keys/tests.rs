@@ -61,6 +61,7 @@ fn intent() -> Intent {
         optional_members_json: None,
         emails_request_hash: None,
         send_id: None,
+        replaces: None,
         notes: Vec::new(),
         refusal: None,
         missing_codes: None,

@@ -48,6 +48,7 @@ fn mail(fate: Fate, family: &str, person: i64, cause: &str, minute: i64) -> Unse
         updated_at: at(minute),
         ended_at: (fate != Fate::Waits).then_some(at(minute)),
         is_replayed: None,
+        is_change: None,
         is_repeated: None,
     }
 }

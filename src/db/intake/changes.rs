@@ -1,0 +1,142 @@
+//! Applies *changes*: an app's requests to replace or cancel the mails of a key.
+//!
+//! `outbox_key_changes` has the last change of each key. One statement decides whether a change is later than that, and
+//! stores there which mails it ends and which mail the key has afterwards. The others carry that out, so all of them can
+//! run again, also for a change that is repeated or late.
+
+use libsql::Value;
+use serde::Serialize;
+
+use super::record::NewIntent;
+use crate::config::Owners;
+use crate::db::operate::cancel::BY_APP;
+use crate::db::query::json;
+use crate::db::row::{derive_with, row};
+use crate::db::transaction::TransactionBuilder;
+use crate::mail::order::Order;
+use crate::mail::time::Millis;
+use crate::ports::database::{Database, DatabaseError, Statement};
+
+/// A request to end the earlier mails of a key.
+#[derive(Clone)]
+pub struct Change {
+    /// The hashes of the key with revision 0, under which the change is stored.
+    pub stored_keys: Vec<String>,
+    /// All hashes of the key with revision 0, in every spelling.
+    pub first_keys: Vec<String>,
+    /// The hashes of its other revisions.
+    pub revision_keys: Vec<String>,
+    /// The hashes from when an isolated app shared its keys. They may find another app's mail.
+    pub shared_keys: Vec<String>,
+    /// Its place among the requests of its key.
+    pub order: Order,
+    /// A mail that came without an order is earlier if it was asked for by this time.
+    pub unordered_until: Millis,
+    /// A hash of the request, by which its repetition is known.
+    pub request_hash: String,
+    /// Whether it is refused. It then ends the earlier mails all the same, and may be offered again.
+    pub is_refused: bool,
+}
+
+/// What the statements that carry a change out need of it.
+#[derive(Serialize)]
+struct Summary<'a> {
+    key: Option<&'a String>,
+    first_keys: &'a [String],
+    request_hash: &'a str,
+}
+
+impl Change {
+    fn summary(&self) -> Summary<'_> {
+        Summary {
+            key: self.stored_keys.first(),
+            first_keys: &self.first_keys,
+            request_hash: &self.request_hash,
+        }
+    }
+
+    fn decide(&self, replacement: Option<&NewIntent>, owners: &Owners) -> Statement {
+        let keys = replacement.iter().flat_map(|mail| &mail.keys);
+        let fingerprints = Vec::from_iter(keys.filter_map(|key| key.fingerprint.as_ref()));
+        query!(
+            "intake/decide_change",
+            stored_keys = json(&self.stored_keys),
+            first_keys = json(&self.first_keys),
+            revision_keys = json(&self.revision_keys),
+            shared_keys = json(&self.shared_keys),
+            owners = json(owners),
+            at = self.order.at,
+            seq = self.order.seq,
+            unordered_until = self.unordered_until,
+            request_hash = &self.request_hash,
+            is_refused = self.is_refused,
+            id = replacement.map(|mail| mail.id.as_str()),
+            fingerprints = json(&fingerprints),
+            timing_hash = replacement.map(|mail| mail.timing_hash.as_str()),
+            not_before = replacement.and_then(|mail| mail.not_before)
+        )
+    }
+}
+
+fn end_earlier_mails(summaries: &[Summary<'_>], now: Millis) -> [Statement; 2] {
+    let changes = &json(&summaries);
+    [
+        query!("intake/cancel_changed", changes, now, cause = BY_APP),
+        query!("intake/mark_changed", changes, now, also_claimed = true),
+    ]
+}
+
+/// Returns the statements for the replacements among `intents`. They run before the insert, which then finds a key
+/// unknown exactly if its replacement is to be sent.
+pub(super) fn make_room(intents: &[NewIntent], now: Millis) -> Vec<Statement> {
+    let replacements = intents.iter().filter(|intent| !intent.skips_insert);
+    let replacements = Vec::from_iter(replacements.filter_map(|mail| Some((mail, mail.change.as_ref()?))));
+    if replacements.is_empty() {
+        return Vec::new();
+    }
+    let summaries = Vec::from_iter(replacements.iter().map(|(_, change)| change.summary()));
+    let changes = &json(&summaries);
+    let keys = replacements.iter().map(|(mail, change)| (change.summary(), &mail.keys));
+    let decisions = replacements
+        .iter()
+        .map(|(mail, change)| change.decide(Some(mail), &mail.former.owners));
+    let rest = [
+        query!("intake/release_changed_keys", changes),
+        query!("intake/link_kept_mails", replacements = json(&Vec::from_iter(keys))),
+        query!("intake/unmark_kept_mails", changes),
+    ];
+    decisions
+        .chain(end_earlier_mails(&summaries, now))
+        .chain(rest)
+        .collect()
+}
+
+/// Returns the statement that cancels the new mails whose rows come after a later change. It runs after the insert.
+pub(super) fn cancel_overtaken(intents: &[NewIntent], identities: &Value, now: Millis) -> Option<Statement> {
+    let has_rows = intents.iter().any(|intent| intent.commit.is_some());
+    has_rows.then(|| query!("intake/cancel_overtaken", intents = identities, now, cause = BY_APP))
+}
+
+/// What a change without a new mail has done.
+#[derive_with(row)]
+pub struct Ending {
+    /// Whether it is refused and still its key's last change. Otherwise its row is no longer needed.
+    pub is_open: bool,
+    /// Whether it has stopped a mail.
+    pub has_stopped_mail: bool,
+}
+
+/// Applies changes that bring no mail, each to another key, and returns what each has done. Safe to repeat.
+pub async fn end(
+    database: &impl Database,
+    changes: &[Change],
+    owners: &Owners,
+    now: Millis,
+) -> Result<Vec<Ending>, DatabaseError> {
+    let summaries = Vec::from_iter(changes.iter().map(Change::summary));
+    let mut transaction = TransactionBuilder::repeatable_write();
+    transaction.add_all(changes.iter().map(|change| change.decide(None, owners)));
+    transaction.add_all(end_earlier_mails(&summaries, now));
+    let endings = query!("intake/endings", changes = json(&summaries));
+    transaction.query(database, endings).await?.decode()
+}
