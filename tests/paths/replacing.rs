@@ -87,7 +87,7 @@ impl App {
     async fn alarms(&self) -> Vec<Json> {
         self.world.run_without_redelivery_for(15 * MINUTE, MINUTE).await;
         let alarms = list_items(&self.world, "/v1/alarms").await;
-        Vec::from_iter(alarms.into_iter().map(|mut alarm| alarm["code"].take()))
+        Vec::from_iter(alarms.into_iter().map(|mut alarm| alarm["alarm"].take()))
     }
 }
 
