@@ -8,6 +8,7 @@ import type { FamilyName, Intent, Replay } from './intent.js';
 import { toJson } from './json.js';
 import type { Letter } from './letters.js';
 import { outcomeOf, type SendResult, withStoredEnd } from './outcome.js';
+import { stamped } from './replace.js';
 import { platform, type World } from './world.js';
 
 /** Ids in one question: as many as the Worker takes. */
@@ -51,9 +52,9 @@ export function createClient(settings: Settings, world: World = platform) {
   return {
     ...byKey(connection),
 
-    /** Sends one mail, once for its key. `outcome` says whether it is on its way, waits, or will not go out. */
+    /** Sends one mail, once for its key, or with `replace` in place of the key's earlier ones. `outcome` says whether it is on its way, waits, or will not go out. */
     async send(mail: Intent, options?: Options): Promise<SendResult> {
-      const { intents } = await post<{ intents: [Receipt] }>('/v1/intents', ONE_RECEIPT, `{"intents":[${toJson(mail)}]}`, options);
+      const { intents } = await post<{ intents: [Receipt] }>('/v1/intents', ONE_RECEIPT, `{"intents":[${toJson(stamped(mail, world))}]}`, options);
       const look = () => status([intents[0].id], { ...options, limits: ONE_LOOK });
       const receipt = await withStoredEnd(intents[0], look, world);
       return { ...receipt, ...outcomeOf(receipt) };
@@ -61,7 +62,9 @@ export function createClient(settings: Settings, world: World = platform) {
 
     /** Records 1 to 100 intents, all or none; a receipt for each, in order. */
     async recordIntents(intents: Intent[], options?: Options): Promise<Receipt[]> {
-      return (await order<{ intents: Receipt[] }>('/v1/intents', { list: 'intents' }, { intents }, options)).intents;
+      // Anything but a list is left for the Worker to refuse.
+      const body = { intents: Array.isArray(intents) ? intents.map((mail) => stamped(mail, world)) : intents };
+      return (await order<{ intents: Receipt[] }>('/v1/intents', { list: 'intents' }, body, options)).intents;
     },
 
     /** Records what is new of a backlog, and says of each intent whether it was. */

@@ -11,7 +11,7 @@ export type { EventData, EventDetails, EventType, Feed, ForwardedEvent, MailEven
 export type { Fetcher, Limits, Options } from './exchange.js';
 export { newFormId } from './forms.js';
 export type { ApplicationForm, Decision, DecisionOrder, DemoRequestForm, Fields, InvitationOrder, PledgeForm, RenewalNotice } from './forms.js';
-export type { Attachment, Attachments, Content, FamilyName, Intent, MailKey, OutboxMail, Recipient, Recipients, RemoteAttachment, Replay, TextAttachment, Time } from './intent.js';
+export type { Attachment, Attachments, Cancellation, Content, FamilyName, Intent, MailKey, OutboxMail, Recipient, Recipients, RemoteAttachment, Replay, TextAttachment, Time } from './intent.js';
 export { outboxStatements } from './letters.js';
 export type { Letter } from './letters.js';
 export { isMoving } from './moving.js';

@@ -64,7 +64,7 @@ type Common = Head & {
   to: Recipients;
   cc?: Recipients;
   bcc?: Recipients;
-  /** 0 unless a second mail about the same fact is meant. */
+  /** 0 unless a further mail about the same fact is meant. To correct one that waits, use `replace`. */
   revision?: number;
   tags?: Record<string, string>;
   /** A time, or with `businessAt` a duration from it, such as `-PT72H`. */
@@ -78,6 +78,11 @@ type Common = Head & {
   locale?: string;
   /** A name of this send: while one waits, another to the same people is merged into it (`duplicateOf: 'id'`). */
   id?: string;
+  /** Ends what still waits under this key, and takes its place. It needs a key, and takes no `id` or `revision`. */
+  replace?: boolean;
+  /** With `replace`: the request's place among those of its key, as Unix ms and then `seq`. `send` sets both, and an outbox needs neither. */
+  requestedAt?: number;
+  seq?: number;
 };
 
 /** What makes a repetition the same fact. Exactly one of them, so that whatever is repeated sends no second mail. */
@@ -100,10 +105,16 @@ type Of<Name extends FamilyName, F extends Families[Name], Key = Identity<F['key
 /** The obligation to send one mail; `Intent<'invitation'>` is one of that family. */
 export type Intent<Name extends FamilyName = FamilyName> = { [Each in Name]: Of<Each, Families[Each]> }[Name];
 
-/** A mail for a row of the outbox. It needs a key only if its request may be repeated, or to be found again. */
+/** With `cancel`, only the family and key count. */
+type RowIdentity<Key> = (Identity<Key> & { cancel?: boolean }) | { key?: never; idempotencyKey?: never; replace?: false; cancel?: false };
+
+/** A mail for a row of the outbox. It needs a key only if its request may be repeated, or to be found or ended later. */
 export type OutboxMail<Name extends FamilyName = FamilyName> = {
-  [Each in Name]: Of<Each, Families[Each], Identity<Families[Each]['key']> | { key?: never; idempotencyKey?: never }>;
+  [Each in Name]: Of<Each, Families[Each], RowIdentity<Families[Each]['key']>>;
 }[Name];
+
+/** A row of the outbox that ends what still waits under a key. */
+export type Cancellation<Name extends FamilyName = FamilyName> = { [Each in Name]: { family: Each; cancel: true } & Identity<Families[Each]['key']> }[Name];
 
 /** What identifies a mail. `revision` is 0 by default, as in the mail. */
 export type MailKey = { [Name in FamilyName]: { family: Name; revision?: number } & Identity<Families[Name]['key']> }[FamilyName];

@@ -18,6 +18,8 @@ export interface Letter {
 export function outboxStatements(intents: Intent[]): Letter[] {
   const now = Date.now();
   return intents.map((intent) => {
+    if (intent.replace || Reflect.get(intent, 'cancel'))
+      throw new TypeError("Sealpost: nothing was stored, because the letterbox cannot replace or cancel an email. Use outboxRow, with an outbox in your app's database.");
     const json = toJson(intent);
     checkTimes(intent);
     return { sql: PUT, args: [crypto.randomUUID(), json, now] };

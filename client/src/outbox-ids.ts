@@ -24,9 +24,14 @@ export function newRowId(mail: Keyed): string {
   return `${hashOf(normalisedKey(mail))}:0${crypto.randomUUID().slice(1)}`;
 }
 
+/** Such an id says nothing about the row's key. */
+export function isAppsOwnId({ id }: { id: string }): boolean {
+  return !ROW_ID.test(id);
+}
+
 /** An id that the app has made itself is shared with no other row. */
 export function rangeOfRow({ id }: { id: string }): KeyRange {
-  return ROW_ID.test(id) ? rangeOf(id.slice(0, KEY_HASH_DIGITS)) : [id, id];
+  return isAppsOwnId({ id }) ? [id, id] : rangeOf(id.slice(0, KEY_HASH_DIGITS));
 }
 
 /**
@@ -64,7 +69,7 @@ export function haveSameKey(one: Keyed, other: Keyed): boolean {
 }
 
 /** A family's only key field is the same as an `idempotencyKey`. */
-function canonicalKey(mail: Keyed): unknown {
+export function canonicalKey(mail: Keyed): unknown {
   const key = normalisedKey(mail);
   const values = typeof key === 'object' && key !== null ? Object.values(key) : [];
   return values.length === 1 ? (values[0] ?? '') : key;

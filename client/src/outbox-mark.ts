@@ -32,9 +32,7 @@ export class MarkedPost {
   /** The function that posts rows with these headers. */
   with(headers: Record<string, string>): Post {
     return async (rows, options) => {
-      const body = JSON.stringify({
-        rows: rows.map(({ committedAt, intent, canceled }) => ({ committedAt, intent, canceled })),
-      });
+      const body = JSON.stringify({ rows: rows.map(({ committedAt, seq, intent }) => ({ committedAt, seq, intent })) });
       const post = async (): Promise<Verdicts> => {
         const mark = this.warning ? undefined : this.table.mark;
         // A mark that was damaged by hand must not make `fetch` throw.

@@ -3,14 +3,16 @@
 // The IO steps for a page, and what a crash right after each leaves behind:
 //
 // 1. Post the rows. Sealpost has their mails, and recognises them by their keys when the next sweep posts them again.
-// 2. Delete the recorded rows. The refused ones still wait, and are refused again.
-// 3. Mark the refused rows.
+// 2. Delete the refused rows that a `replace` or `cancel` among them has ended. That row is still there to do the rest.
+// 3. Delete the recorded rows. The refused ones still wait, and are refused again.
+// 4. Mark the refused rows.
 import { adviceForRefusal } from './advice.js';
 import { type Problem, SealpostError } from './error.js';
 import type { Options } from './exchange.js';
+import { endedRows } from './outbox-ended.js';
 import { keyedOf, rangeOfRow } from './outbox-ids.js';
 import { isTableTaken } from './outbox-mark.js';
-import type { OutboxTable, PageRow, Refusal, StoredRow } from './outbox-table.js';
+import type { OutboxTable, PageRow, Refusal } from './outbox-table.js';
 import type { World } from './world.js';
 
 /** As many rows as Sealpost's Durable Object takes without the Worker, whose CPU time is short on the free plan. */
@@ -23,7 +25,7 @@ const FAILURES_MAX = 15;
 const NO_ROOM = ['database_full', 'database_refused'];
 
 export interface SweepResult {
-  /** The rows that this sweep has deleted, because Sealpost has their mails. */
+  /** The rows that this sweep has deleted, because Sealpost has taken them. */
   handedOver: number;
   /** The rows that it has marked as refused. */
   refused: number;
@@ -37,7 +39,7 @@ export interface Verdicts {
   rows: { id?: string; refusal?: Problem; dependsOnSettings?: boolean }[];
 }
 
-export type Post = (rows: (StoredRow & { canceled?: true })[], options?: Options) => Promise<Verdicts>;
+export type Post = (rows: PageRow[], options?: Options) => Promise<Verdicts>;
 
 /** It lasts for one sweep. */
 export class Poster {
@@ -128,6 +130,8 @@ export class Poster {
   }
 
   private async close(rows: PageRow[], verdicts: Verdicts): Promise<void> {
+    const refusedNow = rows.filter((_, index) => verdicts.rows[index]?.refusal);
+    await this.table.delete(await endedRows(this.table, rows, refusedNow));
     this.result.handedOver += await this.table.delete(rows.filter((_, index) => verdicts.rows[index]?.id));
     const refusals = await this.table.refuse(newRefusals(rows, verdicts));
     this.result.refused += refusals.length;

@@ -199,6 +199,14 @@ export class OutboxTable {
     return (await this.read(sql, after))[0]?.state as string | undefined;
   }
 
+  /** Some refused rows, the newest of each state first. It reads no more than it returns. */
+  async someRefused(rowsMax: number): Promise<{ id: string }[]> {
+    const { seq } = this.engine;
+    const sql = `SELECT id, ${seq} AS seq FROM sealpost_outbox o WHERE refused_by >= ''
+      ORDER BY refused_by DESC, ${seq} DESC LIMIT ${rowsMax}`;
+    return (await this.read(sql)).map(({ id }) => ({ id: id as string }));
+  }
+
   async refused(limit: number): Promise<RefusedRow[]> {
     const { seq, committedMs } = this.engine;
     const sql = `SELECT id, ${seq} AS seq, ${committedMs} AS committed, refusal, intent FROM sealpost_outbox o WHERE id IN (

@@ -2,7 +2,7 @@
 // the commit.
 import type { KeySource } from './by-key.js';
 import { connect, type Settings } from './connection.js';
-import type { OutboxMail } from './intent.js';
+import type { Cancellation, OutboxMail } from './intent.js';
 import { toJson } from './json.js';
 import { outboxByKey } from './outbox-by-key.js';
 import { runnerOf, type SqliteDriver } from './outbox-drivers.js';
@@ -14,6 +14,7 @@ import { sqliteEngine } from './outbox-sqlite.js';
 import { Sweep } from './outbox-sweep.js';
 import { type Engine, type OutboxRow, OutboxTable, type RefusedRow, type RunSql } from './outbox-table.js';
 import { watchOf } from './outbox-watch.js';
+import { checkChange } from './replace.js';
 import { checkTimes } from './times.js';
 import { platform, type World } from './world.js';
 
@@ -54,7 +55,7 @@ export type SqlOutboxSettings = SweepSettings &
 /** A result of `outboxRow`, or of an outbox's `statement`. */
 type OwnRow = OutboxRow | OutboxStatement;
 
-export interface SqlOutbox extends KeySource {
+export interface SqlOutbox extends Pick<KeySource, 'statusByKey'> {
   /** What the function `handOver` calls. */
   handOver(rows: OwnRow | readonly OwnRow[]): Promise<SweepResult>;
   /**
@@ -71,16 +72,20 @@ export interface D1Outbox<Statement = OutboxStatement> extends SqlOutbox {
    * The statement for your `batch`. The mail is stored if and only if that commits. Sealpost checks it afterwards, and
    * may still refuse it. It throws like `outboxRow`.
    */
-  statement(mail: OutboxMail): Statement;
+  statement(mail: OutboxMail | Cancellation): Statement;
 }
 
 /**
- * The row of a mail, which the app inserts in its transaction. Without a key, each row is a mail of its own. It throws a
- * `TypeError` for a time that cannot be read and for a value outside `data` that JSON would change, and a `RangeError`
- * for a mail that is too large.
+ * The row of a mail, which the app inserts in its transaction. Without a key, each row is a mail of its own. With
+ * `replace` it ends what still waits under its key, and takes its place; with `cancel` it only ends that.
+ *
+ * It throws a `TypeError` for either without a key, for a time that cannot be read and for a value outside `data` that
+ * JSON would change, and a `RangeError` for a mail that is too large.
  */
-export function outboxRow(mail: OutboxMail): OutboxRow {
-  const keyed = withKey(mail);
+export function outboxRow(mail: OutboxMail | Cancellation): OutboxRow {
+  checkChange(mail);
+  const { family, key, idempotencyKey, cancel } = mail;
+  const keyed = cancel ? { family, key, idempotencyKey, cancel } : withKey(mail);
   const intent = toJson(keyed);
   checkTimes(keyed);
   const bytes = new TextEncoder().encode(intent).length;
@@ -96,7 +101,7 @@ export function outboxRow(mail: OutboxMail): OutboxRow {
  * A random key is stored with the mail, so every sweep posts the same one. A key that is `undefined` is left to be
  * refused: the app meant to give one, and its repeated request would be a second mail.
  */
-function withKey(mail: OutboxMail): object {
+function withKey(mail: object): object {
   const needsKey = Object.hasOwn(mail, 'family') && !('key' in mail || 'idempotencyKey' in mail);
   return needsKey ? { ...mail, idempotencyKey: crypto.randomUUID() } : mail;
 }
@@ -114,7 +119,7 @@ export function createOutbox<Statement extends OutboxStatement>(
   }
   const bound = (sql: string, values: string[]): Statement => db.prepare(sql).bind(...values);
   const engine = sqliteEngine(async (sql, values) => (await bound(sql, values).all()).results);
-  function statement(mail: OutboxMail): Statement {
+  function statement(mail: OutboxMail | Cancellation): Statement {
     const { id, intent } = outboxRow(mail);
     const insert = bound(INSERT, [id, intent]);
     insertedIds.set(Object(insert), id);
@@ -174,14 +179,13 @@ function outboxIn(engine: Engine, settings: SweepSettings, world: World, caller:
     return result;
   }
 
-  function byKey(): KeySource {
+  function byKey(): Pick<KeySource, 'statusByKey'> {
     const { table, marked } = open();
     return outboxByKey(table, marked.with(watch.headers), connection);
   }
 
   return {
     statusByKey: (mail, options) => byKey().statusByKey(mail, options),
-    cancelByKey: (mail, options) => byKey().cancelByKey(mail, options),
     handOver: (own) => run(ownRows(own)),
     sweep: () => run(),
     refused: ({ limit = REFUSED_ROWS_DEFAULT } = {}) => open().table.refused(limit),

@@ -99,6 +99,52 @@ test('a key that came out as undefined or null is not replaced by a random one',
   assert.notEqual(keyOf({}), keyOf({}));
 });
 
+test('a replacement or cancellation that Sealpost would refuse throws before the commit', () => {
+  const { statement } = setUp();
+  const mail = { family: 'reminder', idempotencyKey: 7, to: 'ada@example.com' };
+  const wrongs = ['replace', 'cancel'].flatMap((flag) => [
+    [{ family: 'reminder', [flag]: true }, /needs the key/],
+    ...[undefined, null, ' '].map((idempotencyKey) => [{ ...mail, idempotencyKey, [flag]: true }, /needs the key/]),
+    [{ family: 'reminder', key: { shop: 'a', id: undefined }, [flag]: true }, /needs the key/],
+    [{ ...mail, key: { id: 7 }, [flag]: true }, /not both/],
+    [{ ...mail, family: undefined, [flag]: true }, /needs the family/],
+    ...['true', 1, 0, null].map((value) => [{ ...mail, [flag]: value }, /neither true nor false/]),
+  ]);
+  wrongs.push(
+    [{ ...mail, replace: true, id: 'a' }, /Remove id/],
+    [{ ...mail, replace: true, revision: 1 }, /revision/],
+  );
+  for (const [row, message] of wrongs) {
+    for (const make of [client.outboxRow, statement]) assert.throws(() => make(row), { name: 'TypeError', message });
+  }
+});
+
+test('a cancellation stores only its family and key, and a flag that is false makes a plain row', () => {
+  const stored = (mail) => JSON.parse(client.outboxRow(mail).intent);
+  const key = { family: 'reminder', key: { id: 7 } };
+  const mail = { ...key, to: 'ada@example.com', replace: true, revision: 0 };
+  assert.deepEqual(stored(mail), mail);
+  assert.deepEqual(stored({ ...mail, notBefore: 'never', cancel: true }), { ...key, cancel: true });
+  assert.ok(stored({ family: 'reminder', replace: false, cancel: false }).idempotencyKey);
+});
+
+test('only a replacement or cancellation makes a hand-over look for refused rows', async () => {
+  const sqlite = mock.fn(async (sql, values) => {
+    const statement = db.prepare(sql).bind(...values);
+    return (await statement.all()).results;
+  });
+  const { handOver } = setUp({}, { sqlite });
+  const queries = [];
+  for (const more of [{}, { replace: false, data: { cancel: true } }, { replace: true }]) {
+    const row = client.outboxRow({ family: 'reminder', key: 1, ...more });
+    await ownInsert(row).run();
+    sqlite.mock.resetCalls();
+    await handOver(row);
+    queries.push(sqlite.mock.callCount());
+  }
+  assert.deepEqual(queries, [4, 4, 5]);
+});
+
 /** An app that makes its outbox anew for each call. `said` has the header of each request, and its number of rows. */
 function watched(settings = {}) {
   const app = { said: [], world: new HandWorld(), report: answer(200, { rows: [], settings: 'a' }), isDown: false };

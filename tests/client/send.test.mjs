@@ -38,6 +38,17 @@ test('send makes one request, and derives the outcome from the returned status',
   }
 });
 
+test('a replacement is stamped once, before any retry, and after the earlier ones of its millisecond', async () => {
+  const recorded = response(202, { intents: [{ status: 'pending', duplicate: true, duplicateOf: 'key' }] });
+  const { sealpost, seen, world } = clientWithResponses([recorded, new Error('down'), recorded]);
+  const [replacement, requestedAt] = [{ ...mail, replace: true }, world.now()];
+  const [, { outcome }] = await Promise.all([sealpost.recordIntents([replacement, mail]), sealpost.send(replacement)]);
+  const [[first, plain], ...tries] = seen.map(({ body }) => JSON.parse(body).intents);
+  assert.deepEqual([first, plain], [{ ...replacement, requestedAt, seq: first.seq }, mail]);
+  assert.deepEqual(tries, Array(2).fill([{ ...first, seq: first.seq + 1 }]));
+  assert.deepEqual([outcome, world.passed > 0], ['on_its_way', true]);
+});
+
 test('a response that lists no mail throws an error saying that the mail may have been recorded', async () => {
   const { sealpost } = clientWithResponses([response(202, { intents: [] })]);
   await assert.rejects(sealpost.send(mail), { code: 'answer_unreadable', mayHaveHappened: true });

@@ -317,6 +317,57 @@ export function testSweepRules({ settings, run, insert, timeOf }) {
     assert.doesNotMatch(unnamed, /ada@/);
   });
 
+  /** Refuses the mails to `wrong`. `post` commits and sweeps, and returns the `data` of the refused rows that are left. */
+  function refusing() {
+    const posted = [];
+    const fetch = async (_, { body }) => {
+      const { rows } = JSON.parse(body);
+      posted.push(...rows);
+      const verdictOn = ({ intent }) => (JSON.parse(intent).to === 'wrong' ? { refusal: REFUSAL } : { id: 'none' });
+      return Response.json({ rows: rows.map(verdictOn), settings: 'a' });
+    };
+    const outbox = createOutbox({ ...settings, fetcher: { fetch } }, new HandWorld());
+    async function post(rows) {
+      if (rows.length > 0) await insert(rows);
+      assert.equal((await outbox.sweep()).error, undefined);
+      return (await outbox.refused()).map(({ intent }) => JSON.parse(intent).data).reverse();
+    }
+    return { post, posted };
+  }
+  const wrong = (data, more) => client.outboxRow({ family: 'reminder', key: { id: 7 }, to: 'wrong', data, ...more });
+
+  test('a replacement or cancellation deletes the earlier refused rows of its key, and no others', async () => {
+    const { post, posted } = refusing();
+    const others = [wrong('family', { family: 'receipt' }), wrong('key', { key: { id: 8 } })];
+    const spelt = wrong('spelt', { key: undefined, idempotencyKey: '7' });
+    await post([wrong('plain'), wrong('revised', { revision: 3 }), spelt, ...others]);
+    const seqs = posted.map(({ seq }) => seq - posted[0].seq);
+    assert.deepEqual(seqs, range(0, 5));
+
+    const page = [wrong('before'), wrong('refused', { replace: true }), wrong('after')];
+    assert.deepEqual(await post(page), ['family', 'key', 'refused', 'after']);
+    assert.deepEqual(await post([wrong('right', { replace: true, to: 'ada' })]), ['family', 'key']);
+    assert.deepEqual(await post([wrong('', { key: { id: 8 }, cancel: true })]), ['family']);
+  });
+
+  test('the time of a commit decides before the order of the table', async () => {
+    const { post } = refusing();
+    await post([wrong('later')]);
+    await keepYoung();
+    assert.deepEqual(await post([wrong('', { cancel: true })]), ['later']);
+  });
+
+  test("rows with an app's own ids are ended too, but none with a neighbouring or missing key", async () => {
+    const { post } = refusing();
+    const row = (key, rest) => ({
+      id: crypto.randomUUID(),
+      intent: `{"family": "reminder", "idempotencyKey": ${key}, ${rest}}`,
+    });
+    const keys = ['9007199254740992', '9007199254740993', 'null'];
+    await post(keys.map((key) => row(key, `"to": "wrong", "data": "${key}"`)));
+    assert.deepEqual(await post(keys.slice(1).map((key) => row(key, '"cancel": true'))), [keys[0], keys[2]]);
+  });
+
   test('a missing table is logged with its cure', async () => {
     await backlog(1);
     await run('ALTER TABLE sealpost_outbox RENAME TO away');
