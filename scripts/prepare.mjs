@@ -38,9 +38,11 @@ async function makePackage() {
   }
 
   // For loaders that cannot require an ES module, such as Jest's. Node.js and bundlers can: the conditions `module-sync`
-  // and `module` in package.json keep them from this copy, whose SealpostError would be a second class.
-  const commonJs = ['--bundle', '--format=cjs', '--log-level=warning', `--outfile=${join(dist, 'client.cjs')}`];
-  await mustRun('esbuild', nodeModule('esbuild', 'bin', 'esbuild'), [join(dist, 'client', 'index.js'), ...commonJs]);
+  // and `module` in package.json keep them from this copy, whose SealpostError would be a second class. It is not bundled,
+  // so that `sealpost` and `sealpost/flows` share that class too.
+  const commonJs = ['--format=cjs', '--log-level=warning', `--outdir=${join(dist, 'commonjs')}`];
+  await mustRun('esbuild', nodeModule('esbuild', 'bin', 'esbuild'), [join(dist, 'client', '*.js'), ...commonJs]);
+  writeFileSync(join(dist, 'commonjs', 'package.json'), '{ "type": "commonjs" }\n');
 
   // Of the packages in these bundles and in the Worker, these ask for their notice; the others are under MIT-0.
   cpSync(nodeModule('punycode.js', 'LICENSE-MIT.txt'), join(dist, 'LICENSE-punycode.txt'));

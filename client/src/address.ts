@@ -1,4 +1,4 @@
-// Tests an address by the Worker's rule for `to`. The Worker first repairs what has one safe reading
+// Reads an address by the Worker's rule for `to`. The Worker first repairs what has one safe reading
 // (src/mail/message/normalise/addresses.rs), and then parses it (src/mail/message/address/mod.rs). The functions here
 // follow those, and tests/package/address.test.mjs compares the verdicts.
 //
@@ -48,16 +48,22 @@ const FULL_WIDTH_OFFSET = 0xfee0;
 const bytesIn = (text: string): number => new TextEncoder().encode(text).length;
 
 /**
- * Whether Sealpost accepts `text` as exactly one recipient, as in `to: text`. That includes `Ada <ada@example.com>`,
- * and white space around the address. A list is no address, nor is anything but a string. This makes no request, so
- * the mailbox may not exist.
+ * The address in `text` if Sealpost accepts that as exactly one recipient, such as `ada@example.com` for
+ * `Ada <Ada@Example.com>`. It is in lower-case ASCII, by which Sealpost tells people apart, so it can serve as a key.
+ * A list is no address, nor is anything but a string. This makes no request, so the mailbox may not exist.
  */
-export function isEmailAddress(text: unknown): boolean {
-  if (typeof text !== 'string') return false;
+export function bareAddress(text: unknown): string | undefined {
+  if (typeof text !== 'string') return undefined;
   const whole = unfolded(text.toWellFormed());
-  if (isMailbox(whole)) return true;
+  const address = parsedAddress(whole);
+  if (address) return address;
   const [only, ...others] = splitList(whole).map(unfolded);
-  return only !== undefined && others.length === 0 && (isMailbox(only) || isRepairable(only));
+  return only === undefined || others.length > 0 ? undefined : (parsedAddress(only) ?? repairedAddress(only));
+}
+
+/** Whether `bareAddress` finds an address. */
+export function isEmailAddress(text: unknown): boolean {
+  return bareAddress(text) !== undefined;
 }
 
 function trimmed(text: string, unwanted: RegExp): string {
@@ -99,15 +105,15 @@ function splitList(text: string): string[] {
   return parts.flatMap((part) => trimmed(part, WHITE_SPACE) || []);
 }
 
-/** Whether only the name is wrong in `name <address>` or `address (name)`, and it cannot be a second recipient. */
-function isRepairable(text: string): boolean {
+/** The address of `name <address>` or `address (name)`, if only the name is wrong, and is no second recipient. */
+function repairedAddress(text: string): string | undefined {
   const { name, email } = nameAndAddress(text) ?? {};
-  if (name === undefined || email === undefined) return false;
+  if (name === undefined || email === undefined) return undefined;
   const afterBrackets = /^[^<]*<[^>]*>(.*)/s.exec(name)?.[1] ?? '';
   const mayBeList = needsQuotes(text)
     ? AT.test(name) && name.includes('<')
     : AT.test(name) || SEPARATOR.test(afterBrackets);
-  return !mayBeList && isAddress(email) && !hasNeedless(repairedName(name));
+  return mayBeList || hasNeedless(repairedName(name)) ? undefined : checkedAddress(email);
 }
 
 function nameAndAddress(text: string): { name: string; email: string } | undefined {
@@ -143,23 +149,25 @@ const hasNeedless = (name: string): boolean => withoutNeedless(name) !== name;
 
 const fitsHeader = (text: string): boolean => bytesIn(text) <= TEXT_BYTES_MAX && !LINE_BREAK.test(text);
 
-/** Whether the parser accepts the text without a repair. */
-function isMailbox(text: string): boolean {
-  if (!fitsHeader(text)) return false;
+/** The address of a mailbox that the parser accepts without a repair. */
+function parsedAddress(text: string): string | undefined {
+  if (!fitsHeader(text)) return undefined;
   const mailbox = trimmed(text, / /);
   const [, escapedName, email] = WITH_QUOTED_NAME.exec(mailbox) ?? WITH_PLAIN_NAME.exec(mailbox) ?? [];
-  if (escapedName === undefined || email === undefined) return isAddress(mailbox);
+  if (escapedName === undefined || email === undefined) return checkedAddress(mailbox);
   const name = trimmed(escapedName.replace(/\\(.)/gu, '$1'), / /);
   const fits = [...name].length <= NAME_CHARS_MAX && bytesIn(name) <= NAME_BYTES_MAX;
-  return fits && !hasNeedless(name) && isAddress(email);
+  return fits && !hasNeedless(name) ? checkedAddress(email) : undefined;
 }
 
-function isAddress(text: string): boolean {
+function checkedAddress(text: string): string | undefined {
   const narrow = (wide: string): string => String.fromCharCode(wide.charCodeAt(0) - FULL_WIDTH_OFFSET);
   const [local = '', domain = '', ...more] = trimmed(text, / /)
     .replace(/[\uff01-\uff5e]/g, narrow)
     .split('@');
-  if (more.length > 0 || local.length > LOCAL_BYTES_MAX || !DOT_ATOM.test(local) || HIDDEN.test(domain)) return false;
+  if (more.length > 0 || local.length > LOCAL_BYTES_MAX || !DOT_ATOM.test(local) || HIDDEN.test(domain))
+    return undefined;
   const ascii = asciiDomain(domain);
-  return ascii !== undefined && `${local}@${ascii}`.length <= EMAIL_BYTES_MAX;
+  const address = ascii && `${local.toLowerCase()}@${ascii}`;
+  return address && address.length <= EMAIL_BYTES_MAX ? address : undefined;
 }

@@ -1,5 +1,4 @@
 // What the Worker answers. A test holds these types to answers that it really gave.
-import type { Decision } from './forms.js';
 import type { FamilyName } from './intent.js';
 import type { AnswerCode, AskingStatus, Cause, Delivery, FieldCode, OpenStatus, SettledStatus } from './schema.js';
 
@@ -22,10 +21,6 @@ export interface Receipt {
   waitsFor?: Cause | 'scheduled';
   /** Whose codes and links the mail has: this request's, or those of an earlier one. */
   secret?: 'stored' | 'reused';
-}
-
-export interface Mail extends Receipt {
-  family: FamilyName;
 }
 
 export interface Replayed {
@@ -54,63 +49,10 @@ export interface Forecast {
   suppressed: Counted;
 }
 
-export interface FormReceipt {
-  id: string;
-  duplicate: boolean;
-  /** Only an app is told; a visitor's page is not. */
-  mails?: Mail[];
-}
-
-export interface Decided {
-  id: string;
-  decision: Decision;
-  mail: Mail;
-}
-
-export type InvitedColleague =
-  | ({ result: 'invited' | 'already_invited'; invitationId: string } & Receipt)
-  | { result: 'refused'; error: { path: string; code: FieldCode; detail: string } };
-
-export interface Invited {
-  invited: number;
-  alreadyInvited: number;
-  refused: number;
-  /** In the order of the request. */
-  colleagues: InvitedColleague[];
-}
-
 /** A part of a list, the newest first. `next` goes into `after` for the next part; null on the last one. */
 export interface Page<Item> {
   items: Item[];
   next: string | null;
-}
-
-export interface MailStanding {
-  id: string;
-  status: Status;
-  delivery: Delivery | null;
-}
-
-export interface Application {
-  id: string;
-  name: string;
-  email: string;
-  programme: string;
-  message: string | null;
-  receivedAt: string;
-  decision: Decision | null;
-  decidedAt: string | null;
-  mail: MailStanding | null;
-}
-
-export interface Invitation {
-  invitationId: string;
-  programme: string;
-  email: string;
-  name: string | null;
-  inviterName: string;
-  invitedAt: string;
-  mail: MailStanding;
 }
 
 /** Where an intent or a letter stands. A letter that is not adopted yet, or was refused, has no `id` and no `status`. */

@@ -1,24 +1,17 @@
-import type { Application, Canceled, Decided, Forecast, FormReceipt, Invitation, Invited, Page, Receipt, Replayed, Resubscribed, Standing, Story } from './answers.js';
+import type { Canceled, Forecast, Receipt, Replayed, Resubscribed, Story } from './answers.js';
 import { byKey } from './by-key.js';
 import { connect, ONE_RECEIPT, type Settings } from './connection.js';
 import { feed, type Feed } from './events.js';
 import type { Holds, Limits, Options } from './exchange.js';
-import { fieldsOf, type ApplicationForm, type DecisionOrder, type DemoRequestForm, type Fields, type InvitationOrder, type PledgeForm, type RenewalNotice } from './forms.js';
 import type { FamilyName, Intent, Replay } from './intent.js';
 import { toJson } from './json.js';
-import type { Letter } from './letters.js';
 import { outcomeOf, type SendResult, withStoredEnd } from './outcome.js';
 import { stamped } from './replace.js';
+import { standings } from './standings.js';
 import { platform, type World } from './world.js';
-
-/** Ids in one question: as many as the Worker takes. */
-const IDS_MAX = 100;
 
 /** For a question whose response `send` can do without. */
 const ONE_LOOK: Partial<Limits> = { tries: 1, tryMs: 2_000 };
-
-const FORM: Holds = { value: 'id' };
-const PART: Holds = { list: 'items' };
 
 /** Which part of a list: `limit` is 1 to 100, `after` the `next` of the part before. */
 export interface Part {
@@ -38,13 +31,6 @@ export function createClient(settings: Settings, world: World = platform) {
 
   async function order<Answer>(path: string, holds: Holds, body: unknown, options?: Options): Promise<Answer> {
     return post(path, holds, toJson(body), options);
-  }
-
-  /** Asks for any number of ids, as many at a time as the Worker takes. */
-  async function standings(ids: string[], some: (ids: string[]) => Promise<{ intents: Standing[] }>): Promise<Standing[]> {
-    const found: Standing[] = [];
-    for (let at = 0; at < ids.length; at += IDS_MAX) found.push(...(await some(ids.slice(at, at + IDS_MAX))).intents);
-    return found;
   }
 
   const status = (ids: string[], options?: Options) => standings(ids, (some) => ask('/v1/intents', { list: 'intents' }, { ids: some.join(',') }, options));
@@ -75,36 +61,14 @@ export function createClient(settings: Settings, world: World = platform) {
       return (await order<{ forecast: Forecast }>('/v1/replays', { value: 'forecast' }, { ...replay, dryRun: true }, options)).forecast;
     },
 
-    requestDemo: (form: DemoRequestForm | Fields, options?: Options) => order<FormReceipt>('/v1/flows/demo-requests', FORM, fieldsOf(form), options),
-    apply: (form: ApplicationForm | Fields, options?: Options) => order<FormReceipt>('/v1/flows/applications', FORM, fieldsOf(form), options),
-    pledge: (form: PledgeForm | Fields, options?: Options) => order<FormReceipt>('/v1/flows/pledges', FORM, fieldsOf(form), options),
-
-    /** Decides about an application. Where it was decided otherwise, the error's `problem.decision` says how. */
-    decide: (applicationId: string, decision: DecisionOrder, options?: Options) =>
-      order<Decided>(`/v1/flows/applications/${encodeURIComponent(applicationId)}/decision`, { value: 'decision' }, decision, options),
-
-    /** Invites up to 100 colleagues. A wrong address keeps back nobody else. */
-    invite: (invitations: InvitationOrder, options?: Options) => order<Invited>('/v1/flows/invitations', { list: 'colleagues' }, invitations, options),
-
-    /** Owes 1 to 100 renewal notices, all or none. */
-    async renewalNotices(notices: RenewalNotice[], options?: Options): Promise<Receipt[]> {
-      return (await order<{ notices: Receipt[] }>('/v1/flows/renewal-notices', { list: 'notices' }, { notices }, options)).notices;
-    },
-
-    applications: (part: Part & { state?: 'open' | 'all' } = {}, options?: Options) => ask<Page<Application>>('/v1/flows/applications', PART, part, options),
-    application: (id: string, options?: Options) => ask<Application>(`/v1/flows/applications/${encodeURIComponent(id)}`, { value: 'receivedAt' }, {}, options),
-    invitations: (programmeId: string, part: Part = {}, options?: Options) =>
-      ask<Page<Invitation>>('/v1/flows/invitations', PART, { programmeId, ...part }, options),
-    invitation: (id: string, options?: Options) => ask<Invitation>(`/v1/flows/invitations/${encodeURIComponent(id)}`, { value: 'invitationId' }, {}, options),
-
     /** Where intents or letters stand, in the order of the ids. What is not known is left out. */
     status,
 
     /** Everything that happened to one intent. */
-    intent: (id: string, options?: Options) => ask<Story>(`/v1/intents/${encodeURIComponent(id)}`, FORM, {}, options),
+    intent: (id: string, options?: Options) => ask<Story>(`/v1/intents/${encodeURIComponent(id)}`, { value: 'id' }, {}, options),
 
     /** The feed, for `for await`. Where events after the cursor are gone, the loop throws a `SealpostError` with `cursor_expired`. */
-    events: (part: Part = {}, options?: Options): Feed => feed(part.after ?? undefined, (after) => ask('/v1/events', PART, { ...part, after }, options)),
+    events: (part: Part = {}, options?: Options): Feed => feed(part.after ?? undefined, (after) => ask('/v1/events', { list: 'items' }, { ...part, after }, options)),
 
     /** Calls a mail off, unless it is too late. */
     cancel: (id: string, options?: Options) => order<Canceled>(`/v1/intents/${encodeURIComponent(id)}/cancel`, { value: 'canceled' }, {}, options),
@@ -112,9 +76,5 @@ export function createClient(settings: Settings, world: World = platform) {
     /** Somebody who had unsubscribed wants these mails again. */
     resubscribe: (subscriber: { to: string; family: FamilyName }, options?: Options) =>
       order<Resubscribed>('/v1/resubscribe', { value: 'subscribed' }, subscriber, options),
-
-    /** Has letters adopted at once that a transaction has written. Without it the relay does, within a minute. */
-    wake: (letters: (Letter | string)[], options?: Options) =>
-      standings(letters.map((letter) => (typeof letter === 'string' ? letter : letter.args[0])), (ids) => order('/v1/wake', { list: 'intents' }, { ids }, options)),
   };
 }

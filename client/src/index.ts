@@ -1,4 +1,4 @@
-export { isEmailAddress } from './address.js';
+export { bareAddress, isEmailAddress } from './address.js';
 export { cancelByKey, statusByKey } from './by-key.js';
 export type { KeyCanceled, KeySource, KeyState, KeyStatus } from './by-key.js';
 export type { Bytes } from './bytes.js';
@@ -9,11 +9,7 @@ export { SealpostError } from './error.js';
 export type { FieldError, Problem } from './error.js';
 export type { EventData, EventDetails, EventType, Feed, ForwardedEvent, MailEvent } from './events.js';
 export type { Fetcher, Limits, Options } from './exchange.js';
-export { newFormId } from './forms.js';
-export type { ApplicationForm, Decision, DecisionOrder, DemoRequestForm, Fields, InvitationOrder, PledgeForm, RenewalNotice } from './forms.js';
 export type { Attachment, Attachments, Cancellation, Content, FamilyName, Intent, MailKey, OutboxMail, Recipient, Recipients, RemoteAttachment, Replay, TextAttachment, Time } from './intent.js';
-export { outboxStatements } from './letters.js';
-export type { Letter } from './letters.js';
 export { isMoving } from './moving.js';
 export type { Known } from './moving.js';
 export { createOutbox, createSqlOutbox, handOver, outboxRow } from './outbox.js';

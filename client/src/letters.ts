@@ -15,7 +15,7 @@ export interface Letter {
  * The statements that owe these mails, for the transaction that writes what they are about: with it they stand or fall.
  * Made once or made anew, they owe each fact one mail.
  */
-export function outboxStatements(intents: Intent[]): Letter[] {
+export function letterboxStatements(intents: Intent[]): Letter[] {
   const now = Date.now();
   return intents.map((intent) => {
     if (intent.replace || Reflect.get(intent, 'cancel'))

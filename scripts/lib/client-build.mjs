@@ -10,6 +10,7 @@ const folder = join(root, 'client');
 
 /** What an app imports. */
 export const clientModule = join(folder, 'dist', 'index.js');
+export const flowsModule = join(folder, 'dist', 'flows.js');
 
 /** Remembers which sources `dist` was made from. It is written last: a broken build is made again. */
 const STAMP = join(folder, 'dist', '.inputs');

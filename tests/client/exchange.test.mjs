@@ -89,14 +89,14 @@ test('a call that is given up ends at once, while it is asked, while it waits, a
 });
 
 test('a call has limits of its own, and keeps the others', async () => {
-  const { sealpost, seen, world } = against([SILENCE]);
-  await failure(sealpost.applications({}, { limits: { tries: 2, tryMs: 100 } }));
+  const { flows, seen, world } = against([SILENCE]);
+  await failure(flows.applications({}, { limits: { tries: 2, tryMs: 100 } }));
   assert.deepEqual([seen.length, world.passed], [2, 512.5]);
 });
 
 test('who is asked to wait longer than the call may take is told at once', async () => {
-  const { sealpost, seen, world } = against([problem(429, 'too_many_forms', { 'retry-after': '60' })]);
-  const error = await failure(sealpost.pledge({}));
+  const { flows, seen, world } = against([problem(429, 'too_many_forms', { 'retry-after': '60' })]);
+  const error = await failure(flows.pledge({}));
   assert.deepEqual([error.status, error.code, error.mayHaveHappened], [429, 'too_many_forms', false]);
   assert.deepEqual([seen.length, world.passed], [1, 0]);
 });
@@ -138,9 +138,9 @@ test('what is no answer of the Worker is no success, whatever its status', async
     const error = await failure(against([answer(200, body)]).sealpost.recordIntents([NOTICE]));
     assert.deepEqual([error.code, error.mayHaveHappened], ['answer_unreadable', true], body);
   }
-  const error = await failure(against([answer(200, '{}')]).sealpost.requestDemo({}));
+  const error = await failure(against([answer(200, '{}')]).flows.requestDemo({}));
   assert.equal(error.code, 'answer_unreadable');
-  const odd = await failure(against([answer(422, '{"code":"form_invalid","errors":{"a":1}}')]).sealpost.requestDemo({}));
+  const odd = await failure(against([answer(422, '{"code":"form_invalid","errors":{"a":1}}')]).flows.requestDemo({}));
   assert.deepEqual([odd.code, odd.errors], ['form_invalid', []]);
 });
 
@@ -151,7 +151,7 @@ test('a redirect is no answer', async () => {
 });
 
 test('a refusal with words of its own is there as a whole', async () => {
-  const { sealpost } = against([problem(409, 'decided_otherwise', {}, { decision: 'declined' })]);
-  const error = await failure(sealpost.decide('a/b', { decision: 'accepted' }));
+  const { flows } = against([problem(409, 'decided_otherwise', {}, { decision: 'declined' })]);
+  const error = await failure(flows.decide('a/b', { decision: 'accepted' }));
   assert.equal(error.problem.decision, 'declined');
 });

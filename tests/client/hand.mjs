@@ -1,10 +1,10 @@
 // A world for the client in which time stands still, and a Worker that answers as it is told.
-import { buildClient, clientModule } from '../../scripts/lib/client-build.mjs';
+import { buildClient, clientModule, flowsModule } from '../../scripts/lib/client-build.mjs';
 
 await buildClient();
 
 /** Everything that an app can import. */
-export const client = await import(clientModule);
+export const client = { ...(await import(clientModule)), ...(await import(flowsModule)) };
 
 /** When the world begins. */
 const START = Date.parse('2026-12-17T09:00:00Z');
@@ -76,6 +76,6 @@ export function against(answers, settings = {}) {
       return next();
     },
   };
-  const sealpost = client.createClient({ url: 'https://mail.example.com/', token: 'producer', fetcher, ...settings }, world);
-  return { sealpost, seen, world };
+  const all = { url: 'https://mail.example.com/', token: 'producer', fetcher, ...settings };
+  return { sealpost: client.createClient(all, world), flows: client.createFlows(all, world), seen, world };
 }

@@ -224,7 +224,7 @@ test('a time that Sealpost would refuse throws before the commit, and one that i
   ]) {
     const error = { name: 'TypeError', message: new RegExp(`because ${Object.keys(times)[0]} is `) };
     assert.throws(() => client.outboxRow({ ...mail, ...times }), error, JSON.stringify(times));
-    assert.throws(() => client.outboxStatements([{ ...mail, ...times }]), error);
+    assert.throws(() => client.letterboxStatements([{ ...mail, ...times }]), error);
   }
 });
 

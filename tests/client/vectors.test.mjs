@@ -8,7 +8,7 @@ const RENEW = 'If the client means it, write the requests with `SEALPOST_RENEW=1
 
 /** What the client sends for a call, and what it makes of the answer: `{ request, result }` or `{ request, error }`. */
 async function perform({ call: [method, ...args], from, answer = { status: 500, body: null } }) {
-  if (method === 'outboxStatements') return { request: { letters: client.outboxStatements(...args).map((letter) => letter.args[1]) } };
+  if (method === 'letterboxStatements') return { request: { letters: client.letterboxStatements(...args).map((letter) => letter.args[1]) } };
   let request;
   const fetcher = {
     async fetch(url, { method, headers, body }) {
@@ -17,7 +17,7 @@ async function perform({ call: [method, ...args], from, answer = { status: 500, 
     },
   };
   const settings = { fetcher, token: from === 'page' ? undefined : 'producer', limits: { tries: 1 } };
-  const sealpost = client.createClient(settings, new HandWorld());
+  const sealpost = { ...client.createClient(settings, new HandWorld()), ...client.createFlows(settings, new HandWorld()) };
   return sealpost[method](...args).then((result) => ({ request, result }), (error) => ({ request, error }));
 }
 

@@ -15,12 +15,6 @@ import { failure, program } from './client/program.ts';
 import { call } from './calls.mjs';
 import { drained, isObject, stack } from './stack.mjs';
 
-/** What the programs of the README count on in the app around them. */
-const AROUND = `declare const process: { env: Record<string, string | undefined> };
-declare const order: { id: string; email: string };
-declare const ctx: { waitUntil(promise: Promise<unknown>): void };
-`;
-
 /** An app that is a Worker: it mails the body of its request as a file. */
 const APP = `import { createClient } from './index.js';
 export default {
@@ -42,7 +36,8 @@ describe('the client package', () => {
     await must('npm', ['pack', './client', '--loglevel=error']);
     await must('tar', ['xzf', readdirSync(folder).find((name) => name.endsWith('.tgz'))]);
     const { exports } = JSON.parse(readFileSync(join(folder, 'package', 'package.json'), 'utf8'));
-    client = await import(pathToFileURL(join(folder, 'package', exports['.'].default)));
+    const load = (name) => import(pathToFileURL(join(folder, 'package', exports[name].default)));
+    client = { ...(await load('.')), ...(await load('./flows')) };
     settings = { url: stack.settings.workerUrl, token: stack.secrets.producerToken };
   });
   after(() => rmSync(folder, { recursive: true }));
@@ -62,10 +57,10 @@ describe('the client package', () => {
       return path;
     });
     // The README imports the client from `sealpost`, which has the same one.
-    const types = join(folder, 'package', 'dist', 'index.d.ts');
+    const [types, flows] = ['index', 'flows'].map((name) => [join(folder, 'package', 'dist', `${name}.d.ts`)]);
     const compilerOptions = {
       noEmit: true, strict: true, skipLibCheck: true, target: 'es2024', lib: ['es2024', 'dom', 'dom.iterable'], types: [], module: 'nodenext',
-      paths: { sealpost: [types], 'sealpost-client': [types] },
+      paths: { sealpost: types, 'sealpost-client': types, 'sealpost/flows': flows, 'sealpost-client/flows': flows },
     };
     writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions, files: paths }));
     await must(pinnedNode, [nodeModule('typescript', 'bin', 'tsc'), '--project', folder]);
@@ -73,8 +68,8 @@ describe('the client package', () => {
 
   /** Fails unless each `[call, answer]` has the members of the call's type, and no other. */
   async function haveTheirTypes(answers) {
-    const lines = answers.map(([call, answer]) => `((): Awaited<ReturnType<Client['${call}']>> => (${JSON.stringify(answer)}))();`);
-    await compile([`import type { Client } from 'sealpost-client';\n${lines.join('\n')}`]);
+    const lines = answers.map(([call, answer]) => `((): Awaited<ReturnType<(Client & Flows)['${call}']>> => (${JSON.stringify(answer)}))();`);
+    await compile([`import type { Client } from 'sealpost-client';\nimport type { Flows } from 'sealpost-client/flows';\n${lines.join('\n')}`]);
   }
 
   // The program writes into the letterbox.
@@ -115,11 +110,12 @@ describe('the client package', () => {
     const backlog = { batch: 'client-backlog', intents: [pdf.toString('base64'), pdf, pdf.subarray(1)].map(withFile) };
     const [forecast, replay] = [await sealpost.forecast(backlog), await sealpost.replay(backlog)];
     assert.deepEqual([forecast.known.count, replay.intents.map((each) => [each.id, each.outcome])], [2, [[id, 'known'], [id, 'known'], [id, 'changed']]]);
-    const letters = client.outboxStatements([withFile(pdf)]);
-    if (isObject) await assert.rejects(sealpost.wake(letters), { code: 'no_letterbox' });
+    const flows = client.createFlows(settings);
+    const letters = client.letterboxStatements([withFile(pdf)]);
+    if (isObject) await assert.rejects(flows.wake(letters), { code: 'no_letterbox' });
     else {
       await stack.sql(letters[0].sql, letters[0].args);
-      assert.equal((await sealpost.wake(letters))[0].id, id);
+      assert.equal((await flows.wake(letters))[0].id, id);
     }
 
     const story = await sealpost.intent(id);
@@ -150,6 +146,6 @@ describe('the client package', () => {
     const readme = [...readFileSync(join(root, 'client', 'README.md'), 'utf8').matchAll(/```ts\n(import .*?)```/gs)].map(([, text]) => text);
     assert.ok(readme.length > 1, 'there are programs');
     const sealpost = "declare const sealpost: import('sealpost-client').Client;\n";
-    await compile(['program.ts', 'intents.ts', ...readme.map((text) => AROUND + (text.includes('const sealpost') ? '' : sealpost) + text)]);
+    await compile(['program.ts', 'intents.ts', ...readme.map((text) => (text.includes('const sealpost') ? '' : sealpost) + text)]);
   });
 });

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { after, before, beforeEach, describe, test } from 'node:test';
 import { createClient } from '@libsql/client';
-import { buildClient, clientModule } from '../../scripts/lib/client-build.mjs';
+import { buildClient, flowsModule } from '../../scripts/lib/client-build.mjs';
 import { assertSnapshot } from './snapshots.mjs';
 import { isObject, stack } from './stack.mjs';
 import { app, ended, notice, operator, received, somebody, standing } from './steps.mjs';
@@ -32,10 +32,10 @@ const REFUSED = {
 // An app cannot write into a Durable Object: tests/object has the refusal.
 if (!isObject) describe('the letterbox', () => {
   let db;
-  let outboxStatements;
+  let letterboxStatements;
   before(async () => {
     await buildClient();
-    ({ outboxStatements } = await import(clientModule));
+    ({ letterboxStatements } = await import(flowsModule));
     db = createClient({ url: stack.settings.databaseUrl, authToken: stack.secrets.databaseToken });
     await db.execute('CREATE TABLE shop_orders (id TEXT PRIMARY KEY)');
   });
@@ -56,13 +56,13 @@ if (!isObject) describe('the letterbox', () => {
   /** Transactions of an app, one after the other, and how many mails they owe; one that fails owes none. */
   const WAYS = {
     'one transaction': (intent) => [[order(), letter(intent)]],
-    'the statements of the client': (intent) => [[order(), ...outboxStatements([intent])]],
+    'the statements of the client': (intent) => [[order(), ...letterboxStatements([intent])]],
     'an intent that names no fact': (intent) => [[order(), letter({ ...intent, idempotencyKey: undefined })]],
     'the same statement again': (intent) => {
       const statement = letter(intent);
       return [[order(), statement], [order(), statement]];
     },
-    'the same fact in another letter': (intent) => [[order(), letter(intent)], [order(), ...outboxStatements([intent])]],
+    'the same fact in another letter': (intent) => [[order(), letter(intent)], [order(), ...letterboxStatements([intent])]],
     'a transaction that fails, and is given again': (intent) => [[order('taken'), letter(intent), order('taken')], [order(), letter(intent)]],
   };
 

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { clientModule, flowsModule } from '../../scripts/lib/client-build.mjs';
 import { client } from '../client/hand.mjs';
 import { components } from './document.mjs';
 import { assertSnapshot, differences, outline } from './snapshots.mjs';
@@ -17,16 +18,24 @@ test("the API's schemas match their snapshot", () => {
   assertSnapshot('schemas', Object.fromEntries(schemas));
 });
 
-test("the client's names match their snapshot", () => {
+test("the client's names match their snapshot", async () => {
   const settings = { url: 'http://127.0.0.1:1', db: { prepare() {} } };
   const namesIn = (file, pattern) => read(`../../client/src/${file}.ts`).match(pattern);
   assertSnapshot('client', {
-    exports: Object.keys(client),
+    exports: Object.keys(await import(clientModule)),
     types: [
       ...namesIn('index', /(?<=^export type \{ ).*(?= \})/gm).flatMap((names) => names.split(', ')),
       ...['answers', 'schema'].flatMap((file) => namesIn(file, /(?<=^export (?:type|interface) )\w+/gm)),
     ],
     Client: Object.keys(client.createClient(settings)),
+    'sealpost/flows': {
+      exports: Object.keys(await import(flowsModule)),
+      types: [
+        ...namesIn('flows', /(?<=^export type \{)[^}]*/gm).flatMap((names) => names.match(/\w+/g)),
+        ...['flows', 'flow-answers'].flatMap((file) => namesIn(file, /(?<=^export (?:type|interface) )\w+/gm)),
+      ],
+      Flows: Object.keys(client.createFlows(settings)),
+    },
     D1Outbox: Object.keys(client.createOutbox(settings)),
   });
 });

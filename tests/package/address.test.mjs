@@ -18,7 +18,9 @@ const RANDOM_TEXTS = 5_000;
 /** Few enough for a refusal to list the faults of all. */
 const INTENTS_AT_ONCE = 5;
 
-const { isEmailAddress } = await import(pathToFileURL(createRequire(join(folder, 'package.json')).resolve('sealpost')));
+const { bareAddress, isEmailAddress } = await import(
+  pathToFileURL(createRequire(join(folder, 'package.json')).resolve('sealpost'))
+);
 const project = mkdtempSync(join(folder, 'addresses-'));
 cpSync(join(folder, 'node_modules', 'sealpost', 'dist', 'starter'), project, { recursive: true });
 writeFileSync(join(project, 'wrangler.toml'), wranglerToml({}));
@@ -118,6 +120,17 @@ test('real and odd mistakes that Sealpost refuses', async () => {
   ];
   const passUrl = ['a@ü-.c', 'a@xn--zzzzzzzz99.c', 'a@xn--a.c', 'a@1.שלום.il'];
   assert.deepEqual(await acceptedAmong(texts, (text) => passUrl.includes(text)), []);
+});
+
+test('the bare address of each way to write one is the same, and Sealpost accepts it', async () => {
+  const texts = [
+    ...[' Ann@Example.COM\n', 'Ann <ann@example.com>', '"bob@example.org" < ann@example.com >', 'ann@example.com;'],
+    ...['ann@example.com (Ann)', 'Ann (HR) <ann@example.com>', 'ａｎｎ＠example．com', '\u200bann@example.com'],
+  ];
+  assert.deepEqual(texts.map(bareAddress), Array(texts.length).fill('ann@example.com'));
+  const others = ['A.b+c@Bücher.example', 'a@b.c, d@e.f', 'Ann', null].map(bareAddress);
+  assert.deepEqual(others, ['a.b+c@xn--bcher-kva.example', undefined, undefined, undefined]);
+  assert.deepEqual(await acceptedAmong([others[0]]), [others[0]]);
 });
 
 test('a missing field of a form, a file and a list are no addresses', () => {

@@ -209,7 +209,9 @@ export const helpers = { outboxRow, ...createOutbox({} as never) };
 
 test('the client can be required: as the same module, or as CommonJS by a loader such as Jest', async () => {
   const script = `const required = require('sealpost');
-import('sealpost').then((imported) => {
+const flows = require('sealpost/flows').createFlows({ fetcher: { fetch: async () => Response.json({ code: 'form_invalid' }, { status: 422 }) } });
+import('sealpost').then(async (imported) => {
+  await assert.rejects(flows.pledge({}), required.SealpostError);
   assert.deepEqual(Object.keys(imported).filter((name) => !(name in required)), []);
   console.log(String(required.SealpostError === imported.SealpostError));
 });`;

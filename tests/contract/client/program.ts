@@ -1,7 +1,9 @@
 // A program that uses every function of the client as client/README.md shows them. The compiler checks it, and it runs
 // against a Worker.
 import type * as Package from 'sealpost-client';
-import type { FormReceipt, Intent, Letter, Mail, Page, Receipt, Settings, Standing } from 'sealpost-client';
+import type { Intent, Page, Receipt, Settings, Standing } from 'sealpost-client';
+import type * as Flows from 'sealpost-client/flows';
+import type { FormReceipt, Letter, Mail } from 'sealpost-client/flows';
 
 /** A month from now: what is due then waits. */
 const later = new Date(Date.now() + 30 * 24 * 3_600_000);
@@ -15,8 +17,9 @@ const notice = (idempotencyKey: string, notBefore?: Date): Intent<'notice'> => (
 });
 
 /** Uses every function once, and returns their answers. `commit` writes letters in a transaction of the app. */
-export async function program(client: typeof Package, settings: Settings, commit: (letters: Letter[]) => Promise<unknown>) {
+export async function program(client: typeof Package & typeof Flows, settings: Settings, commit: (letters: Letter[]) => Promise<unknown>) {
   const sealpost = client.createClient(settings);
+  const flows = client.createFlows(settings);
   const person = (name: string) => ({ id: client.newFormId(), name, email: `client-${name.toLowerCase()}@example.org` });
 
   const recordIntents: Receipt[] = await sealpost.recordIntents([notice('client-now'), notice('client-later', later)]);
@@ -24,16 +27,16 @@ export async function program(client: typeof Package, settings: Settings, commit
 
   const fields = new FormData();
   for (const [name, value] of Object.entries(person('Grace'))) fields.append(name, value);
-  const requestDemo: FormReceipt = await sealpost.requestDemo(fields);
-  const pledge = await sealpost.pledge({ ...person('Ada'), amount: '49.90', currency: 'EUR', beneficiary: 'The library' });
+  const requestDemo: FormReceipt = await flows.requestDemo(fields);
+  const pledge = await flows.pledge({ ...person('Ada'), amount: '49.90', currency: 'EUR', beneficiary: 'The library' });
   const pledgeMails: Mail[] = pledge.mails ?? [];
 
-  const apply = await sealpost.apply({ ...person('Alan'), programme: 'Mentoring', message: 'I would like to learn.' });
-  const decide = await sealpost.decide(apply.id, { decision: 'accepted', nextStepUrl: 'https://example.com/next' });
-  const applications = await sealpost.applications({ state: 'all', limit: 1 });
-  const application = await sealpost.application(apply.id);
+  const apply = await flows.apply({ ...person('Alan'), programme: 'Mentoring', message: 'I would like to learn.' });
+  const decide = await flows.decide(apply.id, { decision: 'accepted', nextStepUrl: 'https://example.com/next' });
+  const applications = await flows.applications({ state: 'all', limit: 1 });
+  const application = await flows.application(apply.id);
 
-  const invite = await sealpost.invite({
+  const invite = await flows.invite({
     programmeId: 'client-programme',
     programme: 'Mentoring',
     inviterName: 'Grace',
@@ -42,22 +45,22 @@ export async function program(client: typeof Package, settings: Settings, commit
   });
   const [invited, refused] = invite.colleagues;
   if (invited?.result !== 'invited' || refused?.result !== 'refused') throw new Error(JSON.stringify(invite));
-  const invitations: Page<{ email: string }> = await sealpost.invitations('client-programme', { limit: 10 });
-  const invitation = await sealpost.invitation(invited.invitationId);
+  const invitations: Page<{ email: string }> = await flows.invitations('client-programme', { limit: 10 });
+  const invitation = await flows.invitation(invited.invitationId);
 
   const subscriber = { email: 'client-rosa@example.org', name: 'Rosa', plan: 'Basic', amount: '9 EUR', manageUrl: 'https://example.com/plan' };
-  const renewalNotices = await sealpost.renewalNotices([{ subscriptionId: 'client-1', periodStart: '2030-01', chargeAt: later, ...subscriber }]);
+  const renewalNotices = await flows.renewalNotices([{ subscriptionId: 'client-1', periodStart: '2030-01', chargeAt: later, ...subscriber }]);
 
-  const letters = client.outboxStatements([notice('client-letter')]);
+  const letters = client.letterboxStatements([notice('client-letter')]);
   await commit(letters);
-  const wake: Standing[] = await sealpost.wake(letters);
+  const wake: Standing[] = await flows.wake(letters);
 
   const status = await sealpost.status([now, ...pledgeMails.map((mail) => mail.id)], { limits: { callMs: 20_000 } });
   const intent = await sealpost.intent(waiting);
   const cancel = await sealpost.cancel(waiting, { signal: AbortSignal.timeout(20_000) });
 
-  const flows = { requestDemo, pledge, apply, decide, applications, application, invite, invitations, invitation, renewalNotices };
-  const answers = { recordIntents, ...flows, wake, status, intent, cancel };
+  const ofFlows = { requestDemo, pledge, apply, decide, applications, application, invite, invitations, invitation, renewalNotices };
+  const answers = { recordIntents, ...ofFlows, wake, status, intent, cancel };
   return { answers, isMoving: client.isMoving({ status: intent.status, delivery: intent.delivery }), refused: refused.error.code };
 }
 
