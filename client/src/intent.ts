@@ -86,7 +86,15 @@ type Common = Head & {
 };
 
 /** What makes a repetition the same fact. Exactly one of them, so that whatever is repeated sends no second mail. */
-type Identity<Key> = { key: Key; idempotencyKey?: never } | { idempotencyKey: KeyPart; key?: never };
+type Identities<Key> = {
+  key: { key: Key; idempotencyKey?: never };
+  idempotencyKey: { idempotencyKey: KeyPart; key?: never };
+  /** Only for a row of the outbox. */
+  keyless: { key?: never; idempotencyKey?: never };
+};
+type Way = keyof Identities<unknown>;
+type Keyed = Exclude<Way, 'keyless'>;
+type Identity<Name extends FamilyName, By extends Way> = { family: Name } & Identities<Families[Name]['key']>[By];
 
 /** Nothing has this type. The compiler's message then says what to do. */
 type NoContent = Content & { 'To send content, remove `template` from this family in families.toml': never };
@@ -95,29 +103,41 @@ type NoContent = Content & { 'To send content, remove `template` from this famil
 type Words<F> = F extends { data: infer Data } ? { data: Data; subject?: string; content?: NoContent } : { content: Content; data?: never };
 /** The codes and links that stand in ready content, to be hidden from operators. */
 type InContent<F> = F extends { data: unknown } ? unknown : { secret?: Record<string, string> };
+type Secret<F> = F extends { secret: infer Codes } ? (Partial<Codes> extends Codes ? { secret?: Codes } : { secret: Codes }) : InContent<F>;
 /** A later revision without secrets repeats those of an earlier one. */
-type Secret<F> = F extends { secret: infer Codes } ? (Partial<Codes> extends Codes ? { secret?: Codes } : { secret: Codes } | { revision: number; secret?: Codes }) : InContent<F>;
+type Repeating<F> = { revision: number; secret?: F extends { secret: infer Codes } ? Codes : never };
 type Window<F> = F extends { window: true } ? { businessAt: Time } : { businessAt?: Time };
 type Files<F> = F extends { attachments: true } ? { attachments?: Attachments } : unknown;
 
-type Of<Name extends FamilyName, F extends Families[Name], Key = Identity<F['key']>> = { family: Name } & Common & Key & Words<F> & Secret<F> & Window<F> & Files<F>;
+type Of<Name extends FamilyName, By extends Way, F = Families[Name]> = Identity<Name, By> & Common & Words<F> & Window<F> & Files<F>;
+type First<Name extends FamilyName, By extends Way> = Of<Name, By> & Secret<Families[Name]>;
+type Later<Name extends FamilyName, By extends Way> = Of<Name, By> & Repeating<Families[Name]>;
+type MayCancel = {
+  /** If true, the row only ends what still waits under its key. */
+  cancel?: boolean;
+};
+
+// The compiler prints an intersection member by member, but a mapped type by its name. So these keep an error about a
+// misspelt field short. With a shared helper for the mapping, it would print the helper's argument.
+type Email<Name extends FamilyName, By extends Way> = { [Field in keyof First<Name, By>]: First<Name, By>[Field] };
+type Revision<Name extends FamilyName, By extends Way> = { [Field in keyof Later<Name, By>]: Later<Name, By>[Field] };
+type Row<Name extends FamilyName, By extends Way> = { [Field in keyof (First<Name, By> & MayCancel)]: (First<Name, By> & MayCancel)[Field] };
+type RevisionRow<Name extends FamilyName, By extends Way> = { [Field in keyof (Later<Name, By> & MayCancel)]: (Later<Name, By> & MayCancel)[Field] };
+type Cancel<Name extends FamilyName, By extends Way> = { [Field in keyof (Identity<Name, By> & { cancel: true })]: (Identity<Name, By> & { cancel: true })[Field] };
+
+type IfSecretNeeded<Name extends FamilyName, Mail> = Secret<Families[Name]> extends { secret: unknown } ? Mail : never;
 
 /** The obligation to send one mail; `Intent<'invitation'>` is one of that family. */
-export type Intent<Name extends FamilyName = FamilyName> = { [Each in Name]: Of<Each, Families[Each]> }[Name];
-
-/** With `cancel`, only the family and key count. */
-type RowIdentity<Key> = (Identity<Key> & { cancel?: boolean }) | { key?: never; idempotencyKey?: never; replace?: false; cancel?: false };
+export type Intent<Name extends FamilyName = FamilyName> = { [Each in Name]: { [By in Keyed]: Email<Each, By> | IfSecretNeeded<Each, Revision<Each, By>> }[Keyed] }[Name];
 
 /** A mail for a row of the outbox. It needs a key only if its request may be repeated, or to be found or ended later. */
-export type OutboxMail<Name extends FamilyName = FamilyName> = {
-  [Each in Name]: Of<Each, Families[Each], RowIdentity<Families[Each]['key']>>;
-}[Name];
+export type OutboxMail<Name extends FamilyName = FamilyName> = { [Each in Name]: { [By in Way]: Row<Each, By> | IfSecretNeeded<Each, RevisionRow<Each, By>> }[Way] }[Name];
 
 /** A row of the outbox that ends what still waits under a key. */
-export type Cancellation<Name extends FamilyName = FamilyName> = { [Each in Name]: { family: Each; cancel: true } & Identity<Families[Each]['key']> }[Name];
+export type Cancellation<Name extends FamilyName = FamilyName> = { [Each in Name]: { [By in Keyed]: Cancel<Each, By> }[Keyed] }[Name];
 
 /** What identifies a mail. `revision` is 0 by default, as in the mail. */
-export type MailKey = { [Name in FamilyName]: { family: Name; revision?: number } & Identity<Families[Name]['key']> }[FamilyName];
+export type MailKey = { [Name in FamilyName]: Identity<Name, Keyed> & { revision?: number } }[FamilyName];
 
 /** A backlog that is sent again. */
 export interface Replay {
