@@ -136,6 +136,18 @@ describe('the client package', () => {
     assert.deepEqual([outcome, reason, repeated.outcome, repeated.reason], ['waiting', 'paused', 'waiting', 'paused']);
   });
 
+  test('the last send with replace wins, and an equal or late one returns its email', async () => {
+    const { send, status, cancel } = client.createClient(settings);
+    const mail = { family: 'notice', idempotencyKey: 'client-moved', to: 'client-ada@example.org', notBefore: new Date(Date.now() + 86_400_000), replace: true };
+    const on = (subject, more) => send({ ...mail, content: { subject, text: 'See you.' }, ...more });
+    const before = Date.now() - 1;
+    const [monday, tuesday, equal, late] = [await on('Monday'), await on('Tuesday'), await on('Tuesday'), await on('Sunday', { requestedAt: before })];
+    const [{ status: ended }] = await status([monday.id]);
+    await cancel(tuesday.id);
+    assert.deepEqual([ended, tuesday.duplicate], ['canceled', false]);
+    for (const { id, duplicate, outcome, reason } of [equal, late]) assert.deepEqual([id, duplicate, outcome, reason], [tuesday.id, true, 'waiting', 'scheduled']);
+  });
+
   test('an error says what was wrong, and not to whom', async () => {
     assert.deepEqual(await failure(client, settings), {
       status: 422, code: 'intents_invalid', fields: [['/intents/0/to', 'address_at_missing', 'string']], mayHaveHappened: false, detail: 'string',
