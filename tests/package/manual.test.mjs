@@ -27,7 +27,7 @@ const TESTED_ELSEWHERE = [
 ];
 
 /** What the examples import besides Sealpost. */
-const LIBRARIES = ['@react-email', '@types', 'react', 'resend'];
+const LIBRARIES = ['@libsql', '@react-email', '@types', 'react', 'resend'];
 
 const read = (path) => readFileSync(join(root, path), 'utf8');
 const pagesIn = (path) =>

@@ -1,6 +1,7 @@
 // What the compiler must take and must refuse; it is never run. A line below `@ts-expect-error` that has no error is one.
 import { createClient as libsql } from '@libsql/client';
-import { cancelByKey, createClient, createOutbox, createSqlOutbox, handOver, outboxRow, outboxStatements, statusByKey, type Attachments, type Bytes, type D1Outbox, type Intent, type OutboxDatabase, type OutboxMail } from 'sealpost-client';
+import { cancelByKey, createClient, createOutbox, createSqlOutbox, handOver, outboxRow, statusByKey, type Attachments, type Bytes, type Cancellation, type D1Outbox, type Intent, type OutboxDatabase, type OutboxMail } from 'sealpost-client';
+import { createFlows, letterboxStatements } from 'sealpost-client/flows';
 
 const to = 'ada@example.com';
 const content = { subject: 'Hello', text: 'Good news.' };
@@ -60,9 +61,9 @@ export const wrong: Intent[] = [
 
 /** Letters go into a batch of the official client as they are. */
 export async function inOneTransaction(): Promise<void> {
-  const letters = outboxStatements(right);
+  const letters = letterboxStatements(right);
   await libsql({ url: 'file:a.db' }).batch([{ sql: 'INSERT INTO orders VALUES (?)', args: [1] }, ...letters], 'write');
-  await createClient({ url: 'https://mail.example.com' }).wake(letters);
+  await createFlows({ url: 'https://mail.example.com' }).wake(letters);
 }
 
 /** `send` checks a mail against its family, too. */
@@ -86,7 +87,7 @@ export async function byKey(): Promise<void> {
 }
 
 /** A function that wraps `statement` takes a mail without a key too, and an app's own outbox needs every member. */
-export function wrapped(db: OutboxDatabase, seen: OutboxMail[]): D1Outbox {
+export function wrapped(db: OutboxDatabase, seen: (OutboxMail | Cancellation)[]): D1Outbox {
   const outbox = createOutbox({ db });
   const keyless: Parameters<typeof outbox.statement>[0] = { family: 'notice', to, content };
   // @ts-expect-error: it cannot hand a row over
