@@ -12,9 +12,9 @@ import {
 import { findProject } from '../lib/folders.mjs';
 import { parseSettings } from '../lib/parser.mjs';
 import { serveClients } from './binding.ts';
-import { commitTimes } from './commit-times.ts';
 import { linksOf } from './links.ts';
 import { type AcceptedMail, type Core, oneAtATime, openMemory } from './memory.ts';
+import { testClock } from './test-clock.ts';
 
 export interface TestSettings {
   /** The folder with wrangler.toml, families.toml and templates/; by default the current one, or its mail/. */
@@ -90,7 +90,7 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
   const { producerToken: token, webhookSecret: providerSecret, appWebhookSecret } = host.secrets;
   const secret = settings.secret ?? appWebhookSecret;
   const mails: TestMail[] = [];
-  const commits = commitTimes(host.nowMs());
+  const clock = testClock(host.nowMs());
   // A request and the delivery that follows it run under this lock, so that concurrent calls do not interleave.
   const withLock = oneAtATime();
   // An app calls Sealpost either with a token, or through a service binding if BINDING_APPS lists it. The test acts as
@@ -121,7 +121,7 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
   function fetchAs(app: string | undefined): TestClient['fetch'] {
     return async (input, init) => {
       const response = await withLock(async () => {
-        const request = await commits.onTestClock(new Request(input, init));
+        const request = await clock.translate(new Request(input, init));
         const result = await respond(core, request, app);
         if (request.method !== 'GET') await deliver();
         return result;
@@ -165,7 +165,7 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
     if (!(ms >= 0 && Number.isFinite(ms))) throw new TypeError('advance needs a number of milliseconds, 0 or more.');
     const delivered = withLock(() => {
       host.pass(ms);
-      commits.clockMovedTo(host.nowMs());
+      clock.movedTo(host.nowMs());
       return deliver();
     });
     return delivered.then(onEventQueue.drain).then(onEventQueue.throwNextError);
