@@ -8,8 +8,8 @@ import { errorReply, type Reply } from './pages/html.ts';
 import { page, SCRIPT_PATH, script } from './pages/shell.ts';
 import type { Preview } from './preview.ts';
 
-/** Matches `/`, `/inbox.js`, and everything from `/inbox`, `/preview` and `/_/mails` down, with any query. */
-const PATHS = /^\/(?:(?:inbox\.js|(?:inbox|preview|_\/mails)(?:\/[^?]*)?)?(?:\?|$))/;
+/** Matches `/`, `/inbox.js`, and everything from `/inbox`, `/preview`, `/_/mails` and `/_/waiting` down, with any query. */
+const PATHS = /^\/(?:(?:inbox\.js|(?:inbox|preview|_\/mails|_\/waiting)(?:\/[^?]*)?)?(?:\?|$))/;
 
 const HEADERS = { 'cache-control': 'no-store', 'referrer-policy': 'no-referrer', 'x-content-type-options': 'nosniff' };
 

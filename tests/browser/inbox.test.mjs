@@ -5,6 +5,7 @@ import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { root } from '../../npm/lib/paths.mjs';
+import { recordStack } from '../../npm/lib/record.mjs';
 import { startProvider } from '../../npm/lib/stack.mjs';
 import { serve } from '../../npm/local/serve.ts';
 import { until } from '../e2e/harness.mjs';
@@ -130,4 +131,31 @@ test('the preview has languages, widths and dark mode, and is redrawn on save an
   await page.locator('pre').getByText('Guten Tag').waitFor();
   assert.equal(await page.getByRole('alert').count(), 0);
   await look(page, 'preview');
+});
+
+test('the inbox lists the mails that wait, and its button sends one', async (context) => {
+  const { stack } = pages;
+  const home = mkdtempSync(join(stack.home, 'inbox-'));
+  const provider = await startProvider({ home, more: ['--file', join(home, 'inbox.db')] });
+  context.after(() => provider.stop());
+  // This is how `sealpost dev` tells its inbox about the Worker.
+  cpSync(join(stack.home, 'secrets.json'), join(home, 'secrets.json'));
+  recordStack(home, stack.settings, stack.secrets, [provider]);
+  const page = await pages.visit('/', { baseURL: provider.url });
+  await stack.intents(
+    ['Your booking is tomorrow', LONG_WORD, 'Your trial ends', 'The last reminder'].map((subject, index) => ({
+      family: 'notice',
+      idempotencyKey: `inbox-waiting-${index}`,
+      to: 'Ada <ada@waiting.example.com>',
+      content: { subject, text: 'Hello.' },
+      delay: (index + 1) * 86_400_000,
+    })),
+  );
+  await page.getByRole('link', { name: 'Show more' }).click();
+  const item = page.getByRole('listitem').filter({ hasText: 'The last reminder' });
+  assert.match(await item.innerText(), /ada@waiting\.example\.com.*Due \d/s);
+  await look(page, 'inbox-waiting');
+  await item.getByRole('button', { name: 'Send now' }).click();
+  await pages.mailed('waiting.example.com', 'The last reminder');
+  await item.waitFor({ state: 'detached' });
 });

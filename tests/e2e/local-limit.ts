@@ -55,7 +55,7 @@ export async function reachAndResetLimit(
   const page = await requestInbox();
   assert.ok(page.includes(inboxNotice));
   assert.ok(page.includes('<button>Delete all'));
-  assert.ok(!page.includes(BO));
+  assert.ok(!page.includes(`to ${BO}, who has reached`));
   assert.deepEqual(await requestCodes(ADA, BO), [STOPPED, undefined]);
 
   // Both the page's "Delete all" button and the API must reset the count, so that ten more codes are allowed.

@@ -3,6 +3,7 @@
 import { after, before, suite, test } from 'node:test';
 import { Unavailable } from '../clients/sqld-server.mjs';
 import { reachAndResetLimit } from '../e2e/local-limit.ts';
+import { sendWaitingMails } from '../e2e/local-waiting.ts';
 import { CALLS } from './resend/calls.mjs';
 import { startProject } from './resend/project.mjs';
 import { RECIPES } from './resend/recipes.mjs';
@@ -48,7 +49,8 @@ suite("Resend's SDKs", () => {
 
   for (const [title, runRecipe] of Object.entries(RECIPES)) test(title, () => runRecipe(project));
 
-  // This scenario is here only to reuse the running stack.
+  // These scenarios are here only to reuse the running stack.
+  test('`dev` with Turso lists the emails that wait, and sends one at once', () => sendWaitingMails(project));
   test('`dev` with Turso reports a code over the recipient limit, and its inbox resets the count', () =>
     reachAndResetLimit(project, project.readOutput));
 });

@@ -11,6 +11,7 @@ import { pinnedNode } from '../../npm/lib/paths.mjs';
 import { registryOf, wranglerEnv, wranglerProgram } from '../../npm/lib/wrangler.mjs';
 import { mustRun, run } from '../../scripts/lib/programs.mjs';
 import { reachAndResetLimit } from '../e2e/local-limit.ts';
+import { sendWaitingMails } from '../e2e/local-waiting.ts';
 import { freePort } from '../e2e/ports.mjs';
 import { newApp } from './app.mjs';
 
@@ -136,6 +137,9 @@ test('a broken families.toml leaves the app running, and after the fix a request
   // The app's local explorer must not list Sealpost's database.
   assert.doesNotMatch(await fetchPage('cdn-cgi/local/explorer/api/local/workers'), /SealpostDatabase/);
 });
+
+test('the inbox lists the emails that wait in the Durable Object, and sends one at once', () =>
+  sendWaitingMails(stackRecord()));
 
 test('Vite reports a code over the recipient limit, and the inbox resets the count in the Durable Object', async () => {
   await reachAndResetLimit(stackRecord(), () => vite.tail, { ticks: true });

@@ -1,13 +1,18 @@
 // Serves `/_/mails`: the local inbox as JSON, with which an app's end-to-end tests read, await and delete mails.
+// `/_/waiting` lists the mails that wait, and sends one at once.
+import { setTimeout as delay } from 'node:timers/promises';
 import { linksOf } from '../../testing/links.ts';
 import { errorReply, json, type Reply } from '../pages/html.ts';
 import { filesPath } from './files.ts';
 import type { Inbox } from './index.ts';
-import type { Filter, Mail, Store } from './store.ts';
+import { addressOf, type Filter, type Mail, normalise, type Store } from './store.ts';
+import type { Waiting, WaitingMail } from './waiting.ts';
 
 const LIMIT_DEFAULT = 50;
 const LIMIT_MAX = 1_000;
 const WAIT_MS_MAX = 120_000;
+/** How often the Worker is asked while a script waits for a mail to be scheduled. */
+const POLL_MS = 200;
 
 const FILTERS = ['to', 'subject', 'search', 'since'];
 const LIST_PARAMETERS = ['before', 'limit', 'waitMs'];
@@ -35,6 +40,35 @@ export async function handleJson(inbox: Inbox, store: Store, method: string, url
     if (error instanceof InvalidQuery) return errorReply(400, error.message);
     throw error;
   }
+}
+
+/** Handles `GET /_/waiting` and `POST /_/waiting/{id}/send`. `path` has the segments after `waiting`. */
+export async function handleWaiting(waiting: Waiting, method: string, url: URL, path: string[]): Promise<Reply> {
+  const [id, ...action] = path;
+  if (method === 'POST' && id && action.join('/') === 'send') {
+    const { status, text } = await waiting.send(id);
+    if (status === undefined) return errorReply(404, text);
+    return status === 'sent' ? json({ id, status }) : json({ id, status, error: text }, 409);
+  }
+  if (method !== 'GET' || id) return errorReply(405, 'use GET /_/waiting, or POST /_/waiting/{id}/send');
+  try {
+    const filter = filterOf(url, ['to', 'subject', 'waitMs']);
+    const deadline = Date.now() + (integerParameter(url, 'waitMs', 0, WAIT_MS_MAX) ?? 0);
+    for (;;) {
+      const mails = (await waiting.list()).filter((mail) => matches(mail, filter));
+      if (mails.length > 0 || Date.now() >= deadline) return json(mails);
+      await delay(POLL_MS);
+    }
+  } catch (error) {
+    if (error instanceof InvalidQuery) return errorReply(400, error.message);
+    throw error;
+  }
+}
+
+function matches(mail: WaitingMail, { to, subject = '' }: Filter): boolean {
+  const addresses = [...mail.to, ...mail.cc, ...mail.bcc].map((mailbox) => normalise(addressOf(mailbox)));
+  const isToThem = !to || addresses.includes(normalise(addressOf(to)));
+  return isToThem && normalise(mail.subject ?? '').includes(normalise(subject));
 }
 
 function fullMail(store: Store, { origin }: URL, mail: Mail) {

@@ -8,12 +8,13 @@ import { readSettings } from '../../lib/settings.mjs';
 import { errorReply, pluralise, type Reply, withQuery } from '../pages/html.ts';
 import type { Page } from '../pages/shell.ts';
 import { frameReply } from '../pages/viewer.ts';
-import { handleJson } from './api.ts';
+import { handleJson, handleWaiting } from './api.ts';
 import { fileReply, filesPath, withImages } from './files.ts';
 import { Limits } from './limits.ts';
 import { inboxPage } from './page.ts';
 import { Refusals } from './refusals.ts';
 import { type Change, type Filter, Store } from './store.ts';
+import { Waiting } from './waiting.ts';
 
 /** How often to poll for mails and events that arise between two responses of the provider model. */
 const COLLECT_MS = 250;
@@ -31,6 +32,7 @@ export class Inbox {
   /** Reports and resets `max_per_recipient`, the Worker's limit on the mails that one address gets. */
   readonly #limits: Limits | undefined;
   readonly #refusals: Refusals | undefined;
+  readonly #waiting: Waiting;
   readonly #changes = new EventEmitter().setMaxListeners(0);
   readonly #timer = setInterval(() => this.keepUp(), COLLECT_MS).unref();
   /** An in-memory inbox collects nothing before its first request, so that it does not slow tests and benchmarks. */
@@ -44,6 +46,7 @@ export class Inbox {
       // Errors are ignored, because the stack's cron ticker already reports a Worker that does not respond.
       setInterval(() => this.#refusals?.refresh().catch(() => {}), readSettings().tickMs).unref();
     }
+    this.#waiting = new Waiting(file && dirname(file));
     this.#model = model;
     this.#isUsed = file !== undefined;
     try {
@@ -85,13 +88,19 @@ export class Inbox {
     this.#store.close();
   }
 
-  /** Handles a request for `/`, or below `/inbox` or `/_/mails`. */
+  /** Handles a request for `/`, or below `/inbox`, `/_/mails` or `/_/waiting`. */
   async handle(method: string, url: URL): Promise<Reply | Page> {
     this.#isUsed = true;
     this.keepUp();
     const [, section, id, ...rest] = url.pathname.split('/');
     const subpath = rest.join('/');
+    if (section === '_' && id === 'waiting') return handleWaiting(this.#waiting, method, url, rest);
     if (section === '_') return handleJson(this, this.#store, method, url, rest.length > 0 ? subpath : undefined);
+    // /inbox/{id}/send sends a mail that waits. The page then shows it as the newest, or says why it has not left.
+    if (method === 'POST' && id && subpath === 'send') {
+      await this.#waiting.send(id);
+      return redirect(withQuery(url, { before: undefined }, '/'));
+    }
     // /inbox/{id}/delete deletes one mail.
     if (method === 'POST' && subpath === 'delete') {
       await this.delete({ id });
@@ -108,6 +117,7 @@ export class Inbox {
       notes: await this.#notes(),
       stopped: this.#limits?.notes ?? [],
       refused: this.#refusals?.notes ?? [],
+      waiting: await this.#waiting.view(),
     };
     return inboxPage(this.#store, url, notices, id || undefined);
   }

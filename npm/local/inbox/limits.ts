@@ -3,15 +3,11 @@
 // Worker's database is queried directly.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { OBJECT_PATH } from '../../lib/binding.mjs';
-import { exchange } from '../../lib/http.mjs';
-import { readRecord } from '../../lib/record.mjs';
 import { Failure, sayPart } from '../../lib/say.mjs';
-import { loadSecrets } from '../../lib/secrets.mjs';
 import { readSettings } from '../../lib/settings.mjs';
 import { pluralise } from '../pages/html.ts';
+import { operate, runningStack, runSql, type Stack } from './stack.ts';
 
-const TIMEOUT_MS = 15_000;
 const NOTES_MAX = 5;
 /** How long a stopped mail is reported. The Worker's alarm lasts equally long. */
 const NOTE_MS = 3_600_000;
@@ -23,14 +19,6 @@ const NOTE_MS = 3_600_000;
 const STOPPED = `SELECT c.outbox_id, max(c.stopped_at), c.family, count(*), coalesce(r.position, 0), l.body
 FROM outbox_recipient_counts c JOIN letters l USING (outbox_id) LEFT JOIN outbox_recipients r USING (outbox_id, recipient_hash)
 WHERE c.stopped_at > CAST(? AS INTEGER) GROUP BY c.family, c.recipient_hash ORDER BY 2 DESC LIMIT ${NOTES_MAX}`;
-
-/** The addresses and token of the running `sealpost dev` (the "stack"), from the dev.json that it writes. */
-interface Stack {
-  workerUrl: string;
-  databaseUrl?: string;
-  inboxUrl: string;
-  operatorToken: string;
-}
 
 export class Limits {
   /** One notice for each recipient and family with stopped mails, as of the last refresh. */
@@ -56,18 +44,14 @@ export class Limits {
     try {
       const stack = this.#stack();
       if (!stack) return;
-      if (address === undefined) await this.#run(stack, 'DELETE FROM outbox_recipient_counts');
+      if (address === undefined) await runSql(stack, 'DELETE FROM outbox_recipient_counts');
       else {
         // Counters are stored under a keyed hash of the address. This route is called only to obtain that hash.
-        const { recipientHash, status } = await post(
-          `${stack.workerUrl}/v1/suppressions/look-up`,
-          stack.operatorToken,
-          { address },
-        );
+        const { recipientHash, status } = await operate(stack, '/v1/suppressions/look-up', { address });
         // An invalid address has no counter to reset.
         if (status === 422) return;
         if (!recipientHash) throw new Error(`HTTP ${status}`);
-        await this.#run(stack, 'DELETE FROM outbox_recipient_counts WHERE recipient_hash = ?', recipientHash);
+        await runSql(stack, 'DELETE FROM outbox_recipient_counts WHERE recipient_hash = ?', recipientHash);
       }
       await this.#refresh();
     } catch (error) {
@@ -79,7 +63,7 @@ export class Limits {
 
   async #refresh(): Promise<void> {
     const stack = this.#stack();
-    const rows = stack ? await this.#run(stack, STOPPED, String(Date.now() - NOTE_MS)) : [];
+    const rows = stack ? await runSql(stack, STOPPED, String(Date.now() - NOTE_MS)) : [];
     this.notes = rows.map(([id, at, family, mails, position, content]) => {
       const { to, moreTo = [], cc = [], bcc = [] } = JSON.parse(String(content));
       const { email } = [to, ...moreTo, ...cc, ...bcc][Number(position)];
@@ -94,40 +78,9 @@ export class Limits {
 
   /** Returns the running stack that started this process, unless its project does not use `max_per_recipient`. */
   #stack(): Stack | undefined {
-    const record = readRecord(this.#home);
-    // The inbox runs in the process of the stack's fake mail provider.
-    if (record?.pids?.provider !== process.pid) return undefined;
+    const stack = runningStack(this.#home);
+    if (!stack) return undefined;
     const families = readFileSync(join(this.#project, 'families.toml'), 'utf8');
-    return /^[^#\n]*max_per_recipient/m.test(families) ? record : undefined;
+    return /^[^#\n]*max_per_recipient/m.test(families) ? stack : undefined;
   }
-
-  /**
-   * Runs one statement. The Durable Object requires the steps BEGIN, statement, COMMIT, and a ROLLBACK for failures.
-   * Turso accepts them too.
-   */
-  async #run({ databaseUrl, workerUrl }: Stack, sql: string, ...texts: string[]): Promise<unknown[][]> {
-    const statements = [
-      { sql: 'BEGIN IMMEDIATE' },
-      { sql, args: texts.map((value) => ({ type: 'text', value })) },
-      { sql: 'COMMIT' },
-      { sql: 'ROLLBACK' },
-    ];
-    const requests = [{ type: 'batch', batch: { steps: statements.map((stmt) => ({ stmt })) } }, { type: 'close' }];
-    const { results } = await post(
-      databaseUrl ? `${databaseUrl}/v3/pipeline` : workerUrl + OBJECT_PATH,
-      loadSecrets(this.#home).databaseToken,
-      { requests },
-    );
-    // Step 0 is BEGIN, and step 1 the statement.
-    const rows: { value: unknown }[][] | undefined = results?.[0].response?.result.step_results[1]?.rows;
-    if (!rows) throw new Error('the database refused');
-    return rows.map((row) => row.map(({ value }) => value));
-  }
-}
-
-async function post(url: string, token: string, body: object) {
-  const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' };
-  return JSON.parse(
-    (await exchange(url, { method: 'POST', headers, body: JSON.stringify(body), timeoutMs: TIMEOUT_MS })).text,
-  );
 }

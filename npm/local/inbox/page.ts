@@ -16,9 +16,12 @@ import {
 import { displayType, filesPath, withImages } from './files.ts';
 import { REFUSAL_ADVICE } from './refusals.ts';
 import type { Attachment, Mail, Store } from './store.ts';
+import type { WaitingMail, WaitingView } from './waiting.ts';
 
 /** Mails on one page. */
 const PAGE_MAILS = 50;
+/** So many waiting mails are shown at first, which leaves room for those that have gone out. */
+const NEXT_MAILS = 3;
 
 /** The event types that the list highlights as problems. */
 const BAD_EVENTS = ['bounced', 'complained', 'failed', 'suppressed'];
@@ -28,6 +31,7 @@ const SEARCH_HELP = 'Words, "a phrase", -without, to:, from:, subject:, tag:, fi
 /** In the time zone of this machine. */
 const TIME = new Intl.DateTimeFormat('en-GB', { timeStyle: 'medium' });
 const DAY = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium' });
+const DUE = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
 
 interface Notices {
   /** About the provider model, the fake mail provider that fills this inbox. */
@@ -36,10 +40,12 @@ interface Notices {
   stopped: string[];
   /** About mails that the Worker has refused. */
   refused: string[];
+  /** The mails that have yet to go out. */
+  waiting?: WaitingView;
 }
 
 /** Shows the mail with this `id`, or else the newest in the list. */
-export function inboxPage(store: Store, url: URL, { notes, stopped, refused }: Notices, id?: string): Page {
+export function inboxPage(store: Store, url: URL, { notes, stopped, refused, waiting }: Notices, id?: string): Page {
   const search = url.searchParams.get('search') ?? '';
   const before = url.searchParams.get('before') ?? undefined;
   // One extra mail shows whether there is an older page.
@@ -61,6 +67,7 @@ export function inboxPage(store: Store, url: URL, { notes, stopped, refused }: N
   const side = html`<form class="pad" role="search" action="/">
 <input id="search" type="search" name="search" value="${search}" aria-label="Search" placeholder="Search" title="${SEARCH_HELP}" autocomplete="off">
 </form>
+<div id="waiting" data-live>${waiting && !isSearch && waitingList(url, waiting)}</div>
 <div id="mails" data-live>
 <div class="row pad"><h1 class="soft">${pluralise(count, 'email')}${isSearch && ' found'}</h1>
 ${canDelete && deleteForm}</div>
@@ -89,11 +96,33 @@ function listItem({ subject, to, cc, bcc, snippet, acceptedAt, lastEvent, attach
   const isToday = at.toDateString() === new Date().toDateString();
   // An attachment with a content id is an inline image, and is not counted.
   const files = attachments.filter(({ contentId }) => !contentId).length;
-  const people = Object.entries({ To: to, Cc: cc, Bcc: bcc }).filter(([, list]) => list.length > 0);
   return html`<span class="row"><strong dir="auto">${subject}</strong> <time class="soft" datetime="${acceptedAt}">${formatDate(at, isToday ? TIME : DAY)}</time></span>
-${people.map(([name, list]) => html`<span class="who"><span class="soft">${name}</span> <span>${mailboxes(list)}</span></span>`)}
+${recipients({ to, cc, bcc })}
 <span class="row"><span class="line soft" style="flex:1" dir="auto">${snippet}</span> ${files > 0 && html`<span class="chip">${pluralise(files, 'file')}</span>`}
 <span class="chip${BAD_EVENTS.includes(lastEvent) && ' bad'}">${lastEvent}</span></span>`;
+}
+
+function recipients({ to, cc, bcc }: Pick<Mail, 'to' | 'cc' | 'bcc'>): Content {
+  const people = Object.entries({ To: to, Cc: cc, Bcc: bcc }).filter(([, list]) => list.length > 0);
+  return people.map(
+    ([name, list]) => html`<span class="who"><span class="soft">${name}</span> <span>${mailboxes(list)}</span></span>`,
+  );
+}
+
+function waitingList(url: URL, { mails, hasMore, note }: WaitingView): Content {
+  const showsAll = url.searchParams.get('waiting') === 'all';
+  const toggle = html`<a href="${withQuery(url, { waiting: showsAll ? undefined : 'all' })}">Show ${showsAll ? 'fewer' : 'more'}</a>`;
+  const list = html`<div class="row pad"><h1 class="soft">${hasMore && 'The next '}${pluralise(mails.length, 'email')} waiting</h1>${mails.length > NEXT_MAILS && toggle}</div>
+<ol class="waiting">${mails.slice(0, showsAll ? undefined : NEXT_MAILS).map((mail) => waitingItem(url, mail))}</ol>`;
+  return [mails.length > 0 && list, note && html`<p class="note" role="status">${note}</p>`];
+}
+
+function waitingItem(url: URL, mail: WaitingMail): Markup {
+  const { id, family, subject, dueAt, reason } = mail;
+  return html`<li><span class="row"><strong id="w-${id}" class="line" dir="auto">${subject ?? family}</strong> ${reason !== 'scheduled' && html`<span class="chip">${reason}</span>`}</span>
+${recipients(mail)}
+<form class="row" method="post" action="${withQuery(url, {}, `/inbox/${id}/send`)}"><span class="soft">${dueAt ? html`Due <time datetime="${dueAt}">${formatDate(new Date(dueAt), DUE)}</time>` : 'Held back'}</span>
+<button id="send-${id}" aria-describedby="w-${id}">Send now</button></form></li>`;
 }
 
 /** The date may be invalid, because tests can set the provider model's clock beyond the range of `Date`. */

@@ -1,10 +1,8 @@
 // Shows in the local inbox and the terminal which mails the Worker has refused. For a row of an app's outbox, nothing
 // else fails: the app's request has succeeded by then, and the mail just does not arrive.
-import { exchange } from '../../lib/http.mjs';
-import { readRecord } from '../../lib/record.mjs';
 import { sayPart } from '../../lib/say.mjs';
+import { operate, runningStack } from './stack.ts';
 
-const TIMEOUT_MS = 15_000;
 const NOTES_MAX = 5;
 /** How long the inbox shows a refusal. */
 const NOTE_MS = 3_600_000;
@@ -54,16 +52,9 @@ export class Refusals {
 
   /** Asks the Worker for its refusals, and prints the new ones. */
   async refresh(): Promise<void> {
-    const stack = readRecord(this.#home);
-    // The inbox runs in the process of the stack's fake mail provider.
-    if (stack?.pids?.provider !== process.pid) return;
-    const headers = { authorization: `Bearer ${stack.operatorToken}` };
-    const { text } = await exchange(`${stack.workerUrl}/v1/causes`, {
-      headers,
-      body: undefined,
-      timeoutMs: TIMEOUT_MS,
-    });
-    const { items = [] } = JSON.parse(text) as { items?: Partial<Refusal>[] };
+    const stack = runningStack(this.#home);
+    if (!stack) return;
+    const { items = [] } = (await operate(stack, '/v1/causes')) as { items?: Partial<Refusal>[] };
     for (const refusal of items.filter(isAboutRefusedMails)) {
       const key = `${refusal.app} ${refusal.cause}`;
       const at = Date.parse(refusal.lastAt);

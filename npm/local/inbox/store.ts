@@ -247,7 +247,7 @@ function conditions({ id, to, subject, search = '', sinceMs, before }: Filter): 
   return [clauses.map(([condition]) => condition).join(' AND ') || '1', clauses.map(([, value]) => value)];
 }
 
-function addressOf(mailbox: string): string {
+export function addressOf(mailbox: string): string {
   return /<([^<>]*)>\s*$/.exec(mailbox)?.[1] ?? mailbox.trim();
 }
 
@@ -266,6 +266,6 @@ function cleanText(text: string): string {
     .trim();
 }
 
-function normalise(text: string): string {
+export function normalise(text: string): string {
   return cleanText(text).normalize().toLowerCase().toWellFormed();
 }

@@ -42,12 +42,14 @@ header .note { padding: .125rem .5rem; border-radius: 4px; }
 .side form.pad { padding: .75rem 1rem 0; }
 .side h1 { font: inherit; }
 #search { width: 100%; padding: .375rem .625rem; }
-.list a { display: block; padding: .625rem 1rem; border-top: 1px solid var(--line); color: inherit; text-decoration: none; }
+.waiting { background: var(--ground); border-bottom: 1px solid var(--line); }
+.waiting li, .list a { display: block; padding: .625rem 1rem; border-top: 1px solid var(--line); color: inherit; text-decoration: none; }
 .preview .list li:first-child a { border-top: 0; }
 .list a[aria-current] { background: var(--chosen); box-shadow: inset 3px 0 var(--accent); }
 .who { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: .375rem; }
 .list time { flex: none; font-size: .75rem; }
-.list .line { display: block; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
+.waiting form { margin-top: .25rem; }
+.waiting .line, .list .line { display: block; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
 
 .pane { display: flex; flex-direction: column; overflow-y: auto; background: var(--ground); }
 #mail { display: flex; flex-direction: column; flex: 1 0 auto; }
