@@ -308,7 +308,7 @@ async function advice(deployment: Deployment, mail: Mail, recipient: string): Pr
   if (mail.cause === 'recipient_not_allowed')
     return `The email was not sent, because ALLOWED_RECIPIENTS of ${environment.title} does not name its recipient (recipient_not_allowed). ${howToAllow(environment)} --to sends the check to another address.`;
   if (recipient === deployment.from && (mail.delivery === 'bounced' || mail.status === 'suppressed'))
-    return `The email to your own sender is ${mail.delivery ?? mail.status}. If that address has no mailbox, this is no fault of the deployment: name one that you can read with --to, or in TEAM_MAIL.`;
+    return `The email to your own sender is ${mail.delivery ?? mail.status}. If that address has no mailbox, this is no fault of the deployment: name one that you can read with --to.`;
   // The mail's status alone does not explain it.
   return adviceFromWorker(deployment, mail);
 }

@@ -2,6 +2,7 @@
 // bindings, and an environment's separation from the others.
 //
 // The checks of the variables come first, with `readSettings` as the main one. `checkWiring` begins the rest.
+import { FORM_LIMITER, forEnvironment, limiterTable } from '../init/template.ts';
 import { bindingsAsSettings, checkSettings, type Fault, parseSettings } from '../lib/parser.mjs';
 import { compileProject } from '../lib/project.mjs';
 import { Failure } from '../lib/say.mjs';
@@ -154,7 +155,7 @@ function refuseFaults(environment: Environment, faults: string[]): void {
     );
 }
 
-/** Fails if the Worker would start but send no mail, or would share resources with another environment. */
+/** Fails if the Worker would start but send no mail or take no forms, or would share resources with another environment. */
 export function checkWiring(environment: Environment, settings: Settings): void {
   const faults = bindingFaults(environment);
   const host = hostOf(settings.publicUrl);
@@ -168,7 +169,7 @@ export function checkWiring(environment: Environment, settings: Settings): void 
 
 function bindingFaults(environment: Environment): string[] {
   const { durableObjectBinding } = environment;
-  const { queues, triggers, exports, migrations } = environment.config;
+  const { queues, triggers, exports, migrations, ratelimits, unsafe } = environment.config;
   const faults: string[] = [];
   for (const variable of ['QUEUE_NAME', 'DEAD_LETTER_QUEUE_NAME', 'EVENTS_QUEUE_NAME']) {
     const queue = environment.trimmedVariable(variable);
@@ -189,6 +190,12 @@ function bindingFaults(environment: Environment): string[] {
       `the binding DATABASE needs class_name = "${OBJECT_CLASS}", and a [[migrations]] with new_sqlite_classes = ["${OBJECT_CLASS}"]`,
     );
   if (!triggers.crons?.length) faults.push('[triggers] needs crons = ["* * * * *"], or the relay never runs');
+  // wrangler also takes a rate limiter among its `unsafe` bindings.
+  const hasLimiter = [...(ratelimits ?? []), ...(unsafe?.bindings ?? [])].some(({ name }) => name === FORM_LIMITER);
+  if (environment.trimmedVariable('FORM_ORIGINS') && !hasLimiter)
+    faults.push(
+      `FORM_ORIGINS opens public forms, which need a rate limiter. Add this at the end of the file:\n${forEnvironment(environment.name, limiterTable(environment.workerName))}\n`,
+    );
   return faults;
 }
 

@@ -19,6 +19,7 @@ export interface RawConfig {
   vars?: Record<string, string>;
   services?: Service[];
   r2_buckets?: Bucket[];
+  ratelimits?: { name?: string }[];
   send_email?: { name?: string }[];
   queues?: { consumers?: { queue?: string }[] };
   d1_databases?: { binding: string; database_id?: string; database_name?: string }[];

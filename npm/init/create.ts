@@ -195,8 +195,8 @@ export function writeDevVariables(folder: string): void {
   // If the secrets are kept outside the app, write no copy that its dev server would serve.
   if (existsSync(path) || hasOuterHome(folder)) return;
   mkdirSync(home, { recursive: true, mode: 0o700 });
-  // The three named variables are dropped: the database is the Durable Object, and wrangler.toml has the sender.
-  const { DATABASE_URL, DATABASE_TOKEN, MAIL_FROM, ...variables } = workerVariables(
+  // The named variables are dropped: the database is the Durable Object, and wrangler.toml decides the others.
+  const { DATABASE_URL, DATABASE_TOKEN, MAIL_FROM, FORM_ORIGINS, ...variables } = workerVariables(
     readSettings({}),
     loadSecrets(home),
   );

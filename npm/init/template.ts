@@ -28,6 +28,8 @@ interface Names {
   appWorker?: string;
   /** The Cloudflare account, if it is not that of the top level. */
   account?: string;
+  /** Whether it gets the rate limiter of public forms. */
+  hasLimiter?: boolean;
 }
 
 export const HANDLER_CLASS = 'MailEvents';
@@ -159,7 +161,8 @@ export function withEnvironment(text: string, env: string, given: Choices, app?:
     app && !isOnlyForPreviews ? bindingIn(topLevel, 'APP_EVENTS') && workerOf(app.config, env) : undefined;
   const appAccount = app?.config.env?.[env]?.account_id || app?.config.account_id;
   const account = appAccount === topLevel.account_id ? undefined : appAccount;
-  const names = { env, account, environmentLabel: env, worker, apps: vars.BINDING_APPS, appWorker };
+  const hasLimiter = topLevel.ratelimits?.some(({ name }) => name === FORM_LIMITER);
+  const names = { env, account, environmentLabel: env, worker, apps: vars.BINDING_APPS, appWorker, hasLimiter };
   const inheritsDurableObject = 'migrations' in topLevel || 'exports' in topLevel;
   const changed = append(text, environmentToml(choices, names, !inheritsDurableObject));
   // A string is a syntax error. TOML does not allow adding sections to an inline table.
@@ -173,6 +176,7 @@ function environmentToml(choices: Choices, names: Names, declaresObject: boolean
   const usesDurableObject = choices.database === 'cloudflare';
   const tables = lines(
     names.appWorker && eventsTable(names.appWorker),
+    names.hasLimiter && limiterTable(names.worker),
     commonTables(names.worker, choices.jurisdiction),
     choices.provider === 'cloudflare' && lines(EMAIL_BINDING, emailEventsConsumer(emailEventsQueue(names.worker))),
     usesDurableObject && DURABLE_OBJECT,
@@ -240,13 +244,17 @@ binding = "APP_EVENTS"
 service = ${quoted(appWorker)}
 entrypoint = "${HANDLER_CLASS}"`;
 
-const commonTables = (worker: string, jurisdiction?: string): string => `
+export const FORM_LIMITER = 'FORM_LIMITER';
+
+/** Only a project with public forms needs this table. */
+export const limiterTable = (worker: string): string => `
 # Limits how often a visitor can submit a public form.
 [[ratelimits]]
-name = "FORM_LIMITER"
+name = "${FORM_LIMITER}"
 namespace_id = "${limiterOf(worker)}"
-simple = { limit = 10, period = 60 }
+simple = { limit = 10, period = 60 }`;
 
+const commonTables = (worker: string, jurisdiction?: string): string => `
 # Holds large attachments. Without it, the files of an email may have 2 MiB instead of 20.
 [[r2_buckets]]
 binding = "FILES"

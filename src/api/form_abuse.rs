@@ -9,12 +9,14 @@ use crate::config::Config;
 use crate::db::flows::forms::is_recorded;
 use crate::http::message::Response;
 use crate::mail::codes::{LogCode, RefusalCode};
-use crate::ports::{Gate as _, Level, Log as _, Proof, World};
+use crate::ports::{Gate as _, Level, Log as _, Proof, RateLimit, World};
 
 /// The longest Turnstile token in bytes, according to its documentation.
 const TOKEN_BYTES_MAX: usize = 2048;
 /// `Retry-After` for a sender over the rate limit, in seconds: the longest period of the platform's counter.
 const RETRY_AFTER_SECONDS: &str = "60";
+/// All senders without a known IP address share one rate limit, under this key.
+const UNKNOWN_VISITOR: &str = "unknown";
 
 /// Checks that the sender may submit the form. `visitor` is the sender's IP address, and `token` the Turnstile token.
 pub(crate) async fn check_sender<W: World>(
@@ -24,16 +26,6 @@ pub(crate) async fn check_sender<W: World>(
     submission_id: &str,
     token: Option<String>,
 ) -> Result<(), Response> {
-    if let Some(visitor) = visitor
-        && !world.gate().is_within_rate_limit(&rate_limit_key(visitor)).await
-    {
-        let refusal = Response::problem(RefusalCode::TooManyForms, "Wait a minute, then send the form again.");
-        return Err(refusal.with_header("retry-after", RETRY_AFTER_SECONDS));
-    }
-    let Some(secret) = &config.forms.turnstile_secret else {
-        // Turnstile is switched off.
-        return Ok(());
-    };
     let check_unavailable = || {
         world.log().write(Level::Warn, LogCode::VisitorCheckFailed, &[]);
         Response::problem(
@@ -41,6 +33,25 @@ pub(crate) async fn check_sender<W: World>(
             "Nothing was written. Send the form again.",
         )
         .with_header("retry-after", "5")
+    };
+    let key = rate_limit_key(visitor.unwrap_or(UNKNOWN_VISITOR));
+    match world.gate().rate_limit(&key).await {
+        RateLimit::Within => {}
+        RateLimit::Exceeded => {
+            let refusal = Response::problem(RefusalCode::TooManyForms, "Wait a minute, then send the form again.");
+            return Err(refusal.with_header("retry-after", RETRY_AFTER_SECONDS));
+        }
+        RateLimit::Failed => return Err(check_unavailable()),
+        RateLimit::Missing => {
+            return Err(Response::problem(
+                RefusalCode::EndpointClosed,
+                "No page may send forms yet. Add the rate limiter FORM_LIMITER to wrangler.toml, as in docs/flows.md.",
+            ));
+        }
+    }
+    let Some(secret) = &config.forms.turnstile_secret else {
+        // Turnstile is switched off.
+        return Ok(());
     };
     if let Some(token) = token.filter(|token| token.len() <= TOKEN_BYTES_MAX) {
         let proof = Proof {

@@ -193,11 +193,24 @@ impl AlarmSink for NoAlarmSink {
 
 /// Protects public forms: a rate limit for each visitor, and a check that the visitor is a person.
 pub trait Gate {
-    /// Whether this visitor may send another form now. Without a rate limiter, everybody may.
-    async fn is_within_rate_limit(&self, visitor: &str) -> bool;
+    /// Counts a form against this visitor's rate limit.
+    async fn rate_limit(&self, visitor: &str) -> RateLimit;
 
     /// Verifies a Turnstile (captcha) token; `None` if the service could not be reached.
     async fn is_person(&self, proof: Proof<'_>) -> Option<bool>;
+}
+
+/// What the rate limiter says about a form.
+#[derive(Clone, Copy, Debug)]
+pub enum RateLimit {
+    /// The visitor may send it.
+    Within,
+    /// The visitor has sent too many.
+    Exceeded,
+    /// The limiter gave no verdict.
+    Failed,
+    /// The Worker has no limiter.
+    Missing,
 }
 
 /// The arguments for verifying a Turnstile token.

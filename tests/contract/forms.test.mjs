@@ -134,6 +134,24 @@ describe('public forms', () => {
     assert.equal((await stack.fetch('/v1/flows/demo-requests', { method: 'POST', token, headers: one, body: form() })).status, 202);
   });
 
+  test('without their limiter they are closed, except to the app', async (context) => {
+    const restart = async (options) => {
+      await stack.stopWorker();
+      await stack.startWorker(undefined, options);
+    };
+    await restart({ hasLimiter: false });
+    context.after(() => restart());
+    for (const kind of Object.keys(FORMS)) {
+      const fields = form(kind);
+      const refused = await send(fields, {}, kind);
+      assert.deepEqual(refusal(refused), [403, 'door_closed']);
+      assert.match(refused.body.detail, /FORM_LIMITER/);
+      const { status, body } = await app(`/v1/flows/${kind}`, fields);
+      assert.deepEqual([status, body.duplicate], [202, false]);
+      if (body.mails?.length) await ended(body.mails.map(({ id }) => id));
+    }
+  });
+
   test('one address is named by five forms an hour, whoever relays them; applications are not counted', async () => {
     const email = somebody('flooded');
     const tagged = (index) => (index % 2 ? email : email.replace('@', `+${index}@`));

@@ -5,9 +5,10 @@ import { rmSync } from 'node:fs';
 import { test } from 'node:test';
 import { requireAlarmUrl } from '../../npm/deploy/alarms.ts';
 import { deployedFilePath, readDeployedFile, writeDeployedFile } from '../../npm/deploy/deployed-file.ts';
+import { Environment } from '../../npm/deploy/environment.ts';
 import { checkRecipients } from '../../npm/deploy/recipients.ts';
 import { SecretPlan } from '../../npm/deploy/secret-plan.ts';
-import { checkSecretNames } from '../../npm/deploy/settings.ts';
+import { checkSecretNames, checkWiring } from '../../npm/deploy/settings.ts';
 import { STEPS } from '../../npm/deploy/steps.ts';
 import { deployedWith, newMachine, PASSED_SECRETS, planOf, World } from './deploy-world.mjs';
 
@@ -124,4 +125,21 @@ test('a deployment does not overwrite the secrets that another has saved since i
   await assert.rejects(STEPS.secrets(deploying), /has changed since the plan was made/);
   assert.deepEqual(readDeployedFile(facts.environment), saved);
   await STEPS.secrets({ ...deploying, saved });
+});
+
+test('public forms are deployed only with their limiter, and a project without them needs none', () => {
+  const check = (name, origins, config) => {
+    const environment = new Environment(name);
+    Object.assign(environment.config, config).vars.FORM_ORIGINS = origins;
+    checkWiring(environment, { publicUrl: 'https://mail.example.com' });
+  };
+  const site = 'https://www.example.com';
+  check('', undefined, { ratelimits: [] });
+  check('', site, {});
+  check('', site, { ratelimits: [], unsafe: { bindings: [{ name: 'FORM_LIMITER', type: 'ratelimit' }] } });
+  assert.throws(() => check('', site, { ratelimits: [] }), /\n\[\[ratelimits]]\nname = "FORM_LIMITER"\n/);
+  assert.throws(
+    () => check('staging', site, { ratelimits: [{ name: 'OTHER' }] }),
+    /\n\[\[env\.staging\.ratelimits]]\nname = "FORM_LIMITER"\nnamespace_id = "1002"/,
+  );
 });

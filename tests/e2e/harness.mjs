@@ -115,9 +115,9 @@ class Stack {
   /**
    * Starts the Worker on the same port, once it has ended. What is given here replaces what it ran with before, and
    * stays for the next start. The queues of the local runtime live in memory: a new Worker starts with empty ones.
-   * The bucket keeps its objects.
+   * The bucket keeps its objects. `hasLimiter: false` leaves out the forms' rate limiter, for this start only.
    */
-  async startWorker(vars = this.profile.vars, { build = this.profile.build, files = this.profile.files } = {}) {
+  async startWorker(vars = this.profile.vars, { build = this.profile.build, files = this.profile.files, hasLimiter = true } = {}) {
     this.profile = { ...this.profile, vars, build, files };
     this.worker = await startRuntime({
       home: this.home,
@@ -132,6 +132,7 @@ class Stack {
       others: this.profile.others,
       consumer: { maxBatchTimeout: BATCH_TIMEOUT_S, ...this.profile.consumer },
       files,
+      hasLimiter,
     });
   }
 

@@ -1,10 +1,11 @@
 // Tests the wrangler.toml that `sealpost init` generates, by parsing it with wrangler itself.
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import { withEnvironment, wranglerToml } from '../../npm/init/template.ts';
+import { writeDevVariables } from '../../npm/init/create.ts';
+import { limiterTable, withEnvironment, wranglerToml } from '../../npm/init/template.ts';
 import { loadWrangler, projectConfig, usesObject } from '../../npm/lib/wrangler.mjs';
 
 const { unstable_readConfig: readConfig, experimental_readRawConfig: readRawConfig } = loadWrangler();
@@ -21,12 +22,27 @@ function writeConfig(choices) {
 
 const environments = (choices) => ['', 'staging'].map((env) => readConfig({ config: writeConfig(choices), env }));
 
-test("a new project's configuration equals the repository's, except for build command, sender and two settings", () => {
+test("a new project's configuration equals the repository's, except for build command, sender, two settings and forms", () => {
   const expected = readRawConfig({ config: projectConfig }).rawConfig;
   expected.build.command = 'npx sealpost build';
   for (const { vars } of [expected, expected.env.staging])
     Object.assign(vars, { RESEND_IDS: 'uuid', PERSONAL_DATA: 'shown', MAIL_FROM: expected.vars.MAIL_FROM });
+  for (const environment of [expected, expected.env.staging]) delete environment.ratelimits;
   assert.deepEqual(readRawConfig({ config: writeConfig({}) }).rawConfig, expected);
+});
+
+test('a new project has no setting of the flows', () => {
+  writeDevVariables(folder);
+  for (const file of [writeConfig({}), join(folder, '.dev.vars')])
+    assert.doesNotMatch(readFileSync(file, 'utf8'), /FORM_|TEAM_MAIL|TURNSTILE|ratelimits/);
+  rmSync(join(folder, '.dev.vars'));
+});
+
+test('a further environment of a project with public forms gets a limiter of its own', () => {
+  const config = join(folder, 'wrangler.toml');
+  writeFileSync(config, withEnvironment(`${wranglerToml({})}${limiterTable('sealpost')}\n`, 'staging', {}));
+  for (const env of ['', 'staging'])
+    assert.deepEqual(readConfig({ config, env }).ratelimits, readConfig({ config: projectConfig, env }).ratelimits);
 });
 
 function assertStorage(config, { database, jurisdiction }) {

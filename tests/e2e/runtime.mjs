@@ -23,7 +23,7 @@ export const workerOptions = (config) => loadWrangler().unstable_getMiniflareWor
  * With `hasObject` it has the Durable Object `DATABASE`, whose data stays in `home`. `others` are Workers beside it, which
  * `other(name)` reaches. `d1()` is the binding `DB`, whose data stays in `home` too.
  */
-export async function startRuntime({ home, name, config, main, front, port, variables, consumer, services = {}, inspectorPort, files: hasFiles = true, hasObject, others = /** @type {object[]} */ ([]) }) {
+export async function startRuntime({ home, name, config, main, front, port, variables, consumer, services = {}, inspectorPort, files: hasFiles = true, hasLimiter = true, hasObject, others = /** @type {object[]} */ ([]) }) {
   // The types of modules are given with each of them, below.
   const { modulesRules, queueConsumers, ...options } = workerOptions(config);
   const folder = dirname(main);
@@ -54,6 +54,7 @@ export async function startRuntime({ home, name, config, main, front, port, vari
         {
           ...options,
           ...(!hasFiles && { r2Buckets: {} }),
+          ...(!hasLimiter && { ratelimits: {} }),
           ...(hasObject && { durableObjects: { DATABASE: { className: 'SealpostDatabase', useSQLite: true } } }),
           ...(variables?.TEST_PAGES && { compatibilityFlags: [...(options.compatibilityFlags ?? []), 'experimental'] }),
           name,

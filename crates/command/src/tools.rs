@@ -149,7 +149,7 @@ fn check() -> Command {
         .args([
             environment(),
             environment_option(),
-            option("to", "ADDRESS", "Who gets the email; a no-reply address is never chosen by default [default: Resend's test address; with Cloudflare, TEAM_MAIL or the sender]"),
+            option("to", "ADDRESS", "Who gets the email; a no-reply address is never chosen by default [default: Resend's test address; with Cloudflare, your reply address or the sender]"),
             option("family", "FAMILY", "The kind of email; it must have no template [default: notice, or the first that fits]"),
             wait("120", "How long the email may take"),
         ])

@@ -6,9 +6,9 @@ use serde_json::{Value, json};
 use worker::{Env, Headers};
 
 use super::net::{post_json, read, time_limit};
-use sealpost::ports::{Gate, Proof};
+use sealpost::ports::{Gate, Proof, RateLimit};
 
-/// The binding of the rate limiter. Without it, forms have no limit.
+/// The binding of the rate limiter. Without it, public forms are closed.
 const LIMITER: &str = "FORM_LIMITER";
 /// How long a visitor waits for the Turnstile check.
 const CHECK_TIME_MAX: Duration = Duration::from_secs(5);
@@ -19,15 +19,14 @@ const CHECK_BYTES_MAX: usize = 16 * 1024;
 pub(super) struct EdgeGate(pub(super) Env);
 
 impl Gate for EdgeGate {
-    /// Whether this IP address is within its rate limit. If the limiter fails, the form is let through, since the limit
-    /// only guards against floods.
-    async fn is_within_rate_limit(&self, visitor: &str) -> bool {
+    async fn rate_limit(&self, visitor: &str) -> RateLimit {
         let Ok(limiter) = self.0.rate_limiter(LIMITER) else {
-            return true;
+            return RateLimit::Missing;
         };
         match limiter.limit(visitor.to_owned()).await {
-            Ok(outcome) => outcome.success,
-            Err(_) => true,
+            Ok(outcome) if outcome.success => RateLimit::Within,
+            Ok(_) => RateLimit::Exceeded,
+            Err(_) => RateLimit::Failed,
         }
     }
 

@@ -72,7 +72,7 @@ codes! {
         "warn" => AppRefused = "app_refused";
         /// A provider's event about other email or a contact has not reached the app, and `error` says why: `may_be_own_mail` means that an email of Sealpost's with the same recipient and subject is in doubt. The provider sends it again.
         "warn" => EventNotForwarded = "event_not_forwarded";
-        /// Turnstile did not respond, and the visitor was asked to send the form again.
+        /// Turnstile or the rate limiter did not respond, and the visitor was asked to send the form again.
         "warn" => VisitorCheckFailed = "visitor_check_failed";
         /// Another consumer has taken over this email; or the queue messages of `rows` emails have used up their retries, and the relay takes over.
         "warn" => ClaimLost = "claim_lost", DeliveriesUsedUp = "deliveries_used_up";

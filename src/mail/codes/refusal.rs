@@ -18,7 +18,7 @@ codes! {
         401 => TokenRequired = "token_required";
         /// Check the signing secret, and the sender's clock, which may be off by five minutes at most.
         401 => SignatureExpired = "signature_expired", SignatureInvalid = "signature_invalid";
-        /// The endpoint is closed because a setting is missing or invalid. Add a [token](tokens.md#tokens) for an app or an operator, or set `BINDING_APPS` for an app with a service binding, `FORM_ORIGINS` for forms, or `WEBHOOK_SECRETS` for the provider's events.
+        /// The endpoint is closed because a setting is missing or invalid. Add a [token](tokens.md#tokens) for an app or an operator, or set `BINDING_APPS` for an app with a service binding, `FORM_ORIGINS` and `FORM_LIMITER` for forms, or `WEBHOOK_SECRETS` for the provider's events.
         403 =>
             EndpointClosed = "door_closed",
             ProviderEventEndpointClosed = "receipt_door_closed",

@@ -13,7 +13,7 @@ use sealpost::mail::time::Millis;
 use sealpost::ports::file_store::{FileStore, StoreError};
 use sealpost::ports::{
     Broker, BrokerError, CallResult, Clock, Field, Gate, Level, Log, LookUp, MailRequest, Mailer, Proof, QueueMessage,
-    Random, World, Zones,
+    Random, RateLimit, World, Zones,
 };
 use sealpost_in_memory::files::{Bucket, Files, Objects, Operation};
 use sealpost_in_memory::queue::Queue;
@@ -104,8 +104,8 @@ impl Log for Host {
 
 /// Lets every form submission pass the rate limit and the bot check.
 impl Gate for Host {
-    async fn is_within_rate_limit(&self, _visitor: &str) -> bool {
-        true
+    async fn rate_limit(&self, _visitor: &str) -> RateLimit {
+        RateLimit::Within
     }
 
     async fn is_person(&self, _proof: Proof<'_>) -> Option<bool> {
