@@ -96,6 +96,18 @@ for (const script of [true, false]) {
   });
 }
 
+test('without a script, Back and a second press make no second demo request', async () => {
+  const page = await pages.visit('/demo', { script: false });
+  await fillDemo(page, 'back@demo.example');
+  await send(page).click();
+  await thanks(page);
+  await page.goBack();
+  await fillDemo(page, 'back@demo.example');
+  await send(page).click();
+  await page.getByRole('alert').or(page.getByRole('heading', { name: 'Thank you' })).waitFor();
+  await pages.settledWith('back@demo.example', 1);
+});
+
 test('while a form is under way its button says so, and sends nothing more', async () => {
   const page = await pages.visit('/demo');
   const held = Promise.withResolvers();

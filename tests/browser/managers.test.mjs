@@ -174,6 +174,63 @@ test('an open page shows a late bounce, of which the app hears in its handler', 
   await look(page, 'bounced');
 });
 
+/** Sends the form of the invitations from a new page, and returns that page and its summary. */
+async function invite(...colleagues) {
+  const page = await pages.visit('/invitations');
+  await page.getByLabel('Your name').fill('Grace Hopper');
+  await page.getByLabel('Colleagues').fill(colleagues.join('\n'));
+  await page.getByRole('button', { name: 'Invite' }).click();
+  return { page, summary: await page.getByRole('region', { name: 'Your list' }).getByRole('status').innerText() };
+}
+
+/** Lets the provider report an event about the latest mail to an address, once that is delivered. */
+async function report(page, address, type, data) {
+  await page.getByRole('region', { name: 'Invited to' }).getByRole('listitem').filter({ hasText: address }).getByText('Delivered').waitFor();
+  const { id } = (await pages.stack.accepted()).findLast(({ to }) => to.includes(address));
+  await pages.stack.deliver(id, type, data);
+}
+
+test('an invitation that met a full mailbox can be repeated, each time, and one that arrived cannot', async () => {
+  const [full, fine] = ['full@again.example', 'fine@again.example'];
+  let { page, summary } = await invite(full, fine);
+  for (const count of [2, 3]) {
+    await report(page, full, 'email.bounced', { bounce: { type: 'Transient', subType: 'MailboxFull' } });
+    await row(page, full).getByText('Returned as undeliverable').waitFor();
+    ({ page, summary } = await invite(fine, full, full));
+    assert.equal(summary, '1 invited, 2 invited before, 0 not invited');
+    await pages.settledWith(full, count);
+  }
+  assert.equal((await invite(full)).summary, '0 invited, 1 invited before, 0 not invited');
+  await pages.settledWith('@again.example', 4);
+});
+
+test('an invitation that was canceled can be repeated', async () => {
+  const address = 'called-off@repeat.example';
+  const operate = async (path, body = {}) => {
+    const { status } = await pages.stack.fetch(`/v1/${path}`, { method: 'POST', token: pages.stack.secrets.operatorToken, body });
+    assert.equal(status, 200, path);
+  };
+  await operate('pauses', { scope: 'invitation', until: new Date(Date.now() + 3_600_000).toISOString(), reason: 'manual' });
+  await invite(address);
+  const [{ id }] = await pages.stack.sql('SELECT outbox_id AS id FROM invitations WHERE email = ?1', [address]);
+  await operate(`intents/${id}/cancel`);
+  await operate('pauses/invitation/lift');
+  assert.equal((await invite(address)).summary, '1 invited, 0 invited before, 0 not invited');
+  await pages.settledWith(address, 1);
+});
+
+test('an email that was reported as spam counts as delivered, and is not repeated', async () => {
+  const address = 'annoyed@spam.example';
+  const { page } = await invite(address);
+  const progress = page.getByRole('region', { name: 'Invited to' }).getByRole('status').filter({ hasText: ', 0 under way' });
+  await row(page, address).getByText('Delivered').waitFor();
+  const before = await progress.innerText();
+  await report(page, address, 'email.complained');
+  await row(page, address).getByText('reported as spam').waitFor();
+  assert.equal(await progress.innerText(), before);
+  assert.equal((await invite(address)).summary, '0 invited, 1 invited before, 0 not invited');
+});
+
 test('the app gives its news to no other site', async () => {
   const headers = { connection: 'upgrade', upgrade: 'websocket', 'sec-websocket-version': '13', 'sec-websocket-key': btoa('sixteen  letters') };
   assert.equal((await request(`${pages.app.url}/news`, { headers: { ...headers, origin: 'http://127.0.0.1:1' } })).status, 403);

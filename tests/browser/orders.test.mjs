@@ -8,7 +8,7 @@ import { loadWrangler } from '../../npm/lib/wrangler.mjs';
 import { clientModule } from '../../scripts/lib/client-build.mjs';
 import { exampleApp } from '../../scripts/lib/folders.mjs';
 import { until } from '../e2e/harness.mjs';
-import { pages } from './browser.mjs';
+import { pages, ready } from './browser.mjs';
 
 const MIGRATIONS = join(exampleApp, 'migrations');
 const statementsOf = (file) => loadWrangler().unstable_splitSqlQuery(readFileSync(join(MIGRATIONS, file), 'utf8'));
@@ -47,6 +47,58 @@ describe('orders', () => {
       await page.getByRole('heading', { name: 'Thank you' }).waitFor();
       await settledWith(email, 1);
     }
+  });
+
+  async function order(page, email) {
+    await page.getByLabel(product).check();
+    await page.getByLabel('Email').fill(email);
+    await page.getByRole('button').click();
+  }
+  const thanks = (page) => page.getByRole('heading', { name: 'Thank you' });
+
+  test('without a script, Back and a second press order nothing, until the visitor has been asked', async () => {
+    const email = 'back@orders.example';
+    const page = await pages.visit('/order', { script: false });
+    await order(page, email);
+    await thanks(page).waitFor();
+    await page.goBack();
+    await order(page, email);
+    const question = page.getByRole('alert').filter({ hasText: 'You have sent exactly this before' });
+    await question.or(thanks(page)).waitFor();
+    await settledWith(email, 1);
+    await question.waitFor();
+    await page.getByRole('button').click();
+    await thanks(page).waitFor();
+    await settledWith(email, 2);
+
+    await page.getByRole('link', { name: 'Place another order' }).click();
+    await order(page, 'friend@orders.example');
+    await thanks(page).waitFor();
+    await settledWith('friend@orders.example', 1);
+  });
+
+  test('Back during a reload of the thanks page shows the form', async () => {
+    const page = await pages.visit('/order');
+    await order(page, 'hurry@orders.example');
+    await thanks(page).waitFor();
+    const wentBack = Promise.withResolvers();
+    await page.route('**/assets/*.js', (route) => wentBack.promise.then(() => route.continue()));
+    await page.reload({ waitUntil: 'commit' });
+    await thanks(page).waitFor();
+    await page.evaluate(() => history.back());
+    await page.waitForFunction(() => location.pathname === '/order');
+    wentBack.resolve();
+    await page.getByRole('heading', { name: /Place an order|That did not work/ }).waitFor();
+    assert.equal(await page.getByRole('heading').innerText(), 'Place an order');
+    await ready(page);
+    await settledWith('hurry@orders.example', 1);
+  });
+
+  test('an order keeps the bare address of what was typed', async () => {
+    const send = async (email) => (await pages.send('/order', { id: 'with-a-name', product, email })).status;
+    assert.equal(await send('Ann <ann@orders.example>'), 302);
+    assert.equal(await send(' ann@orders.example'), 302);
+    await settledWith('ann@orders.example', 1);
   });
 
   test('a repeated form counts once, and a changed one is refused without a receipt', async () => {

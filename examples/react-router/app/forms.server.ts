@@ -1,8 +1,10 @@
 // Takes forms, and says what is wrong with one in words for people.
 import { env } from 'cloudflare:workers';
 import { data } from 'react-router';
-import { SealpostError, newFormId } from 'sealpost';
+import { SealpostError } from 'sealpost';
+import { newFormId } from 'sealpost/flows';
 import { NO_ANSWER, type Refused, type Words, wordsOf } from './forms';
+import { isUnaskedRepeat, rememberForm, wantedRepeatId } from './repeats.server';
 
 /** Bytes of a form, as the outbox takes them: the longest message and the longest names fit several times. */
 const FORM_BYTES_MAX = 64 * 1024;
@@ -10,6 +12,7 @@ const FORM_BYTES_MAX = 64 * 1024;
 export const CHECK = 'Please check what you entered. Nothing was sent.';
 export const SENT_BEFORE =
   'This form has already arrived, with other words. Send it again only if you want to make a second request with these.';
+const REPEATED = 'You have sent exactly this before, and it has arrived. Send it again only if you want it a second time.';
 export const HIDDEN_FIELD = 'Your browser filled in a field that people do not see. It is empty again: please send the form once more.';
 const TOO_MANY = 'Many forms came from your connection within a minute. Please wait a minute, then send this one again.';
 const TOO_MANY_FOR_ADDRESS = 'Many forms have named this email address lately, and this one was not sent. Please wait an hour, then send it again.';
@@ -52,8 +55,12 @@ export async function take<Answer>(request: Request, send: (words: Words) => Pro
   if (!form) return refuse(413, { words: {}, problem: TOO_LONG, fields: {} });
   const words = wordsOf(form);
   if (waits) return refuse(429, { words, problem: TOO_MANY, fields: {} });
+  if (await isUnaskedRepeat(request, words)) return refuse(409, { words: { ...words, id: wantedRepeatId() }, problem: REPEATED, fields: {} });
   try {
-    return await send(words);
+    const answer = await send(words);
+    // A form with an id is answered with a redirect once it is taken.
+    if (words.id && answer instanceof Response) answer.headers.append('set-cookie', await rememberForm(request, words));
+    return answer;
   } catch (error) {
     if (!(error instanceof SealpostError)) throw error;
     return explain(error, words);

@@ -1,9 +1,13 @@
 // The app's client of its outbox. This file runs on the server alone.
 import { env } from 'cloudflare:workers';
 import { type Options, SealpostError, createClient, createOutbox } from 'sealpost';
+import { createFlows } from 'sealpost/flows';
 import type { Mail } from './mails';
 
-export const sealpost = createClient({ fetcher: env.SEALPOST });
+const sealpost = createClient({ fetcher: env.SEALPOST });
+
+/** For the pages that keep no records of their own. */
+export const flows = createFlows({ fetcher: env.SEALPOST });
 
 /** For mails that are stored in one batch with the app's own rows. */
 export const outbox = createOutbox({ db: env.DB, fetcher: env.SEALPOST });

@@ -1,7 +1,7 @@
 // Where mails stand, live.
 import { useEffect, useState } from 'react';
 import { useLocation } from 'react-router';
-import { type Mail, standing } from '../mails';
+import { type Fate, type Mail, standing } from '../mails';
 import { follow } from './news';
 
 /** The mails as they stand now: as the page brought them, until there is news. */
@@ -23,13 +23,14 @@ export function Standing({ mail }: { mail: Mail }) {
 /** How many mails have arrived, said aloud when it changes. Without a script a link looks again. */
 export function Progress({ mails }: { mails: Mail[] }) {
   const { pathname, search } = useLocation();
-  const count = (tone: string) => mails.filter((mail) => standing(mail).tone === tone).length;
-  const [good, bad, moving] = [count('good'), count('bad'), count('moving')];
+  const count = (fate: Fate) => mails.filter((mail) => standing(mail).fate === fate).length;
+  const troubles = (['not delivered', 'unclear'] as const).filter((fate) => count(fate) > 0);
+  const fates: Fate[] = ['delivered', 'under way', ...troubles];
   if (mails.length === 0) return null;
   return (
     <>
       <p className="aside" role="status">
-        {`${good} delivered, ${moving} under way${bad > 0 ? `, ${bad} not delivered` : ''}`}
+        {fates.map((fate) => `${count(fate)} ${fate}`).join(', ')}
       </p>
       <noscript>
         <p>

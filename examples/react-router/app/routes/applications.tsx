@@ -7,7 +7,7 @@ import { Choice, Field, MailForm, keepWords } from '../parts/form';
 import { Missing } from '../parts/missing';
 import { Notice } from '../parts/notice';
 import { Standing, useStandings } from '../parts/standing';
-import { glance, orNothing, sealpost } from '../sealpost.server';
+import { flows, glance, orNothing } from '../sealpost.server';
 import { dayAndTime } from '../time.server';
 
 const PAGE = 25;
@@ -30,9 +30,9 @@ export async function loader({ request }: Route.LoaderArgs) {
   const { state, after } = placeOf(request);
   const decided = asked.get('decided');
   const [list, told] = await Promise.all([
-    orNothing(sealpost.applications({ state, after, limit: PAGE }, glance(request))),
+    orNothing(flows.applications({ state, after, limit: PAGE }, glance(request))),
     // It may be no part of this list any more.
-    decided ? orNothing(sealpost.application(decided, glance(request))) : undefined,
+    decided ? orNothing(flows.application(decided, glance(request))) : undefined,
   ]);
   return {
     state,
@@ -53,7 +53,7 @@ export async function action({ request }: Route.ActionArgs) {
     if (!decision) return refuse(422, { words, problem: 'Nothing was decided yet.', fields: { decision: 'Please choose one.' } });
     // The mail of the decision that this person saw: another one, made meanwhile, is not taken back unseen.
     const { replaces } = words;
-    const { mail } = await sealpost.decide(application, { decision, ...(message && { message }), ...(replaces && { replaces }) });
+    const { mail } = await flows.decide(application, { decision, ...(message && { message }), ...(replaces && { replaces }) });
     // Back to where they were: there may be more to decide.
     const { state, after } = placeOf(request);
     return redirect(`/applications?${new URLSearchParams({ state, ...(after && { after }), decided: application, ...(mail.duplicate && { known: '' }) })}`);

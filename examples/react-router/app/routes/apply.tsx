@@ -1,10 +1,10 @@
 import { redirect } from 'react-router';
-import { newFormId } from 'sealpost';
+import { newFormId } from 'sealpost/flows';
 import type { Route } from './+types/apply';
 import { refuse, take } from '../forms.server';
 import { Field, MailForm, keepWords } from '../parts/form';
 import { programmes } from '../programmes';
-import { sealpost } from '../sealpost.server';
+import { flows } from '../sealpost.server';
 
 export function loader({ request }: Route.LoaderArgs) {
   // The link in an invitation leads here with its programme, which may be over by now.
@@ -19,7 +19,7 @@ export async function action({ request }: Route.ActionArgs) {
     if (!programmes.some(({ name }) => name === words.programme)) {
       return refuse(422, { words, problem: 'Nothing was sent yet.', fields: { programme: 'Please choose one of these.' } });
     }
-    await sealpost.apply(Object.entries(words));
+    await flows.apply(Object.entries(words));
     return redirect('/apply/thanks');
   });
 }

@@ -1,9 +1,9 @@
 import { redirect } from 'react-router';
-import { newFormId } from 'sealpost';
+import { newFormId } from 'sealpost/flows';
 import type { Route } from './+types/demo';
 import { take } from '../forms.server';
 import { Field, MailForm, keepWords } from '../parts/form';
-import { sealpost } from '../sealpost.server';
+import { flows } from '../sealpost.server';
 import { remember } from '../visitor.server';
 
 export function loader() {
@@ -12,7 +12,7 @@ export function loader() {
 
 export async function action({ request }: Route.ActionArgs) {
   return take(request, async (words) => {
-    const { mails = [] } = await sealpost.requestDemo(Object.entries(words));
+    const { mails = [] } = await flows.requestDemo(Object.entries(words));
     const own = mails.find((mail) => mail.family === 'demo_request_visitor');
     return redirect('/demo/thanks', { headers: own ? { 'set-cookie': await remember(request, own.id) } : {} });
   });

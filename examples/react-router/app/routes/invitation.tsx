@@ -2,11 +2,11 @@
 import { Link, data } from 'react-router';
 import { SealpostError } from 'sealpost';
 import type { Route } from './+types/invitation';
-import { sealpost } from '../sealpost.server';
+import { flows } from '../sealpost.server';
 
 export async function loader({ params }: Route.LoaderArgs) {
   try {
-    const { name, programme, inviterName } = await sealpost.invitation(params.id);
+    const { name, programme, inviterName } = await flows.invitation(params.id);
     // Whoever has the link sees this page: it tells no address.
     return { name, programme, inviterName };
   } catch (error) {

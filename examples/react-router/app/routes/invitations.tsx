@@ -1,12 +1,14 @@
 import { Link, data } from 'react-router';
-import { newFormId } from 'sealpost';
+import { bareAddress } from 'sealpost';
+import { newFormId } from 'sealpost/flows';
 import type { Route } from './+types/invitations';
 import { fieldProblem, refuse, take } from '../forms.server';
+import { invite } from '../invitations.server';
 import { Field, MailForm, keepWords } from '../parts/form';
 import { Missing } from '../parts/missing';
 import { Progress, Standing, useStandings } from '../parts/standing';
 import { programmes } from '../programmes';
-import { glance, orNothing, sealpost } from '../sealpost.server';
+import { flows, glance, orNothing } from '../sealpost.server';
 import { dayAndTime } from '../time.server';
 
 /** As many as the outbox invites at once. */
@@ -22,7 +24,7 @@ function programmeOf(request: Request) {
 export async function loader({ request }: Route.LoaderArgs) {
   const programme = programmeOf(request);
   const after = new URL(request.url).searchParams.get('after') ?? undefined;
-  const list = await orNothing(sealpost.invitations(programme.id, { after, limit: COLLEAGUES_MAX }, glance(request)));
+  const list = await orNothing(flows.invitations(programme.id, { after, limit: COLLEAGUES_MAX }, glance(request)));
   return {
     programme,
     next: list?.next,
@@ -39,7 +41,7 @@ export async function action({ request }: Route.ActionArgs) {
       const problem = `Please invite at most ${COLLEAGUES_MAX} at once; these are ${lines.length}.`;
       return refuse(422, { words, problem: 'Nobody was invited yet.', fields: { colleagues: problem } });
     }
-    const { colleagues } = await sealpost.invite({
+    const colleagues = await invite({
       programmeId: programme.id,
       programme: programme.name,
       inviterName: words.inviterName ?? '',
@@ -66,11 +68,11 @@ export async function action({ request }: Route.ActionArgs) {
 /** A line as people write or paste it: an address, with a name before it or without. */
 function colleague(line: string): string | { email: string; name?: string } {
   // The last word is the address. Cut by hand: a pattern that tries every beginning takes seconds for a long line.
-  const words = line.split(/[\s,;<>"]+/).filter(Boolean);
-  const email = words.at(-1);
-  const name = email ? line.slice(0, line.lastIndexOf(email)).replace(/[,;<"]/g, ' ').trim().replace(/\s+/g, ' ') : '';
+  const last = line.split(/[\s,;<>"]+/).filter(Boolean).at(-1) ?? '';
+  const email = bareAddress(last);
+  const name = email ? line.slice(0, line.lastIndexOf(last)).replace(/[,;<"]/g, ' ').trim().replace(/\s+/g, ' ') : '';
   // Two addresses in one line are no name and an address; the outbox says so.
-  if (!email?.includes('@') || name.includes('@')) return line;
+  if (!email || name.includes('@')) return line;
   return name ? { email, name } : { email };
 }
 
@@ -98,7 +100,7 @@ export default function Invitations({ loaderData, actionData: answer }: Route.Co
         <Field name="inviterName" hint="It stands in the invitation." autoComplete="name" />
         <Field
           name="colleagues"
-          hint={`One address per line, up to ${COLLEAGUES_MAX}. A name may stand before it: Ada Lovelace <ada@example.com>`}
+          hint={`One address per line, up to ${COLLEAGUES_MAX}. A name may stand before it: Ada Lovelace <ada@example.com>. To repeat an invitation that has not arrived, enter its address again.`}
           rows={6}
         />
       </MailForm>

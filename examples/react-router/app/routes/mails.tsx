@@ -3,7 +3,7 @@ import type { Mail } from '../mails';
 import { Missing } from '../parts/missing';
 import { Progress, Standing, useStandings } from '../parts/standing';
 import { programmes } from '../programmes';
-import { glance, orNothing, sealpost, standings } from '../sealpost.server';
+import { flows, glance, orNothing, standings } from '../sealpost.server';
 import { dayAndTime } from '../time.server';
 import { mailsOf } from '../visitor.server';
 
@@ -18,14 +18,14 @@ async function own(request: Request): Promise<Row[]> {
 }
 
 async function decided(request: Request): Promise<Row[]> {
-  const { items } = await sealpost.applications({ state: 'all', limit: LATEST }, glance(request));
+  const { items } = await flows.applications({ state: 'all', limit: LATEST }, glance(request));
   return items.flatMap(({ programme, email, decidedAt, mail }) =>
     mail && decidedAt ? [{ what: `Decision: ${programme}`, who: email, moment: decidedAt, mail }] : [],
   );
 }
 
 async function invited(request: Request, { id, name }: { id: string; name: string }): Promise<Row[]> {
-  const { items } = await sealpost.invitations(id, { limit: LATEST }, glance(request));
+  const { items } = await flows.invitations(id, { limit: LATEST }, glance(request));
   return items.map(({ email, invitedAt, mail }) => ({ what: `Invitation: ${name}`, who: email, moment: invitedAt, mail }));
 }
 

@@ -1,5 +1,5 @@
 import { redirect } from 'react-router';
-import { isEmailAddress, newFormId } from 'sealpost';
+import { bareAddress } from 'sealpost';
 import { NO_ANSWER } from '../forms';
 import { ADDRESS, CHECK, HIDDEN_FIELD, refuse, SENT_BEFORE, take } from '../forms.server';
 import { storeOrder } from '../orders.server';
@@ -11,22 +11,22 @@ const PRODUCTS = ['Workbook, €18', 'Workshop ticket, €90'];
 const FORM_ID = /^[\w-]{8,64}$/;
 
 export function loader() {
-  return { id: newFormId() };
+  return { id: crypto.randomUUID() };
 }
 
 export async function action({ request }: Route.ActionArgs) {
   return take(request, async (words) => {
     const { id = '', product = '' } = words;
-    const email = words.email?.trim() ?? '';
-    const withNewId = { ...words, id: newFormId() };
+    const email = bareAddress(words.email);
+    const withNewId = { ...words, id: crypto.randomUUID() };
     const fields = {
       ...(!PRODUCTS.includes(product) && { product: 'Please choose a product.' }),
       // Sealpost sees the address only after the response, so the page itself has to catch a typing error.
-      ...(!isEmailAddress(email) && { email: ADDRESS }),
+      ...(!email && { email: ADDRESS }),
     };
     if (words.leaveEmpty) return refuse(422, { words, problem: HIDDEN_FIELD, fields: {} });
     if (!FORM_ID.test(id)) return refuse(422, { words: withNewId, problem: CHECK, fields });
-    if (Object.keys(fields).length > 0) return refuse(422, { words, problem: CHECK, fields });
+    if (!email || Object.keys(fields).length > 0) return refuse(422, { words, problem: CHECK, fields });
 
     const stored = await storeOrder({ id, email, product }).catch(console.error);
     if (!stored) return refuse(503, { words, problem: NO_ANSWER, fields: {} });
