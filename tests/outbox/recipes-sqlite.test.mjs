@@ -210,9 +210,10 @@ suite('the React Router app with a libSQL server', () => {
 
   test('a demo request is stored once with its emails, and the team can reply to the visitor', async () => {
     const form = { name: 'Kim', email: 'kim@example.com' };
-    for (const email of ['kim@example', 'kim.@example.com', 'Kim <kim@example.com>'])
+    for (const email of ['kim@example', 'kim.@example.com', 'kim@example.com, bo@example.com'])
       assert.match(await submit('demo', { ...form, email }), /Please enter/);
-    for (const _ of ['first', 'repeated']) assert.equal(await submit('demo', form), 'Thank you.');
+    for (const email of ['Kim <kim@example.com>', form.email])
+      assert.equal(await submit('demo', { ...form, email }), 'Thank you.');
     const sent = sealpost.mails.map(({ to, replyTo }) => `${to} ${replyTo ?? ''}`.trim()).sort();
     assert.deepEqual([sent, await count('demo_requests')], [[form.email, `team@example.com ${form.email}`], 1]);
   });

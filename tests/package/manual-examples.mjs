@@ -70,45 +70,16 @@ test('a newsletter that is started again reaches everybody once, and its link un
   );
 });
 
-const booking = { id: 7, email, startsAt: atHour(48), moves: 0 };
-const moved = { ...booking, startsAt: atHour(72), moves: 1 };
-
-test('a reminder goes out a day ahead, and again if its booking is moved after that', async () => {
-  const { scheduleReminder, cancelReminder, moveReminder } = await exampleOf('scheduling');
-  await scheduleReminder(sealpost, booking);
-  await sealpost.advance(24 * HOUR - 1_000);
-  assert.equal(sealpost.mails.length, 0);
-  await sealpost.advance(1_000);
-  assert.deepEqual(await cancelReminder(sealpost, booking), {
-    id: sealpost.mails[0].id,
-    canceled: false,
-    status: 'sent',
-  });
-  await moveReminder(sealpost, booking, moved);
+test('a replaced notice goes out once, and again only if it changes after that', async () => {
+  const { announceDelivery } = await exampleOf('idempotency', 1);
+  const announce = (day) => announceDelivery(sealpost, { id: 7, email }, `2027-03-0${day}`);
+  for (const day of [2, 3, 3]) await announce(day);
+  await sealpost.advance(48 * HOUR);
+  for (const day of [3, 4]) await announce(day);
   await sealpost.advance(24 * HOUR);
-  assert.equal(sealpost.mails.length, 2);
-});
-
-test('a canceled reminder stays canceled, also if it is scheduled again', async () => {
-  const { scheduleReminder, cancelReminder } = await exampleOf('scheduling');
-  await scheduleReminder(sealpost, booking);
-  assert.equal((await cancelReminder(sealpost, booking)).canceled, true);
-  assert.equal((await scheduleReminder(sealpost, booking)).outcome, 'will_not_send');
-  await sealpost.advance(25 * HOUR);
-  assert.deepEqual(sealpost.mails, []);
-});
-
-test('a moved reminder goes out once, at its new time, also if the move is repeated', async () => {
-  const { scheduleReminder, moveReminder } = await exampleOf('scheduling');
-  await scheduleReminder(sealpost, booking);
-  await moveReminder(sealpost, booking, moved);
-  await moveReminder(sealpost, booking, moved);
-  await sealpost.advance(47 * HOUR);
-  assert.deepEqual(sealpost.mails, []);
-  await sealpost.advance(HOUR);
   assert.deepEqual(
-    sealpost.mails.map(({ text }) => text),
-    ['We expect you on Thu, 04 Mar 2027 09:00:00 GMT.'],
+    sealpost.mails.map(({ subject }) => subject),
+    ['Order 7 arrives on 2027-03-03', 'Order 7 arrives on 2027-03-04'],
   );
 });
 

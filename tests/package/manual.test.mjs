@@ -22,6 +22,7 @@ const TESTED_ELSEWHERE = [
   'mysql',
   'outbox',
   'postgres',
+  'reminders',
   'sqlite',
   ...APP_PAGES.map((name) => `guide/${name}`),
 ];
