@@ -26,6 +26,11 @@ const { placeOrder } = await importApp(join(app, 'shop.ts'));
 const TABLES = `CREATE TABLE orders (id, email);
 CREATE TABLE sealpost_outbox (seq INTEGER PRIMARY KEY AUTOINCREMENT, id UNIQUE, committed_at, refused_by, refusal, intent)`;
 
+const forSqlite = (sql) =>
+  sql
+    .replace('INSERT IGNORE', 'INSERT OR IGNORE')
+    .replace(/TIMESTAMPDIFF.* DIV 1000/, "CAST(unixepoch('subsec') * 1000 AS INTEGER)");
+
 suite('the recipe of docs/mysql.md', () => {
   let db, pool, sealpost, outbox, posted;
 
@@ -39,7 +44,7 @@ suite('the recipe of docs/mysql.md', () => {
     db = new DatabaseSync(':memory:');
     db.exec(TABLES);
     pool = {
-      query: async (sql, values) => [db.prepare(sql.replace('INSERT IGNORE', 'INSERT OR IGNORE')).all(...values)],
+      query: async (sql, values) => [db.prepare(forSqlite(sql)).all(...values)],
       getConnection: () => pool,
       beginTransaction: () => db.exec('BEGIN'),
       commit: () => db.exec('COMMIT'),
@@ -62,6 +67,15 @@ suite('the recipe of docs/mysql.md', () => {
     await assert.rejects(placeOrder(pool, { id: '8', email: 'ada@example.com' }), /no commit/);
     await outbox.sweep();
     assert.deepEqual([subjects(sealpost), left()], [['Order 7'], 0]);
+  });
+
+  test('of two rows of one millisecond the later wins, also if it is handed over first', async () => {
+    for (const day of ['Monday', 'Tuesday']) store(notice(day, { idempotencyKey: 'a', replace: true, delay: 60_000 }));
+    db.prepare('UPDATE sealpost_outbox SET committed_at = ?').run(Date.now());
+    await outbox.handOver(db.prepare('SELECT *, committed_at AS committedAt FROM sealpost_outbox WHERE seq = 2').all());
+    await outbox.sweep();
+    await sealpost.advance(120_000);
+    assert.deepEqual([subjects(sealpost), left()], [['Tuesday'], 0]);
   });
 
   test('a crash before the deletion, and two sweeps at once, double no mail', async () => {
