@@ -3,7 +3,7 @@
 //
 // SEALPOST_SEED draws other orders and kills, and SEALPOST_TEST_DATABASE=turso replaces the Durable Object.
 import assert from 'node:assert/strict';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { buildSync } from 'esbuild';
 import { fireSchedule } from '../../../npm/lib/stack.mjs';
 import { buildStarter } from '../../contract/builds.mjs';
@@ -15,17 +15,32 @@ import { startRuntime } from '../runtime.mjs';
 import { planRounds } from './plan.ts';
 
 // Even with the same seed, what the concurrent requests are doing at a kill differs with each run.
-const { SEALPOST_SEED: seed = '1', SEALPOST_TEST_DATABASE: database = 'object' } = process.env;
+export const { SEALPOST_SEED: seed = '1' } = process.env;
+const { SEALPOST_TEST_DATABASE: database = 'object' } = process.env;
 const SHOP = import.meta.dirname;
 
 /** The local queue loses its messages in a kill. By default, the relay replaces them after this time. */
 const ENQUEUED_PATIENCE_MS = 600_000;
 const PATIENT = { pollMs: TICK_POLL_MS, timeoutMs: 240_000 };
 
-async function startShop(stack, { entry, variables, schema, query, beforeKill }) {
+/** Starts Sealpost, which ends with the test. */
+export async function startSealpost(context) {
+  const stack = await startStack({
+    // The mails of a killed consumer get a call each, and would wait half a minute for the default rate limit.
+    // Apart from these, Sealpost has a new project's families and default settings.
+    vars: { BINDING_APPS: 'shop', PACE_PER_SECOND: 0 },
+    build: buildStarter(),
+    isObject: database === 'object',
+    isGated: false,
+  });
+  context.after(() => stack.stop());
+  return stack;
+}
+
+export async function startShop(stack, { entry, variables, schema, query, beforeKill }) {
   const main = join(stack.home, 'shop', 'index.js');
   const forWorkerd = { format: 'esm', conditions: ['workerd'], platform: 'node', external: ['cloudflare:*'] };
-  buildSync({ entryPoints: [join(SHOP, entry)], outfile: main, bundle: true, ...forWorkerd });
+  buildSync({ entryPoints: [resolve(SHOP, entry)], outfile: main, bundle: true, ...forWorkerd });
   const port = await freePort();
   const services = {
     STOPPED: () => shop.onStopped().then(() => new Response()),
@@ -40,7 +55,8 @@ async function startShop(stack, { entry, variables, schema, query, beforeKill })
     },
     stop: () => runtime.stop(),
     beforeKill: async (victim) => beforeKill?.(victim),
-    ids: async (table) => (await query(`SELECT id FROM ${table} ORDER BY id`, runtime)).map(({ id }) => id),
+    query: (sql) => query(sql, runtime),
+    ids: async (table) => (await shop.query(`SELECT id FROM ${table} ORDER BY id`)).map(({ id }) => id),
   };
   await shop.start();
   stack.parts.unshift(shop);
@@ -49,7 +65,7 @@ async function startShop(stack, { entry, variables, schema, query, beforeKill })
 }
 
 /** Places a round's orders, and returns what each buyer was told. It fails unless the kill has happened. */
-async function play({ victim, point, buyers, orders }, shop, stack) {
+export async function play({ victim, point, buyers, orders }, shop, stack) {
   const target = victim === 'app' ? shop : { stop: () => stack.killWorker(), start: () => stack.startWorker() };
   let restarted;
   shop.onStopped = () => {
@@ -86,14 +102,15 @@ async function play({ victim, point, buyers, orders }, shop, stack) {
   return responses;
 }
 
-/** Fires both schedules until nothing is left to do. */
-async function drain(shop, stack) {
+/** Fires both schedules until nothing is left to do. `waitMs` pass before Sealpost's, and each mail must reach one of the `ends`. */
+export async function drain(shop, stack, { waitMs = ENQUEUED_PATIENCE_MS, ends = ['sent'] } = {}) {
   const isSwept = async () => (await fireSchedule(shop.url)).ok && (await shop.ids('sealpost_outbox')).length === 0;
   await until(isSwept, { ...PATIENT, what: "the app's table is empty" });
-  await stack.clock.advance(ENQUEUED_PATIENCE_MS);
+  await stack.clock.advance(waitMs);
   const isSent = async () => {
     await stack.tick();
-    const open = await stack.sql("SELECT status, cause, count(*) FROM outbox WHERE status <> 'sent' GROUP BY 1, 2");
+    const all = await stack.sql('SELECT status, cause, count(*) FROM outbox GROUP BY 1, 2');
+    const open = all.filter(({ status }) => !ends.includes(status));
     if (open.length > 0) throw new Error(JSON.stringify(open));
     return true;
   };
@@ -107,15 +124,7 @@ export const PROMISE = `1,000 orders under kills: one mail for each stored order
  * rows. It may have `beforeKill(victim)`, and `happened()`, which counts further events that the run must include.
  */
 export async function ordersUnderKills(context, app) {
-  const stack = await startStack({
-    // The mails of a killed consumer get a call each, and would wait half a minute for the default rate limit.
-    // Apart from these, Sealpost has a new project's families and default settings.
-    vars: { BINDING_APPS: 'shop', PACE_PER_SECOND: 0 },
-    build: buildStarter(),
-    isObject: database === 'object',
-    isGated: false,
-  });
-  context.after(() => stack.stop());
+  const stack = await startSealpost(context);
   const shop = await startShop(stack, app);
   const rounds = planRounds(seed);
   const responses = [];

@@ -6,7 +6,7 @@ const FAILING_PERCENT = 10;
 const SLOW_PERCENT = 10;
 const BUYERS_MAX = 8;
 
-const POINTS = ['commit', 'hand-over', 'deletion'].flatMap((step) => [`before ${step}`, `after ${step}`]);
+export const POINTS = ['commit', 'hand-over', 'deletion'].flatMap((step) => [`before ${step}`, `after ${step}`]);
 
 export interface Order {
   id: number;
@@ -29,11 +29,15 @@ export interface Round {
   orders: Order[];
 }
 
+/** Returns a function that draws a whole number below its argument. */
+export function diceOf(seed: string): (end: number) => number {
+  let draws = 0;
+  return (end) => createHash('sha256').update(`${seed} ${draws++}`).digest().readUInt32BE() % end;
+}
+
 /** Kills each process once at each point. The kill finds the other requests and Sealpost's sending wherever they are. */
 export function planRounds(seed: string): Round[] {
-  let draws = 0;
-  const below = (end: number): number =>
-    createHash('sha256').update(`${seed} ${draws++}`).digest().readUInt32BE() % end;
+  const below = diceOf(seed);
   const order = (id: number, stopAt?: string): Order => ({
     id,
     hasKey: below(2) === 0,

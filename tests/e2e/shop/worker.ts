@@ -14,21 +14,21 @@ export interface Service {
   fetch(url: string): Promise<Response>;
 }
 
-interface Env {
+export interface Env {
   SEALPOST: Fetcher;
   /** Tells the test that the app has stopped, and responds after the kill. */
   STOPPED: Service;
 }
 
 /** Runs a step, before or after which the app may stop. */
-type Step = <Value>(name: string, run: () => Promise<Value>) => Promise<Value>;
+export type Step = <Value>(name: string, run: () => Promise<Value>) => Promise<Value>;
 
 /** The app's database, for one invocation. */
-export interface Store<Receipt> {
+export interface Store<Receipt, Placed = Order> {
   outbox: SqlOutbox;
-  receipt(mail: OutboxMail): Receipt;
+  receipt(mail: OutboxMail, order: Placed): Receipt;
   /** Inserts the receipt first, so that a failing order has to roll it back. */
-  commit(receipt: Receipt, order: Order): Promise<unknown>;
+  commit(receipt: Receipt, order: Placed): Promise<unknown>;
   close?(): Promise<void>;
 }
 
@@ -60,12 +60,12 @@ function watch(env: Env): [Fetcher, Step] {
 }
 
 /** Returns the Worker's handlers. */
-export function shopOn<Bindings, Receipt extends OutboxRow | OutboxStatement>(
-  open: (env: Bindings, fetcher: Fetcher, step: Step) => Store<Receipt>,
+export function shopOn<Bindings, Receipt extends OutboxRow | OutboxStatement, Placed extends Order = Order>(
+  open: (env: Bindings, fetcher: Fetcher, step: Step) => Store<Receipt, Placed>,
 ) {
   return {
     async fetch(request: Request, env: Env & Bindings, context: { waitUntil(work: Promise<unknown>): void }) {
-      const order = (await request.json()) as Order;
+      const order = (await request.json()) as Placed;
       const { id } = order;
       stopAt ??= order.stopAt;
       const store = open(env, ...watch(env));
@@ -74,7 +74,7 @@ export function shopOn<Bindings, Receipt extends OutboxRow | OutboxStatement>(
         to: `buyer-${id}@shop${id % 100}.example`,
         content: { subject: `Order ${id}`, text: 'Thank you.' },
       } as const;
-      const receipt = store.receipt(order.hasKey ? { ...mail, key: { reference: `order-${id}` } } : mail);
+      const receipt = store.receipt(order.hasKey ? { ...mail, key: { reference: `order-${id}` } } : mail, order);
       const outcome = await store.commit(receipt, order).then(
         () => 'stored',
         (error: Error) => (/check constraint/i.test(error.message) ? 'failed' : error.message),
