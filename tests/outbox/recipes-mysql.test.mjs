@@ -23,6 +23,7 @@ const app = writeApp(Object.fromEntries(modules.map((code) => [code.match(/\w+\.
 const { openOutbox } = await importApp(join(app, 'outbox.ts'));
 const { placeOrder } = await importApp(join(app, 'shop.ts'));
 
+const HOUR_MS = 3_600_000;
 const TABLES = `CREATE TABLE orders (id, email);
 CREATE TABLE sealpost_outbox (seq INTEGER PRIMARY KEY AUTOINCREMENT, id UNIQUE, committed_at, refused_by, refusal, intent)`;
 
@@ -70,11 +71,11 @@ suite('the recipe of docs/mysql.md', () => {
   });
 
   test('of two rows of one millisecond the later wins, also if it is handed over first', async () => {
-    for (const day of ['Monday', 'Tuesday']) store(notice(day, { idempotencyKey: 'a', replace: true, delay: 60_000 }));
+    for (const day of ['Monday', 'Tuesday']) store(notice(day, { idempotencyKey: 'a', replace: true, delay: HOUR_MS }));
     db.prepare('UPDATE sealpost_outbox SET committed_at = ?').run(Date.now());
     await outbox.handOver(db.prepare('SELECT *, committed_at AS committedAt FROM sealpost_outbox WHERE seq = 2').all());
     await outbox.sweep();
-    await sealpost.advance(120_000);
+    await sealpost.advance(2 * HOUR_MS);
     assert.deepEqual([subjects(sealpost), left()], [['Tuesday'], 0]);
   });
 
