@@ -137,7 +137,7 @@ codes! {
             TemplateMissing = "template_missing",
             TemplateFailed = "template_failed",
             ProviderMissing = "provider_missing";
-        /// The email's data does not fit its template. Have the app send it again with a higher `revision`, and cancel this one.
+        /// The email's data does not fit its template. Have the app send a corrected one with `replace`, which cancels this one.
         Unreadable =>
             TemplateDataIncomplete = "template_data_incomplete",
             TemplateDataInvalid = "template_data_invalid",

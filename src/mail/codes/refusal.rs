@@ -54,7 +54,7 @@ codes! {
         404 => NoSuchContent = "no_such_letter";
         /// Use one of the methods in the `Allow` header.
         405 => MethodNotAllowed = "method_not_allowed";
-        /// Another email has this key, with other recipients, sender, reply addresses, subject, content, data, headers, tags, attachments, `notBefore` or `notAfter`. If it is recorded and you meant it, do nothing, or repeat it unchanged. Only for a second email, use another key or raise `revision`.
+        /// Another email has this key, with other recipients, sender, reply addresses, subject, content, data, headers, tags, attachments, `notBefore` or `notAfter`. If it is recorded and you meant it, do nothing, or repeat it unchanged. To take its place, add `replace`. Only for a second email, use another key or raise `revision`.
         409 => KeyKnownWithOtherFingerprint = "key_known_with_other_meaning";
         /// A form with this `id` was recorded with other values. Load the form's page again to get a new `id`.
         409 => FormKnownWithOtherWords = "form_known_with_other_words";

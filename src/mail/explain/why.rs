@@ -187,7 +187,7 @@ impl Why {
                 "Nothing went out: its recipient had reached the family's max_per_recipient. That says nothing against the address, and new emails go out once the earlier ones are old enough. If the person needs this one, send it again before its deadline: the limit does not apply to that."
             }
             Self::Expired => "Nothing went out, because its deadline passed. It cannot be sent any more.",
-            Self::Canceled => "It was canceled before it went out. To send it after all, use a higher revision.",
+            Self::Canceled => "It was canceled before it went out. To send it after all, the app can repeat it with replace: true.",
             Self::FirstWasSent => {
                 "This copy is not needed, because the first email proved to have gone out. Nothing is missing."
             }
@@ -196,7 +196,7 @@ impl Why {
             Self::NotOurs => "Nothing goes out from here: another system sends it, or it is in shadow mode.",
             Self::Dead => "It cannot go on by itself, and nothing went out. Fix the cause and retry it, or cancel it.",
             Self::Incomplete => {
-                "It cannot be rendered, and nothing went out: its data do not fit its template, see the field cause. Have the app send it again with a higher revision; then cancel this one."
+                "It cannot be rendered, and nothing went out: its data do not fit its template, see the field cause. Have the app send a corrected one with replace: true, which cancels this one."
             }
             Self::Unknown => {
                 "Nobody knows whether it went out, and nothing sends it again by itself. Look it up at the provider, or decide."

@@ -352,7 +352,7 @@ fn explain_dead_letters(cause: &str) -> Explanation {
             &[Remedy::RetryDead],
         ),
         cause if INVALID_DATA_CAUSES.contains(&cause) => (
-            "Their data do not fit their template, and no retry fixes that. Let the app send them again with a higher revision, and cancel these.",
+            "Their data do not fit their template, and no retry fixes that. Let the app send corrected ones with replace: true, which cancels these.",
             &[],
         ),
         _ => (

@@ -29,7 +29,7 @@ const FIELDS: &[(&str, &str)] = &[
     ("family_not_allowed", "The app may not use this family. PRODUCER_RULES says which ones it may use."),
     ("family", "The email names a family, or a template of Resend, that the deployed families.toml does not have. A new family works once mail/ is deployed."),
     ("not_carried header_not_taken", "The family's provider would refuse a part of the email, such as a header or a file."),
-    ("key_known", "Another email was recorded with the same key before, or the app has canceled that key. If this one should go out, it needs its own key or a higher revision."),
+    ("key_known", "Another email was recorded with the same key before, or the app has canceled that key. If this one should go out, it needs its own key, or replace: true to take the other's place."),
     // `ide` matches both `identity_required` and `idempotency_key_invalid`.
     ("key ide revision send_id", "The key that identifies the email is missing, or does not fit its family."),
     ("attachments_too_large", "The email's files are too large together."),

@@ -75,7 +75,7 @@ impl<'a> Standing<'a> {
             Why::Canceled => "It was canceled before it went out.",
             Why::Dead => "It was not sent, and cannot go on by itself. Fix the cause and retry it, or cancel it.",
             Why::Incomplete => {
-                "It was not sent, because its data do not fit its template. Have the app send a corrected email with a higher revision, and cancel this one."
+                "It was not sent, because its data do not fit its template. Have the app send a corrected email with replace: true, which cancels this one."
             }
             Why::Unknown => {
                 "Nobody knows whether it went out, and Sealpost does not send it again by itself. Find out at the provider, and record the result."

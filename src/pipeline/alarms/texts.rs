@@ -139,7 +139,7 @@ pub fn action(main: &Finding, config: &Config) -> String {
         Some("Have the provider raise its rate limit, or lower PACE_PER_SECOND.")
     } else if main.trouble == Trouble::RowsRefused && RefusalCode::KeyKnownWithOtherFingerprint == reason {
         Some(
-            "Have the app store these emails anew, each with its own key or a higher revision. The refused rows do not go out by themselves, so then delete them, and dismiss this alarm.",
+            "Have the app store these emails anew, each with its own key or with replace: true. The refused rows do not go out by themselves, so then delete them, and dismiss this alarm.",
         )
     } else if let Some(tally) = &main.tally {
         Some(results::advice(tally))
