@@ -1,10 +1,13 @@
 // Finds and cancels a mail by its family and key, so that an app need not store its id.
 import type { Canceled, Standing, Status } from './answers.js';
 import type { Connection } from './connection.js';
-import { SealpostError } from './error.js';
+import { type Problem, SealpostError } from './error.js';
 import type { Options } from './exchange.js';
 import type { MailKey } from './intent.js';
 import { toJson } from './json.js';
+
+/** As many keys as the Worker takes in one request. */
+const KEYS_MAX = 200;
 
 /**
  * A state of docs/states.md, or one of these for a mail that Sealpost has not recorded:
@@ -27,62 +30,119 @@ export interface KeyCanceled {
   status: KeyStatus;
 }
 
-/** The outbox in which a mail was stored, or else a client. The functions of the same names call these members. */
+/** A client. An outbox has only `statusByKey`. The functions of the same names call these members. */
 export interface KeySource {
+  statusByKey(mails: readonly MailKey[], options?: Options): Promise<KeyState[]>;
   statusByKey(mail: MailKey, options?: Options): Promise<KeyState>;
   cancelByKey(mail: MailKey, options?: Options): Promise<KeyCanceled>;
 }
 
-/** The state of the mail with this family, key and revision. For a mail from an outbox, pass that outbox. */
-export async function statusByKey(source: KeySource, mail: MailKey, options?: Options): Promise<KeyState> {
-  return source.statusByKey(mail, options);
+type StatusSource = Pick<KeySource, 'statusByKey'>;
+
+/**
+ * The states of the newest mails with these families, keys and revisions, in the same order. For mails from an outbox,
+ * pass that outbox. A key that Sealpost refuses, as for an unknown family, has no mail, and the reason as its `cause`.
+ */
+export function statusByKey(source: StatusSource, mails: readonly MailKey[], options?: Options): Promise<KeyState[]>;
+/** The state of the newest mail with this family, key and revision. For a mail from an outbox, pass that outbox. */
+export function statusByKey(source: StatusSource, mail: MailKey, options?: Options): Promise<KeyState>;
+export async function statusByKey(
+  source: StatusSource,
+  asked: MailKey | readonly MailKey[],
+  options?: Options,
+): Promise<KeyState | KeyState[]> {
+  return source.statusByKey(asked as MailKey, options);
 }
 
 /**
- * Cancels the mail with this family, key and revision. For a mail from an outbox, pass that outbox. If it throws, as
- * with `being_sent`, call it again later.
+ * Cancels the mail from `send` that has this family, key and revision. If it throws, as with `being_sent`, call it again
+ * later. With an outbox, commit a row with `cancel: true` instead.
  */
-export async function cancelByKey(source: KeySource, mail: MailKey, options?: Options): Promise<KeyCanceled> {
-  return source.cancelByKey(mail, options);
+export async function cancelByKey(client: KeySource, mail: MailKey, options?: Options): Promise<KeyCanceled> {
+  if (typeof client?.cancelByKey === 'function') return client.cancelByKey(mail, options);
+  throw new TypeError(
+    "Sealpost: cancelByKey takes a client, and no outbox. To cancel an outbox's email, insert outboxRow({ family, idempotencyKey, cancel: true }) in your transaction: see Sealpost's docs/outbox.md.",
+  );
 }
 
-/** A whole mail serves as its key too. */
-export function keyJson({ family, key, idempotencyKey, revision }: MailKey): string {
+/** What identifies a mail. A whole mail serves as its key too. */
+interface Key {
+  family: string;
+  key?: unknown;
+  idempotencyKey?: unknown;
+  revision?: number | undefined;
+}
+
+export function keyJson({ family, key, idempotencyKey, revision }: Key): string {
   return toJson({ family, key, idempotencyKey, revision });
 }
 
-export interface KeyLookUp {
-  intents: Standing[];
+/** What Sealpost knows of one key of a list. */
+export interface KeyAnswer {
+  state?: Standing;
+  refusal?: Problem;
   /** The family's key field, if it has just one. */
   keyField?: string;
+  /** The last request to replace or cancel the key's mails. */
+  lastChange?: { committedAt: number; seq: number; refused: boolean };
 }
 
-export function lookUp({ post }: Connection, mail: MailKey, options?: Options): Promise<KeyLookUp> {
-  return post<KeyLookUp>('/v1/keys/status', { list: 'intents' }, keyJson(mail), options);
+export async function lookUp({ post }: Connection, mails: readonly Key[], options?: Options): Promise<KeyAnswer[]> {
+  const body = `{"keys":[${mails.map(keyJson).join(',')}]}`;
+  const holds = { list: 'keys', length: mails.length };
+  return (await post<{ keys: KeyAnswer[] }>('/v1/keys/status', holds, body, options)).keys;
 }
 
-export function stateIn({ intents }: KeyLookUp): KeyState {
-  const { id = null, status, cause = null, delivery = null } = intents[0] ?? {};
-  return { id, status: status ?? 'not_recorded', cause, delivery };
+/** `none` is the status of a key without a mail. */
+export function stateOf({ state, refusal }: KeyAnswer, none: KeyStatus): KeyState {
+  const { id = null, status, cause, delivery = null } = state ?? {};
+  return { id, status: status ?? none, cause: cause ?? refusal?.errors?.[0]?.code ?? null, delivery };
+}
+
+/** Makes a `statusByKey`. `many` gets as many keys as fit into a request. */
+export function oneOrMany(
+  one: (mail: MailKey, options?: Options) => Promise<KeyState>,
+  many: (mails: readonly MailKey[], options?: Options) => Promise<KeyState[]>,
+): KeySource['statusByKey'] {
+  async function either(asked: MailKey | readonly MailKey[], options?: Options): Promise<KeyState | KeyState[]> {
+    if (!Array.isArray(asked)) return one(asked as MailKey, options);
+    const states: KeyState[] = [];
+    for (let at = 0; at < asked.length; at += KEYS_MAX)
+      states.push(...(await many(asked.slice(at, at + KEYS_MAX), options)));
+    return states;
+  }
+  return either as KeySource['statusByKey'];
 }
 
 export function byKey(connection: Connection): KeySource {
   const { post } = connection;
-  async function stateOf(mail: MailKey, options?: Options): Promise<KeyState> {
-    return stateIn(await lookUp(connection, mail, options));
+
+  /** Unlike a list's, this request fails if its key is refused. */
+  async function standingOf(mail: MailKey, options?: Options): Promise<Standing | undefined> {
+    const holds = { list: 'intents' };
+    return (await post<{ intents: Standing[] }>('/v1/keys/status', holds, keyJson(mail), options)).intents[0];
+  }
+
+  async function one(mail: MailKey, options?: Options): Promise<KeyState> {
+    const state = await standingOf(mail, options);
+    return stateOf(state ? { state } : {}, 'not_recorded');
+  }
+
+  async function many(mails: readonly MailKey[], options?: Options): Promise<KeyState[]> {
+    return (await lookUp(connection, mails, options)).map((answer) => stateOf(answer, 'not_recorded'));
   }
 
   async function cancel(mail: MailKey, options?: Options): Promise<KeyCanceled> {
-    const { id = null, status, merged } = (await lookUp(connection, mail, options)).intents[0] ?? {};
+    const { id = null, status, merged } = (await standingOf(mail, options)) ?? {};
     // The mail of a merged request also stands for others.
     if (id === null || merged) return { id, canceled: false, status: status ?? 'not_recorded' };
     try {
       return await post<Canceled>(`/v1/intents/${id}/cancel`, { value: 'canceled' }, '{}', options);
     } catch (error) {
       if (!(error instanceof SealpostError && error.code === 'too_late')) throw error;
-      return { id, canceled: false, status: (await stateOf(mail, options)).status };
+      return { id, canceled: false, status: (await one(mail, options)).status };
     }
   }
 
-  return { statusByKey: stateOf, cancelByKey: cancel };
+  return { statusByKey: oneOrMany(one, many), cancelByKey: cancel };
 }

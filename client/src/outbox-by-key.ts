@@ -1,92 +1,90 @@
-// Finds and cancels a mail that may still be a row of the app's outbox. The table is read first: a row that has left it
+// Finds mails that may still be rows of the app's outbox. The table is read before their states: a row that has left it
 // by then is recorded in Sealpost.
-//
-// The IO steps of a cancellation, and what a crash right after each leaves behind:
-//
-// 1. Post the key's rows as canceled. Deleting them would not be enough, since a sweep may have read them. A mail that
-//    was new is now canceled, and the next sweep marks its row as refused.
-// 2. Delete the rows, also refused ones. A mail that Sealpost had before still waits, and the app has had no response.
-// 3. Cancel the mail in Sealpost. Only its response tells the app that the mail is canceled.
-import { byKey, type KeyLookUp, type KeySource, type KeyState, keyJson, lookUp, stateIn } from './by-key.js';
+import { type KeyAnswer, type KeySource, type KeyState, keyJson, lookUp, oneOrMany, stateOf } from './by-key.js';
 import type { Connection } from './connection.js';
 import { SealpostError } from './error.js';
 import type { Options } from './exchange.js';
 import type { MailKey } from './intent.js';
-import { haveSameKey, keyedOf, lacksKey, rangesOfKey } from './outbox-ids.js';
-import { type Post, SMALL_PAGE_ROWS } from './outbox-poster.js';
+import { clueOf, type Keyed, keyedOf, keyText, lacksKey, rangesOfKey } from './outbox-ids.js';
 import type { OutboxTable, PageRow } from './outbox-table.js';
 
-/** The errors for a family or key that Sealpost does not take, and under which it has recorded nothing. */
-const KEY_REFUSED = ['intents_invalid', 'not_allowed'];
+/** A row whose `intent` has been parsed. */
+type Row = PageRow & { mail: Keyed & { replace?: unknown; cancel?: unknown } };
+type Order = Pick<PageRow, 'committedAt' | 'seq'>;
 
-export function outboxByKey(table: OutboxTable, post: Post, connection: Connection): KeySource {
-  const sealpost = byKey(connection);
+const TEXT_OR_LONG_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|(?<=:\s*)(-?\d{16,})(?=\s*[,}])/g;
 
+export function outboxByKey(table: OutboxTable, connection: Connection): Pick<KeySource, 'statusByKey'> {
   /** A row may have an `idempotencyKey` as its family's only key field, and only Sealpost knows that field's name. */
-  async function askFirst(mail: MailKey, options?: Options): Promise<KeyLookUp> {
-    try {
-      if (mail.idempotencyKey !== undefined) return await lookUp(connection, mail, options);
-    } catch (error) {
-      if (!isKeyRefused(error)) throw error;
-    }
-    return { intents: [] };
+  async function keyFieldsOf(mails: readonly MailKey[], options?: Options): Promise<Map<string, string | undefined>> {
+    const named = mails.filter(({ idempotencyKey }) => idempotencyKey !== undefined);
+    const samples = [...new Set(named.map(({ family }) => family))].map((family) => ({ family, idempotencyKey: 0 }));
+    const answers = samples.length > 0 ? await lookUp(connection, samples, options) : [];
+    return new Map(samples.map(({ family }, at) => [family, answers[at]?.keyField]));
   }
 
-  async function* rowsOf(mail: MailKey, { keyField }: KeyLookUp, options?: Options): AsyncGenerator<PageRow[]> {
-    // The rows that lack the same value are other people's. This throws, unless the family has no such field.
-    if (lacksKey(mail)) await sealpost.statusByKey(mail, options);
-    const asStored = keyedOf({ intent: keyJson(mail) });
-    for await (const page of table.pages(rangesOfKey(mail, keyField), () => ({
-      rowsMax: SMALL_PAGE_ROWS,
-      except: [],
-    }))) {
-      table.assertNoneHidden();
-      const rows = page.filter((row) => haveSameKey(keyedOf(row), asStored));
-      if (rows.length > 0) yield rows;
+  async function rowsByKey(mails: readonly MailKey[], options?: Options): Promise<Map<string, Row[]>> {
+    const keyFields = await keyFieldsOf(mails, options);
+    const ranges = mails.flatMap((mail) =>
+      rangesOfKey(mail, mail.idempotencyKey === undefined ? undefined : keyFields.get(mail.family)),
+    );
+    const found = await table.outlines(ranges, mails.map(clueOf));
+    table.assertNoneHidden();
+    const byKey = new Map<string, Row[]>();
+    for (const row of found.sort(compare)) {
+      const mail = parsed(row.intent);
+      const rows = byKey.get(keyText(mail)) ?? [];
+      rows.push({ ...row, mail });
+      byKey.set(keyText(mail), rows);
     }
+    return byKey;
   }
 
-  return {
-    async statusByKey(mail, options) {
-      const known = await askFirst(mail, options);
-      if (known.intents.length > 0) return stateIn(known);
-      let status: 'absent' | 'refused' | 'in_outbox' = 'absent';
-      for await (const rows of rowsOf(mail, known, options)) {
-        status = rows.some(({ refusedBy }) => refusedBy === null) ? 'in_outbox' : 'refused';
-        if (status === 'in_outbox') break;
-      }
-      const state = await ifRecorded(sealpost.statusByKey(mail, options), status !== 'absent');
-      return state ?? { id: null, status, cause: null, delivery: null };
-    },
+  async function find(mails: readonly MailKey[], options?: Options): Promise<(KeyAnswer & { rows: Row[] })[]> {
+    const byKey = await rowsByKey(mails, options);
+    const answers = await lookUp(connection, mails, options);
+    return mails.map((mail, at) => {
+      const answer = answers[at] ?? {};
+      // The rows that lack the same value are other people's. Sealpost takes the key if the family has no such field.
+      const rows = answer.refusal && lacksKey(mail) ? [] : byKey.get(keyText(parsed(keyJson(mail))));
+      return { ...answer, rows: rows ?? [] };
+    });
+  }
 
-    async cancelByKey(mail, options) {
-      for await (const rows of rowsOf(mail, await askFirst(mail, options), options)) {
-        const canceled = rows.map((row) => ({ ...row, canceled: true as const }));
-        // Sealpost records a refused row as a canceled mail with its key, and without content. An alarm about that row
-        // may stay until an admin dismisses it.
-        await post(canceled, options);
-        // Sealpost cannot record a refused row's key if it has a value that is not allowed, or if the app may not use
-        // the family. Such a row is deleted all the same, and goes out only if a deployment cures it in the seconds in
-        // which a sweep is still posting it.
-        await table.delete(rows);
-      }
-      const result = await sealpost.cancelByKey(mail, options);
-      return result.id === null ? { ...result, status: 'absent' } : result;
-    },
-  };
+  async function one(mail: MailKey, options?: Options): Promise<KeyState> {
+    const [found = { rows: [] }] = await find([mail], options);
+    // Without a row, a refused key is the caller's mistake. With one, its family may merely await its deployment.
+    if (found.refusal && found.rows.length === 0)
+      throw new SealpostError(found.refusal.code === 'not_allowed' ? 403 : 422, found.refusal, false);
+    return newestState(found);
+  }
+
+  return { statusByKey: oneOrMany(one, async (mails, options) => (await find(mails, options)).map(newestState)) };
 }
 
-function isKeyRefused(error: unknown): boolean {
-  return error instanceof SealpostError && KEY_REFUSED.includes(error.code);
+/** A number beyond 2^53 would be rounded to its neighbour's key, so it becomes a text. */
+function parsed(json: string): Row['mail'] {
+  return keyedOf({ intent: json.replace(TEXT_OR_LONG_NUMBER, (text, number) => (number ? `"${number}"` : text)) });
 }
 
-/** Without a row, a refused key is the caller's mistake. With one, its family may merely await its deployment. */
-async function ifRecorded(call: Promise<KeyState>, hasRow: boolean): Promise<KeyState | undefined> {
-  try {
-    const result = await call;
-    return result.id === null ? undefined : result;
-  } catch (error) {
-    if (hasRow && isKeyRefused(error)) return undefined;
-    throw error;
-  }
+/**
+ * The state of a key's newest mail, which is a row's if that replaces the recorded mail or there is none. A cancellation
+ * counts only once Sealpost has it, since the mail may go out until then.
+ */
+function newestState(found: KeyAnswer & { rows: Row[] }): KeyState {
+  const open = found.rows.filter((row) => row.mail.cancel !== true && !isOutdated(row, found));
+  const replacement = open.map(({ mail }) => mail.replace).lastIndexOf(true);
+  if (open.length === 0 || (found.state && replacement < 0)) return stateOf(found, 'absent');
+  const waits = open.slice(Math.max(replacement, 0)).some(({ refusedBy }) => refusedBy === null);
+  return { id: null, status: waits ? 'in_outbox' : 'refused', cause: null, delivery: null };
+}
+
+/** A row stays in the table for a while after Sealpost has taken it, or a later change of its key. */
+function isOutdated(row: Row, { lastChange }: KeyAnswer): boolean {
+  if (!lastChange || (lastChange.refused && lastChange.seq === row.seq)) return false;
+  return compare(row, lastChange) <= 0;
+}
+
+function compare(one: Order, other: Order): number {
+  return one.committedAt - other.committedAt || one.seq - other.seq;
 }

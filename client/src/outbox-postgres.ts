@@ -90,6 +90,9 @@ export function postgresEngine(run: RunSql): Engine {
     // The cast is for a column that an ORM has created without a time zone.
     committedMs: 'floor(extract(epoch FROM committed_at::timestamptz) * 1000)::float8',
     nowMs: '(extract(epoch FROM now()) * 1000)::float8',
+    // It cuts the long texts out of the content and the files. A cast to JSON would fail for all because of one bad row.
+    outline: String.raw`CASE WHEN octet_length(intent) < 4000 THEN intent
+      ELSE regexp_replace(intent, '"(html|text|content)"\s*:\s*"([^"\\]|\\.){200,}"', '"":0', 'g') END`,
     items: 'json_array_elements(?::json)',
     // In a plain join, Postgres would read the whole table for each item. The OFFSET keeps it from making one of this.
     rowsById: (condition) => `LATERAL (SELECT * FROM sealpost_outbox WHERE id ${condition} OFFSET 0) o`,
@@ -102,7 +105,7 @@ export function postgresEngine(run: RunSql): Engine {
       if (fault === 'transaction' || fault === 'writable' || fault === 'undeletable') throw new Error(FAULTS[fault]);
       engine.warning = fault ? new Error(FAULTS[String(fault)]) : undefined;
       // Under a policy with a condition, also an additional one `AS RESTRICTIVE`, each sweep reports an error, and
-      // `statusByKey` and `cancelByKey` throw. The sweep cannot compare two different conditions, so it may hand over a
+      // `statusByKey` throws. The sweep cannot compare two different conditions, so it may hand over a
       // row that it then cannot delete.
       engine.mayHideRows = fault === 'hidden';
       return rows.filter(({ id }) => typeof id === 'string');

@@ -13,6 +13,8 @@ export const OUTBOX_SCHEMA: readonly [table: string, index: string] = [
   'CREATE INDEX IF NOT EXISTS sealpost_outbox_sweep ON sealpost_outbox (refused_by)',
 ];
 
+const OUTLINED = ['family', 'key', 'idempotencyKey', 'revision', 'replace', 'cancel'];
+
 /** Far more than the promises that an ORM or an async function puts around a result. No IO ends within any number. */
 const MICROTASKS_MAX = 200;
 
@@ -46,6 +48,7 @@ export function sqliteEngine(run: RunSql): Engine {
     committedMs:
       "coalesce(CAST(iif(typeof(committed_at) = 'text', unixepoch(committed_at) * 1000, committed_at) AS INTEGER), 0)",
     nowMs: "unixepoch('subsec') * 1000",
+    outline: `iif(json_valid(intent), json_object(${OUTLINED.map((name) => `'${name}', intent -> '$.${name}'`)}), '{}')`,
     items: 'json_each(?)',
     rowsById: (condition) => `sealpost_outbox o ON o.id ${condition}`,
     lock: (ids) => ids,

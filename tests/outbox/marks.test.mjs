@@ -66,7 +66,6 @@ for (const [name, engine] of Object.entries(ENGINES)) {
       for (const { error, ...counts } of [await local.sweep(), await local.handOver(row)])
         assert.deepEqual([error.code, counts], ['table_taken', NOTHING]);
       assert.equal(local.requests, 2);
-      await assert.rejects(local.cancelByKey(receipt), { code: 'table_taken' });
       assert.deepEqual(await ids(), [row.id, 'sealpost-mark']);
       await assertSent([]);
 

@@ -28,8 +28,7 @@ cpSync(join(folder, 'node_modules', 'sealpost', 'dist', 'starter'), project, { r
 writeFileSync(join(project, 'wrangler.toml'), wranglerToml({}));
 
 const load = (name) => import(pathToFileURL(createRequire(join(folder, 'package.json')).resolve(name)));
-export const { cancelByKey, createSqlOutbox, handOver, outboxRow, OUTBOX_SCHEMA, OUTBOX_SCHEMA_POSTGRES } =
-  await load('sealpost');
+export const { createSqlOutbox, handOver, outboxRow, OUTBOX_SCHEMA, OUTBOX_SCHEMA_POSTGRES } = await load('sealpost');
 const { createTestClient } = await load('sealpost/testing');
 
 export const newSealpost = () => createTestClient({ project, vars: { BINDING_APPS: 'shop' } });

@@ -5,7 +5,6 @@ import { Client } from 'pg';
 import postgres from 'postgres';
 import {
   blocksOf,
-  cancelByKey,
   createSqlOutbox,
   handOver,
   newSealpost,
@@ -160,7 +159,7 @@ suite('the traps of Postgres', () => {
       "CREATE POLICY own ON sealpost_outbox USING (current_user = 'shop'); GRANT ALL ON sealpost_outbox TO shop; SET ROLE shop",
     );
     assert.equal((await handOver(outbox, await insert(notice('seen')))).handedOver, 1);
-    await assert.rejects(cancelByKey(outbox, { family: 'notice', idempotencyKey: 'a' }), /row-level security hides/);
+    await assert.rejects(outbox.statusByKey({ family: 'notice', idempotencyKey: 'a' }), /row-level security hides/);
     const policies = ['SELECT', 'UPDATE', 'DELETE'].map(
       (command) => `CREATE POLICY may_${command} ON sealpost_outbox FOR ${command} TO shop USING (true);`,
     );

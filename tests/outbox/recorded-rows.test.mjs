@@ -30,7 +30,8 @@ for (const file of readdirSync(FOLDER).filter((name) => name.endsWith('.json')))
 
       const states = await Promise.all(['invalid', 'waiting', 'spelt'].map(statusOf));
       assert.deepEqual(states, ['refused', 'in_outbox', 'in_outbox']);
-      assert.equal((await client.cancelByKey(outbox, mail('spelt'))).canceled, true);
+      const { family, key, idempotencyKey } = mail('spelt');
+      await insert(engine, client.outboxRow({ family, key, idempotencyKey, cancel: true }));
 
       // An app that dies between the hand-over and the deletion leaves a row whose mail Sealpost has.
       const body = { rows: [{ committedAt: Date.now(), intent: JSON.stringify(mail('posted')) }] };

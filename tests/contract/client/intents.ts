@@ -78,10 +78,13 @@ export async function sendOne(): Promise<boolean> {
 export async function byKey(): Promise<void> {
   const outbox = createSqlOutbox({ url: 'https://mail.example.com', postgres: async () => ({ rows: [] }) });
   await handOver(outbox, [outboxRow({ family: 'invitation', to, data }), ...right.map(outboxRow)]);
-  await cancelByKey(outbox, { family: 'invitation', key: { invitationId: 'inv-1' }, revision: 1 });
+  await cancelByKey(createClient({}), { family: 'invitation', key: { invitationId: 'inv-1' }, revision: 1 });
+  // @ts-expect-error: an outbox cancels by a row
+  await cancelByKey(outbox, { family: 'invitation', key: { invitationId: 'inv-1' } });
+  (await statusByKey(outbox, right)).map(({ status }) => status);
   await Promise.all(right.map((mail) => statusByKey(createClient({}), mail)));
   // @ts-expect-error: another family's key
-  await cancelByKey(outbox, { family: 'invitation', key: { reference: 7 } });
+  await statusByKey(outbox, { family: 'invitation', key: { reference: 7 } });
   // @ts-expect-error: a retry would be a second mail
   await createClient({}).send({ family: 'notice', to, content });
 }
