@@ -21,6 +21,17 @@ export interface EventData {
   headers: { name: string; value: string }[];
   sealpost: {
     family: FamilyName;
+    /**
+     * The mail's `idempotencyKey`, as the app gave it. A mail that is sensitive or has a secret shows no key, nor does
+     * one whose content is deleted.
+     */
+    idempotencyKey?: string | number;
+    /** Its `key`, likewise. */
+    key?: Record<string, string | number>;
+    /** Its revision. It comes with either key. */
+    revision?: number;
+    /** True beside a key that belongs to a newer mail by now. If you track mails by key, skip this event. */
+    replaced?: boolean;
     /** The cause of the mail's new state, or the type of the provider event. */
     cause: string;
     /**

@@ -115,7 +115,7 @@ pub const ROUTES: &[Route] = &[
     route(Post, "/v1/outbox", Producer, 200, Endpoint::RecordOutbox,
         "Records or refuses each of up to 100 rows of an app's own outbox."),
     route(Post, "/v1/keys/status", Producer, 200, Endpoint::StatusByKey,
-        "Gets the id and the state of the email with this family, key and revision."),
+        "Gets the id and the state of the newest email with a family, key and revision, or those of up to 200 such keys."),
     route(Post, "/emails", Producer, 200, Endpoint::Emails(Emails::Send),
         "Resend's API: records one email."),
     route(Post, "/emails/batch", Producer, 200, Endpoint::Emails(Emails::SendBatch),

@@ -49,7 +49,7 @@ pub(crate) async fn wake<W: World>(world: &W, config: &Config, request: &Request
     }
     // `None` applies no filter by app. The router refuses this endpoint to an app that may see only its own mails.
     let rows = states(world.database(), &ids, None).await?;
-    Ok(states_response(&rows, false, None).then_publish(to_publish))
+    Ok(states_response(IntentState::of_all(&rows), None).then_publish(to_publish))
 }
 
 /// `GET /v1/intents?ids=...`
@@ -57,11 +57,8 @@ pub(crate) async fn list<W: World>(world: &W, config: &Config, request: &Request
     let text = request.parameter("ids").unwrap_or_default();
     let ids: Vec<&str> = text.split(',').map(str::trim).filter(|id| !id.is_empty()).collect();
     check_ids(&ids)?;
-    Ok(states_response(
-        &states(world.database(), &ids, config.isolated_caller().as_deref()).await?,
-        false,
-        None,
-    ))
+    let rows = states(world.database(), &ids, config.isolated_caller().as_deref()).await?;
+    Ok(states_response(IntentState::of_all(&rows), None))
 }
 
 fn check_ids(ids: &[&str]) -> Result<(), Response> {
@@ -75,14 +72,16 @@ fn check_ids(ids: &[&str]) -> Result<(), Response> {
 }
 
 /// Builds the response of both endpoints.
-///
-/// `asked` is the requested id, and `id` that of its mail, if there is one. `cause` is the reason for the status, and
-/// `delivery` the provider's report. `secret` is not itself secret: it says whether a letterbox row's mail has the
-/// row's own one-time code (`stored`) or an earlier one (`reused`).
-pub(super) fn states_response(rows: &[KnownStatus], is_merged: bool, key_field: Option<&str>) -> Response {
-    let intents = rows
-        .iter()
-        .map(|row| IntentState {
+pub(super) fn states_response(intents: Vec<IntentState<'_>>, key_field: Option<&str>) -> Response {
+    Response::json(200, IntentStates { intents, key_field })
+}
+
+impl<'a> IntentState<'a> {
+    /// `asked` is the requested id, and `id` that of its mail, if there is one. `cause` is the reason for the status,
+    /// and `delivery` the provider's report. `secret` is not itself secret: it says whether a letterbox row's mail has
+    /// the row's own one-time code (`stored`) or an earlier one (`reused`).
+    pub(super) fn of(row: &'a KnownStatus, is_merged: bool) -> Self {
+        Self {
             asked: &row.asked,
             id: row.id.as_deref(),
             family: row.family.as_deref(),
@@ -92,9 +91,12 @@ pub(super) fn states_response(rows: &[KnownStatus], is_merged: bool, key_field: 
             updated_at: time(row.updated_at),
             secret: row.secret.as_deref(),
             merged: is_merged.then_some(true),
-        })
-        .collect();
-    Response::json(200, IntentStates { intents, key_field })
+        }
+    }
+
+    fn of_all(rows: &'a [KnownStatus]) -> Vec<Self> {
+        Vec::from_iter(rows.iter().map(|row| Self::of(row, false)))
+    }
 }
 
 responses! {

@@ -214,6 +214,12 @@ responses! {
     }
 }
 
+impl<'a> OutboxRefusal<'a> {
+    pub(super) fn of(Problem { code, errors }: &'a Problem) -> Self {
+        Self { code: *code, errors }
+    }
+}
+
 impl<'a> OutboxResult<'a> {
     fn of(verdict: &'a Verdict) -> Self {
         let (id, problem, depends_on_settings) = match verdict {
@@ -226,7 +232,7 @@ impl<'a> OutboxResult<'a> {
         };
         Self {
             id,
-            refusal: problem.map(|Problem { code, errors }| OutboxRefusal { code: *code, errors }),
+            refusal: problem.map(OutboxRefusal::of),
             depends_on_settings,
         }
     }

@@ -6,7 +6,7 @@ use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde_json::{Map, Value};
 
 use super::emails::{errors, send, stored, translate};
-use super::{events, flows, forms, intents, letterbox, outbox, provider_events, replays, resubscribe};
+use super::{events, flows, forms, intents, keys, letterbox, outbox, provider_events, replays, resubscribe};
 use crate::flows::{applications, demo_requests, invitations, pledges, renewals};
 use crate::http::responses::{Paged, ProblemDocument};
 use crate::mail::intent;
@@ -23,7 +23,7 @@ pub fn bodies(name: &str) -> Option<Bodies> {
         "POST /v1/intents" => exchange::<intent::IntentsRequest, intents::Recorded>(),
         "GET /v1/intents" => json::<letterbox::IntentStates>(),
         "POST /v1/outbox" => exchange::<outbox::OutboxRequest, outbox::OutboxResults>(),
-        "POST /v1/keys/status" => exchange::<intent::MailKeyRequest, letterbox::IntentStates>(),
+        "POST /v1/keys/status" => exchange::<OneOrList<intent::MailKeyRequest, keys::KeysRequest>, OneOrList<letterbox::IntentStates, keys::KeyAnswers>>(),
         "GET /v1/events" => json::<events::EventPage>(),
         "POST /v1/replays" => exchange::<intent::replay::ReplayBody, replays::ReplayResponse>().or_status(200),
         "POST /v1/wake" => exchange::<letterbox::WakeRequest, letterbox::IntentStates>(),
@@ -96,6 +96,15 @@ fn json<T: JsonSchema>() -> Bodies {
         response: SchemaGenerator::subschema_for::<T>,
         other_statuses: Vec::new(),
     }
+}
+
+/// The form for one key, or that for a list.
+#[derive(JsonSchema)]
+#[schemars(untagged, inline)]
+#[expect(dead_code, reason = "it only has a schema")]
+enum OneOrList<One, List> {
+    One(One),
+    List(List),
 }
 
 fn exchange<Request: JsonSchema, Response: JsonSchema>() -> Bodies {

@@ -66,7 +66,13 @@ pub struct Done {
 /// Parses the intents that a flow has built, with the same validation as for an app's.
 fn parse_drafts<W: World>(world: &W, config: &Config, drafts: &[Value]) -> Result<Vec<Intent>, Problem> {
     let families = Families::of(world, config);
-    drafts.iter().map(|draft| parse_intent(draft, &families)).collect()
+    let parse = |draft| {
+        let mut intent = parse_intent(draft, &families)?;
+        // The key is the flow's own, and may be an id that grants access.
+        intent.content.key = None;
+        Ok(intent)
+    };
+    drafts.iter().map(parse).collect()
 }
 
 /// Builds the response entries and the list to publish for recorded intents, which must all be distinct.

@@ -12,6 +12,7 @@ use serde::Serialize;
 use super::codes::codes;
 use super::delivery::EventKind;
 use super::id::{is_outbox_id, is_uuid};
+use super::message::given_key::GivenKey;
 use super::status::Status;
 use super::time::Millis;
 use super::time::backoff::backoff;
@@ -175,6 +176,9 @@ pub struct EventHeader {
 pub struct OwnData {
     /// The mail's family.
     pub family: String,
+    /// The mail's key.
+    #[serde(flatten)]
+    pub key: Option<GivenKey>,
     /// The cause of the mail's new state, or the type of the provider's event.
     pub cause: String,
     /// Whom a bounce blames, or a delay whose reason is known: `address`, `set_up` (the sender or the content) or `unclear`. Otherwise it is left out.

@@ -111,6 +111,7 @@ pub fn compose<'a>(sender: &'a Sender, draft: &Draft<'a>) -> Result<Message<'a>,
         tags,
         tag_spelling,
         attachments: _,
+        key: _,
         // Only a template sees these.
         time_zone: _,
         locale: _,

@@ -263,6 +263,8 @@ describe('the HTTP surface and its snapshot', () => {
     assert.deepEqual((await done('POST /v1/outbox', { rows })).rows.map((row) => row.refusal?.code), [undefined, 'intents_invalid']);
     const { family, key: knownKey, idempotencyKey } = known;
     assert.equal((await done('POST /v1/keys/status', { family, key: knownKey, idempotencyKey })).intents[0].family, family);
+    const { keys } = await done('POST /v1/keys/status', { keys: [family, 'undeployed'].map((family) => ({ family, key: knownKey, idempotencyKey })) });
+    assert.deepEqual([keys[0].state.family, keys[1].refusal.code], [family, 'intents_invalid']);
     if (isObject) return;
     const letter = randomUUID();
     await stack.sql('INSERT INTO letterbox (id, intent, created_at) VALUES (?, ?, ?)', [letter, JSON.stringify({ ...known, idempotencyKey: letter }), Date.now()]);

@@ -422,51 +422,27 @@ suite("the code of docs/d1.md and docs/outbox.md, with the test client, Drizzle 
     assert.deepEqual(subjects(sealpost), ['Your receipt', 'paid', 'Your receipt']);
   });
 
-  test('a mail is found and canceled by its key, wherever it is', async (context) => {
+  test('the newest mail of each key is found, wherever it is', async (context) => {
     context.mock.method(console, 'error', () => {});
-    const store = (id, more) => outbox.statement(notice(`reminder-${id}`, more)).run();
-    await store('pending', { delay: HOUR_MS });
-    await store('pending', { to: 'other@example.com' });
-    await store('refused', { to: 'ada' });
+    const store = (key, more) => outbox.statement(notice(key, more)).run();
+    for (const key of ['pending', 'moved', 'mistyped', 'canceled']) await store(key, { delay: HOUR_MS });
     await store('sent');
     await outbox.sweep();
-    await store('in_outbox');
-    for (const id of ['pending', 'refused', 'in_outbox', 'sent', 'absent']) {
-      const result = await runBlock(
-        'cancelByKey',
-        { statusByKey, cancelByKey, outbox, booking: { id } },
-        '[status, canceled]',
-      );
-      assert.deepEqual(result, [id, !['sent', 'absent'].includes(id)]);
-    }
-    const undeployed = notice('a', { family: 'undeployed' });
-    await assert.rejects(cancelByKey(outbox, undeployed), /family_unknown/);
-    await outbox.statement(undeployed).run();
-    const first = await cancelByKey(outbox, undeployed);
-    assert.deepEqual([first.canceled, first.status, await cancelByKey(outbox, undeployed)], [true, 'canceled', first]);
-
-    await store('absent');
-    assert.deepEqual([await outbox.sweep(), await outbox.refused()], [{ handedOver: 1, refused: 0 }, []]);
-    await sealpost.advance(HOUR_MS);
-    assert.deepEqual(subjects(sealpost), ['reminder-sent', 'reminder-absent']);
-  });
-
-  test('a booking that is moved gets only its new reminder', async () => {
-    const booking = { id: 7, revision: 0, email: order.email };
-    const values = { statusByKey, cancelByKey, outbox, booking };
-    await outbox.statement(notice('reminder-7', { delay: HOUR_MS })).run();
+    await store('pending', { to: 'other@example.com' });
+    await store('refused', { to: 'ada' });
+    await store('mistyped', { to: 'ada', replace: true });
+    for (const idempotencyKey of ['canceled', 'absent'])
+      await outbox.statement({ family: 'notice', idempotencyKey, cancel: true }).run();
     await outbox.sweep();
-    await runBlock('moveBooking', {
-      ...values,
-      reminder: { family: 'notice', idempotencyKey: 'reminder-7', revision: 0 },
-      content: { subject: 'moved', text: 'Tomorrow.' },
-      remindAt: new Date('2090-01-01T02:00:00Z'),
-      moveBooking: (_id, _revision, { id, intent }) =>
-        d1.db.prepare('INSERT INTO sealpost_outbox (id, intent) VALUES (?, ?)').bind(id, intent).run(),
-    });
-    await sealpost.advance(2 * HOUR_MS);
-    assert.deepEqual(subjects(sealpost), ['moved']);
-    assert.equal(await runBlock('cancelByKey', { ...values, booking: { id: 7, revision: 1 } }, 'status'), 'sent');
+    await store('in_outbox');
+    await store('moved', { replace: true });
+    const states = ['pending', 'refused', 'in_outbox', 'sent', 'canceled', 'absent'];
+    const undeployed = notice('a', { family: 'undeployed' });
+    const mails = [...[...states, 'moved', 'mistyped'].map((key) => notice(key)), undeployed];
+    const statuses = async (source) => (await statusByKey(source, mails)).map(({ status }) => status);
+    assert.deepEqual(await statuses(outbox), [...states, 'in_outbox', 'refused', 'absent']);
+    assert.deepEqual((await statuses(sealpost)).slice(-3), ['pending', 'canceled', 'not_recorded']);
+    await assert.rejects(statusByKey(outbox, undeployed), /family_unknown/);
   });
 
   test('the scheduled handler takes a row that was left, and fails if its sweep does', async (context) => {
@@ -495,28 +471,11 @@ suite("the code of docs/d1.md and docs/outbox.md, with the test client, Drizzle 
     await d1.db.batch(keys.map((key) => outbox.statement({ ...key, to: 'ada@example.com', content })));
     await outbox.sweep();
     for (const key of [...keys, { family: 'notice' }]) {
-      await assert.rejects(cancelByKey(outbox, key), { code: 'intents_invalid' });
-      assert.equal((await outbox.refused()).length, keys.length);
       await assert.rejects(statusByKey(outbox, key), { code: 'intents_invalid' });
     }
     const whole = { family: 'notice', key: { reference: 'whole', undeclared: undefined } };
     await outbox.statement({ ...whole, to: 'ada@example.com', content }).run();
-    assert.equal((await cancelByKey(outbox, whole)).canceled, true);
-  });
-
-  test('a row that is canceled while a sweep posts it stays unsent', async () => {
-    const mail = notice('due');
-    await outbox.statement(mail).run();
-    let result;
-    const fetch = async (...request) => {
-      result = await cancelByKey(outbox, mail);
-      return sealpost.binding.fetch(...request);
-    };
-    assert.deepEqual(await createOutbox({ db: d1.db, fetcher: { fetch } }).sweep(), { handedOver: 0, refused: 0 });
-    assert.deepEqual(
-      [result.canceled, (await statusByKey(outbox, mail)).status, sealpost.mails],
-      [true, 'canceled', []],
-    );
+    assert.equal((await statusByKey(outbox, whole)).status, 'in_outbox');
   });
 
   test('the client cancels a mail from send by its key', async () => {

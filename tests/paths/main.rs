@@ -61,6 +61,7 @@ mod held_mails;
 mod hrana;
 mod intake;
 mod json_reads;
+mod key_states;
 mod latest_event;
 mod left_out;
 mod lift_bounces;

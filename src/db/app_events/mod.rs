@@ -54,6 +54,8 @@ pub struct EventRow {
     pub created_at: Millis,
     /// The id that the app sees: `outbox_id`, or the original's id if an operator sent this mail in place of another.
     pub email_id: String,
+    /// Whether `email_id` is that of an operator's copy, which the mail's key does not find.
+    pub is_further_copy: bool,
     /// The mail.
     pub mail: StoredMail,
 }

@@ -15,6 +15,9 @@ coalesce(e.dated_at, r.at, e.at) AS dated_at,
 r.recipient_hash, r.details, r.fault, {stored_mail}, o.created_at,
 -- A mail that an operator sent in place of another is reported under the original's id (`first_id`).
 coalesce(o.first_id, o.id) AS email_id,
+iif(
+  coalesce(o.first_id, o.id) = o.id, o.copy_of, (SELECT root.copy_of FROM outbox root WHERE root.id = o.first_id)
+) IS NOT NULL AS is_further_copy,
 -- The provider's error message may quote a one-time code from the mail, which has to be masked. So HTML and text are
 -- read only for events with such a message, and only up to 40000 bytes, which keeps a hundred events below 4 MB.
 CASE

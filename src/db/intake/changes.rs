@@ -7,7 +7,7 @@
 use libsql::Value;
 use serde::Serialize;
 
-use super::record::NewIntent;
+use super::record::{NewIntent, NewKey};
 use crate::config::Owners;
 use crate::db::operate::cancel::BY_APP;
 use crate::db::query::json;
@@ -44,6 +44,14 @@ struct Summary<'a> {
     key: Option<&'a String>,
     first_keys: &'a [String],
     request_hash: &'a str,
+}
+
+/// A replacement's change, with the hashes of its key.
+#[derive(Serialize)]
+struct Replacement<'a> {
+    #[serde(flatten)]
+    change: Summary<'a>,
+    keys: &'a [NewKey],
 }
 
 impl Change {
@@ -96,7 +104,10 @@ pub(super) fn make_room(intents: &[NewIntent], now: Millis) -> Vec<Statement> {
     }
     let summaries = Vec::from_iter(replacements.iter().map(|(_, change)| change.summary()));
     let changes = &json(&summaries);
-    let keys = replacements.iter().map(|(mail, change)| (change.summary(), &mail.keys));
+    let keys = replacements.iter().map(|(mail, change)| Replacement {
+        change: change.summary(),
+        keys: &mail.keys,
+    });
     let decisions = replacements
         .iter()
         .map(|(mail, change)| change.decide(Some(mail), &mail.former.owners));
@@ -104,6 +115,7 @@ pub(super) fn make_room(intents: &[NewIntent], now: Millis) -> Vec<Statement> {
         query!("intake/release_changed_keys", changes),
         query!("intake/link_kept_mails", replacements = json(&Vec::from_iter(keys))),
         query!("intake/unmark_kept_mails", changes),
+        query!("intake/note_replaced", changes),
     ];
     decisions
         .chain(end_earlier_mails(&summaries, now))

@@ -55,14 +55,47 @@ pub struct Known {
     pub is_identical: bool,
     /// Whether the caller recorded the mail.
     pub is_own: bool,
-    /// Whether it was merged into another intent's mail.
-    pub is_merged: bool,
 }
 
 /// Returns the intents that are recorded already. The intake asks only if the current settings refuse some.
 pub async fn known(database: &impl Database, intents: &[NewIntent]) -> Result<Vec<Known>, DatabaseError> {
     let statement = query!("intake/known", intents = lookup_json(intents), owners = owners(intents));
     read_all(database, statement).await
+}
+
+/// The most hashes in one statement. Each takes under 200 bytes of an argument, which must stay below 2 MB.
+const HASHES_MAX: usize = 5_000;
+
+/// What is stored under a key.
+#[derive_with(row)]
+pub struct KeyRecord {
+    /// The id of its newest mail.
+    pub id: Option<String>,
+    /// Whether its intent was merged into another's mail.
+    pub is_merged: bool,
+    /// When the app last replaced or canceled its mails.
+    pub changed_at: Option<i64>,
+    /// That change's place within its millisecond.
+    pub changed_seq: Option<i64>,
+    /// Whether that change is refused, and no mail has come after it.
+    pub is_refused: bool,
+}
+
+/// Returns a record for each key, in one round trip. Only the hashes of the `keys` are used.
+pub async fn key_records(database: &impl Database, keys: &[NewIntent]) -> Result<Vec<KeyRecord>, DatabaseError> {
+    let hashes = |key: &NewIntent| key.keys.len() + key.spellings.len() + key.former.shared_keys.len();
+    let Some(hashes_per_key) = keys.iter().map(hashes).max() else {
+        return Ok(Vec::new());
+    };
+    let mut transaction = TransactionBuilder::read();
+    let parts = keys.chunks((HASHES_MAX / hashes_per_key.max(1)).max(1));
+    let statements = parts.map(|part| query!("intake/key_records", intents = lookup_json(part), owners = owners(part)));
+    let handles = Vec::from_iter(statements.map(|statement| transaction.fetch::<KeyRecord>(statement)));
+    let (results, mut records) = (transaction.run(database).await?, Vec::new());
+    for handle in &handles {
+        records.extend(results.all(handle)?);
+    }
+    Ok(records)
 }
 
 /// A mail that was recorded under a key of Resend's API.

@@ -195,7 +195,7 @@ impl<'a> Checks<'a> {
                 .unwrap_or(&request.head);
             problems.refuse(&head_with_sender.from.path, SENDER_NOT_ALLOWED);
         }
-        let content = MailContent {
+        let mut content = MailContent {
             recipients: recipients?,
             head,
             subject,
@@ -211,6 +211,7 @@ impl<'a> Checks<'a> {
             locale,
             secret,
             attachments: attachments.len(),
+            key: None,
         };
         if problems.found() > 0 {
             return None;
@@ -218,6 +219,11 @@ impl<'a> Checks<'a> {
         if let Err(fault) = check_size(&content, &attachments, file_rules) {
             problems.refuse(&path.field(content.body.kind()), fault);
             return None;
+        }
+
+        // The key counts against no limit of size. An app may have made it from a secret.
+        if !self.is_resend_api() && content.secrets().is_empty() {
+            content.key = Some(Box::new(request.mail_key.identity.as_given(revision)));
         }
 
         // Stage 3: ask the template and the provider.

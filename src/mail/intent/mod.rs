@@ -164,13 +164,8 @@ pub(crate) struct MailKey {
     pub(crate) revision: u32,
 }
 
-/// Parses a body that has only those fields of an intent. An error that depends on the current settings comes with the
+/// Validates JSON that has only those fields of an intent. An error that depends on the current settings comes with the
 /// key, like [`Intent::refusal`].
-pub(crate) fn parse_mail_key(body: &[u8], families: &dyn FamilyLookup) -> Result<(MailKey, Option<Problem>), Problem> {
-    check_mail_key(&read_document(body, BODY_BYTES_MAX)?, families)
-}
-
-/// The same for JSON that is parsed already.
 pub(crate) fn check_mail_key(key: &Value, families: &dyn FamilyLookup) -> Result<(MailKey, Option<Problem>), Problem> {
     let (root, mut problems) = (Member::<()>::root(key), Problems::default());
     let request = root.open(&mut problems, MailKeyRequest::take);

@@ -4,6 +4,7 @@ pub mod address;
 pub mod attachment;
 pub mod content;
 pub(crate) mod fields;
+pub mod given_key;
 pub mod head;
 pub mod headers;
 pub(crate) mod invisible;

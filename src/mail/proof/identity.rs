@@ -3,7 +3,7 @@
 //! family declares.
 //!
 //! One key has several *spellings*, which all name the same mail: a number or its text, the fields in any order, and a
-//! family's only key field or `idempotencyKey`. Only hashes are stored, so each spelling has to be looked up.
+//! family's only key field or `idempotencyKey`. Hashes find a mail, so each spelling has to be looked up.
 
 use core::fmt;
 
@@ -12,10 +12,11 @@ use serde_json::Value;
 
 use crate::mail::codes::FieldCode;
 use crate::mail::message::fields::{Member, documented, request};
+use crate::mail::message::given_key::GivenKey;
 use crate::mail::problem::{Fault, Problems};
 use crate::mail::sorting::StableSort;
 
-/// The maximum length of a key field's text, enough for a signed token or a sign-in link. Only its hash is stored.
+/// The maximum length of a key field's text, enough for a signed token or a sign-in link.
 pub const KEY_TEXT_BYTES_MAX: usize = 2_048;
 
 /// The most spellings of a key that are all looked up. A key with more is stored in its
@@ -265,6 +266,20 @@ documented!(KeyValue as
 );
 
 impl IdentityRequest<'_> {
+    /// Returns the key in the app's own spelling, once it has passed its check.
+    pub(crate) fn as_given(&self, revision: u32) -> GivenKey {
+        let mut key = self.key.get().cloned();
+        if let Some(Value::Object(fields)) = &mut key {
+            fields.retain(|_, value| !value.is_null());
+        }
+        GivenKey {
+            idempotency_key: self.idempotency_key.get().cloned(),
+            key,
+            revision,
+            replaced: None,
+        }
+    }
+
     /// Validates that exactly one kind of key was sent. `key_fields` is `None` for an unknown family, whose tuple
     /// cannot be checked.
     ///

@@ -32,6 +32,11 @@ pub fn app_event(row: &EventRow, config: &Config) -> Option<AppEvent> {
         created_at: row.created_at.to_string(),
         sealpost: OwnData {
             family: row.mail.family.clone(),
+            key: view
+                .as_ref()
+                .and_then(MailView::key)
+                .filter(|_| !row.is_further_copy)
+                .cloned(),
             cause: row.cause.clone(),
             fault: row.fault.map(Blame::fault),
             recipient_unclear: row.recipient_unclear.then_some(true),

@@ -19,6 +19,7 @@ use crate::db::stored_mail::StoredMail;
 use crate::mail::family::HiddenFrom;
 use crate::mail::message::address::{Address, without_needless_quotes};
 use crate::mail::message::content::{Body, MailContent};
+use crate::mail::message::given_key::GivenKey;
 use crate::mail::message::head::Head;
 use crate::mail::message::headers::MESSAGE_ID;
 use crate::mail::message::recipients::Role;
@@ -126,6 +127,7 @@ impl<'a> MailView<'a> {
             body: _,
             tags: _,
             secret: _,
+            key: _,
             // These are not shown.
             tag_spelling: _,
             time_zone: _,
@@ -226,6 +228,11 @@ impl<'a> MailView<'a> {
         let tags = self.content.tags.iter();
         tags.map(|(name, value)| (self.mask_exact(name), self.mask(value)))
             .gather()
+    }
+
+    /// The app's key. A withheld mail has none, and a revision may have inherited a secret.
+    pub(crate) fn key(&self) -> Option<&GivenKey> {
+        self.content.key.as_deref().filter(|_| !self.has_secrets())
     }
 
     /// The names of the secrets, which an app can pass in `secret` or in `data.secret`.

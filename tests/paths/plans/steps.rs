@@ -255,6 +255,13 @@ impl Tour {
         ] {
             crate::app_outbox::hand_over(&self.world, Duration::ZERO, &row(name, value)).await;
         }
+        for (name, value) in [("revision", json!(1)), ("replace", json!(true))] {
+            let [mut changed] = row(name, value);
+            changed["content"]["subject"] = json!("Changed");
+            crate::app_outbox::hand_over(&self.world, Duration::ZERO, &[changed]).await;
+        }
+        let keys = json!({ "keys": [{ "family": "notice", "idempotencyKey": "moved" }] });
+        self.post_as_app("/v1/keys/status", keys, 200).await;
         let waiting_id = self.world.record_one(notice_with_key("waits")).await;
         self.post_as_app(&format!("/v1/intents/{waiting_id}/cancel"), json!({}), 200)
             .await;

@@ -6,7 +6,6 @@ SELECT
   -- This `key` is the index in the JSON list, and not a deduplication key.
   requested.key AS position,
   existing.id,
-  {merged_fingerprint} IS NOT NULL AS is_merged,
   -- Unless the calling app is submitting an identical mail or has submitted the stored one, an app that is not allowed
   -- to send this mail stays refused, and learns nothing about another app's mail.
   EXISTS (

@@ -1,10 +1,10 @@
 -- Gives a key to the stored mail that its replacement equals, so that the replacement is a duplicate. Each item of
--- :replacements is a pair: the change, and the hashes of its key.
+-- :replacements is a change, with the hashes of its key.
 INSERT INTO intent_keys (key, secret_id, outbox_id)
 SELECT hashed.value ->> 'key', hashed.value ->> 'secret_id', o.id
-FROM (SELECT value -> 0 AS value, value -> 1 AS keys FROM json_each(:replacements)) asked
+FROM json_each(:replacements) asked
 CROSS JOIN outbox_key_changes change ON {is_last_change}
 CROSS JOIN outbox o ON o.id = change.mail_id
-CROSS JOIN json_each(asked.keys) hashed
+CROSS JOIN json_each(asked.value, '$.keys') hashed
 WHERE hashed.value ->> 'is_lookup_only' IS NOT TRUE
 ON CONFLICT (key) DO NOTHING

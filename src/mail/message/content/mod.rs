@@ -19,6 +19,7 @@ use std::collections::BTreeMap;
 
 use serde_json::{Map, Value, json};
 
+use super::given_key::GivenKey;
 use super::head::Head;
 use super::ready_content::ReadyContent;
 use super::recipients::{Recipients, Role};
@@ -66,6 +67,8 @@ pub struct MailContent {
     pub secret: BTreeMap<String, String>,
     /// How many attachments it has. They are stored apart, and the mail is incomplete unless all of them are there.
     pub attachments: usize,
+    /// The app's key, for the mail's events. It is not part of the fingerprint.
+    pub key: Option<Box<GivenKey>>,
 }
 
 /// The source of a mail's text.
@@ -102,6 +105,7 @@ impl MailContent {
             locale,
             secret,
             attachments,
+            key,
         } = self;
         let mut members = self.optional_members();
         members.extend(stored::object([
@@ -114,6 +118,7 @@ impl MailContent {
             ("locale", json!(locale)),
             (SECRET, stored::texts(secret).into()),
             ("attachments", (*attachments > 0).then_some(*attachments).into()),
+            ("key", json!(key)),
         ]));
         canonical(&Value::Object(members))
     }
@@ -180,6 +185,7 @@ impl MailContent {
             locale: value.get("locale").and_then(Value::as_str).and_then(locale::parse),
             secret: stored::read(&value, SECRET),
             attachments: stored::read(&value, "attachments"),
+            key: stored::read(&value, "key"),
         })
     }
 
@@ -208,6 +214,7 @@ impl MailContent {
             locale: None,
             secret: BTreeMap::new(),
             attachments: self.attachments,
+            key: None,
         }
     }
 

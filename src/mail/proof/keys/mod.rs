@@ -108,6 +108,7 @@ pub fn fingerprint_without_codes(secret: &Secret, intent: &Intent) -> String {
         tag_spelling: _,
         time_zone: _,
         locale: _,
+        key: _,
         // The mail's one-time codes and links, not the HMAC secret. `fingerprint` adds them.
         secret: _,
     } = &intent.content;
