@@ -114,7 +114,10 @@ fn assert_valid(intents: &[Intent]) -> Result<(), TestCaseError> {
         } else {
             STORED_BYTES_MAX
         };
-        prop_assert!(stored.len() <= bytes_max && intent.content.tags.len() <= USER_TAGS_MAX);
+        // The key has a limit of its own.
+        let mut counted = intent.content.clone();
+        counted.key = None;
+        prop_assert!(counted.to_json().len() <= bytes_max && intent.content.tags.len() <= USER_TAGS_MAX);
         prop_assert_eq!(intent.content.attachments, intent.attachments.len());
         assert_valid_attachments(&intent.attachments)?;
         let read = MailContent::from_json(&stored);

@@ -10,17 +10,11 @@ use serde_json::Value;
 pub struct GivenKey {
     /// The mail's `idempotencyKey`, as the app gave it. No key is shown of a mail that is sensitive or has a secret.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(
-        feature = "schemas",
-        schemars(with = "Option<crate::mail::proof::identity::KeyValue>")
-    )]
+    #[cfg_attr(feature = "schemas", schemars(extend("type" = ["string", "integer"])))]
     pub idempotency_key: Option<Value>,
     /// Its `key`, likewise.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(
-        feature = "schemas",
-        schemars(with = "Option<std::collections::BTreeMap<String, crate::mail::proof::identity::KeyValue>>")
-    )]
+    #[cfg_attr(feature = "schemas", schemars(extend("type" = "object")))]
     pub key: Option<Value>,
     /// Its revision. It comes with either key.
     pub revision: u32,

@@ -80,6 +80,8 @@ fn intent(overrides: &Value) -> Result<Intent, &'static str> {
         }
         let comparable = |mut intent: Intent| {
             intent.content.tag_spelling = Spelling::Escaped;
+            // Only an intent keeps its key.
+            intent.content.key = None;
             (intent.content.to_json(), intent.attachments)
         };
         assert_eq!(

@@ -8,7 +8,8 @@ kept (id) AS (
 )
 UPDATE letters
 SET body = iif(
-  outbox_id IN (SELECT id FROM mail), json_set(body, '$.key.replaced', json('true')), json_remove(body, '$.key.replaced')
+  outbox_id IN (SELECT id FROM mail), json_set(body, '$.key.replaced', json('true')),
+  json_remove(body, '$.key.replaced')
 )
 WHERE outbox_id IN (SELECT id FROM mail UNION ALL SELECT id FROM kept)
   AND iif(

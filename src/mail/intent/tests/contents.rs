@@ -35,7 +35,10 @@ fn an_intent_for_a_template_is_normalised_once() {
     assert_eq!(intent.content.recipients.first().email, "Reader@xn--bcher-kva.example");
     assert_eq!(
         intent.content.to_json(),
-        r#"{"data":{"name":"Ada"},"tags":{"plan":"pro ä"},"to":{"email":"Reader@xn--bcher-kva.example"},"v":1}"#
+        concat!(
+            r#"{"data":{"name":"Ada"},"key":{"key":{"companyId":7,"inviteeId":"u9"},"revision":4294967295},"#,
+            r#""tags":{"plan":"pro ä"},"to":{"email":"Reader@xn--bcher-kva.example"},"v":1}"#
+        )
     );
     assert_eq!(intent.content.tags["plan"], "pro \u{e4}");
     // 2026-02-01T08:00:00Z, and one millisecond later.
@@ -59,7 +62,7 @@ fn an_intent_with_ready_content_keeps_all_of_it() {
         concat!(
             r#"{"content":{"from":{"email":"ops@b.example","name":"Ops"},"headers":{"X-Entity-Ref-ID":"7"},"#,
             r#""html":"<p>Hi</p>","replyTo":{"email":"r@b.example"},"subject":"Hello","text":"Hi\r\n\tthere"},"#,
-            r#""to":{"email":"a@b.example","name":"Ada, VP"},"v":1}"#
+            r#""key":{"idempotencyKey":"order 7","revision":0},"to":{"email":"a@b.example","name":"Ada, VP"},"v":1}"#
         )
     );
     assert!(MailContent::from_json(&intent.content.to_json()) == Ok(intent.content));
