@@ -59,13 +59,20 @@ export function lacksKey({ key, idempotencyKey }: Keyed): boolean {
   return values.length === 0 || values.some((value) => String(value ?? '').trim() === '');
 }
 
-/** Whether Sealpost takes both for one mail. */
-export function haveSameKey(one: Keyed, other: Keyed): boolean {
-  // A parsed number beyond 2^53 is not exact, so its text is rounded likewise. The rows' ids tell such keys apart.
-  const asNumber = (_: string, value: unknown): unknown =>
-    typeof value === 'string' && /^(0|-?[1-9]\d{0,18})$/.test(value) ? Number(value) : value;
-  const text = (mail: Keyed): string => JSON.stringify([mail.family, canonicalKey(mail), mail.revision ?? 0], asNumber);
-  return text(one) === text(other);
+/** A text that is equal for two keys if Sealpost takes them for one mail. */
+export function keyText(mail: Keyed): string {
+  return JSON.stringify([mail.family, canonicalKey(mail), mail.revision ?? 0], wholeNumbersAsText);
+}
+
+function wholeNumbersAsText(_: string, value: unknown): unknown {
+  return typeof value === 'number' ? String(value) : value;
+}
+
+/** A piece of a key that its row's JSON contains, in any spelling and however a program escapes texts. */
+export function clueOf(mail: Keyed): string {
+  const key = normalisedKey(mail);
+  const pieces = String(typeof key === 'object' ? Object.values(Object(key)) : key).split(/[^\w-]/);
+  return pieces.reduce((longest, piece) => (piece.length > longest.length ? piece : longest));
 }
 
 /** A family's only key field is the same as an `idempotencyKey`. */

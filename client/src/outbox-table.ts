@@ -30,6 +30,8 @@ export interface Engine {
   never: string;
   committedMs: string;
   nowMs: string;
+  /** A row's `intent` without its bulk. It keeps the family, the key, the revision, `replace` and `cancel`. */
+  outline: string;
   /** A table with a `value` for each item of a JSON list. */
   items: string;
   /** Follows `CROSS JOIN`: the rows `o` whose id meets a condition. The database must find them by the primary key. */
@@ -147,8 +149,27 @@ export class OutboxTable {
       if (found[0]) this.lastMark = (found[0].mark as string) ?? null;
       hasMore = Number(found[0]?.matches) > found.length;
       after = Number(found.at(-1)?.seq);
-      yield found.map((row) => ({ ...stored(row), seq: Number(row.seq), refusedBy: (row.state as string) ?? null }));
+      yield found.map(pageRow);
     }
+  }
+
+  /**
+   * Reads the rows of these keys in one query, each with only the outline of its mail. An id that the app has made
+   * itself says nothing about the key, so such a row is read if it contains one of the `clues`.
+   */
+  async outlines(keys: KeyRange[], clues: string[]): Promise<PageRow[]> {
+    const { seq, committedMs, outline, items, rowsById } = this.engine;
+    const columns = `o.id, ${seq} AS seq, refused_by AS state, ${committedMs} AS committed, ${outline} AS intent`;
+    const sql = `WITH clues AS MATERIALIZED (SELECT value ->> 0 AS clue FROM ${items}),
+      others AS MATERIALIZED (
+        SELECT ${columns} FROM sealpost_outbox o
+        WHERE id <> ${MARK_ID} AND (id NOT LIKE '________:________-%' OR ltrim(substr(id, 1, 8), '0123456789abcdef') <> '')
+      )
+      SELECT ${columns} FROM ${items} CROSS JOIN ${rowsById('BETWEEN (value ->> 0) AND (value ->> 1)')}
+      UNION ALL
+      SELECT * FROM others WHERE EXISTS (SELECT 1 FROM clues WHERE clue = '' OR replace(intent, clue, '') <> intent)`;
+    const lists = [[...new Set(clues)].map((clue) => [clue]), [...new Map(keys)]];
+    return (await this.read(sql, ...lists.map((list) => JSON.stringify(list)))).map(pageRow);
   }
 
   /** Stores a mark, unless the table has another than `former` by now. Either is `mark` afterwards. */
@@ -257,6 +278,10 @@ export class OutboxTable {
 
 function stored({ id, committed, intent }: Columns): StoredRow {
   return { id: id as string, committedAt: Number(committed), intent: intent as string };
+}
+
+function pageRow(row: Columns): PageRow {
+  return { ...stored(row), seq: Number(row.seq), refusedBy: (row.state as string) ?? null };
 }
 
 function entryOf({ id, seq, bytes, age }: Columns): Entry {

@@ -179,13 +179,8 @@ function outboxIn(engine: Engine, settings: SweepSettings, world: World, caller:
     return result;
   }
 
-  function byKey(): Pick<KeySource, 'statusByKey'> {
-    const { table, marked } = open();
-    return outboxByKey(table, marked.with(watch.headers), connection);
-  }
-
   return {
-    statusByKey: (mail, options) => byKey().statusByKey(mail, options),
+    ...outboxByKey(new OutboxTable(engine), connection),
     handOver: (own) => run(ownRows(own)),
     sweep: () => run(),
     refused: ({ limit = REFUSED_ROWS_DEFAULT } = {}) => open().table.refused(limit),

@@ -48,9 +48,14 @@ export function testSweepRules({ settings, run, insert, timeOf }) {
 
   /** `requests` has the keys of each request but a report. `before` may throw to fail one, and `verdict` may refuse a row. */
   function setUp(overrides = {}, database = settings) {
-    const sealpost = { requests: [], settings: 'b', before() {}, verdict() {}, ...overrides };
+    const sealpost = { requests: [], settings: 'b', lookUps: 0, known() {}, before() {}, verdict() {}, ...overrides };
     const fetch = async (url, { body, headers }) => {
-      if (url.endsWith('/status')) return Response.json({ intents: [], keyField: 'id' });
+      if (url.endsWith('/status')) {
+        sealpost.lookUps += 1;
+        return Response.json({
+          keys: JSON.parse(body).keys.map((key) => ({ keyField: 'id', ...sealpost.known(key) })),
+        });
+      }
       if (headers['sealpost-sweep'] === 'done') return Response.json({ rows: [], settings: sealpost.settings });
       const keys = JSON.parse(body).rows.map(({ intent }) => JSON.parse(intent).key);
       sealpost.requests.push(keys);
@@ -62,6 +67,8 @@ export function testSweepRules({ settings, run, insert, timeOf }) {
     const outbox = createOutbox({ ...database, fetcher: { fetch } }, world);
     return { sealpost, world, ...outbox, handOver: (rows) => client.handOver(outbox, rows) };
   }
+
+  const statuses = async (outbox, mails) => (await client.statusByKey(outbox, mails)).map(({ status }) => status);
 
   /** Keeps the rows from counting as left behind, however slow the test is. */
   const keepYoung = () => run(`UPDATE sealpost_outbox SET committed_at = ${timeOf(Date.now() + 3_600_000)}`);
@@ -133,30 +140,94 @@ export function testSweepRules({ settings, run, insert, timeOf }) {
       ...mail,
       ...other,
     }));
-    await store([mail, ...others, mail]);
+    await store(others);
     const key = { family: 'reminder', key: { order: 7n, shop: 'Caf\u00e9' }, revision: 0 };
-    await client.cancelByKey(outbox, key);
-    assert.deepEqual(outbox.sealpost.requests, [[mail.key, mail.key]]);
-    const states = await Promise.all([mail, ...others].map((each) => client.statusByKey(outbox, each)));
-    assert.deepEqual(
-      states.map(({ status }) => status),
-      ['absent', 'in_outbox', 'in_outbox', 'in_outbox'],
-    );
+    assert.deepEqual(await statuses(outbox, [key, ...others]), ['absent', 'in_outbox', 'in_outbox', 'in_outbox']);
+    await store([mail]);
+    assert.equal((await client.statusByKey(outbox, key)).status, 'in_outbox');
   });
 
-  test('a row is found by each spelling of its key', async () => {
+  test("a row is found by each spelling of its key, also under an id of the app's own", async () => {
     for (const value of [7n, 9007199254740993n]) {
       const keys = [value, String(value)].flatMap((id) => [{ key: { id } }, { idempotencyKey: id }]);
       const mails = keys.map((key) => ({ family: 'reminder', ...key }));
-      for (const mail of mails) {
-        const outbox = setUp();
-        await store(mails);
-        const neighbour = { family: 'reminder', idempotencyKey: value - 1n };
-        assert.equal((await client.statusByKey(outbox, neighbour)).status, 'absent');
-        await client.cancelByKey(outbox, mail);
-        assert.deepEqual(await outbox.sweep(), { handedOver: 0, refused: 0 });
+      const neighbour = { family: 'reminder', idempotencyKey: value - 1n };
+      for (const row of mails.map(client.outboxRow)) {
+        for (const id of [row.id, `reminder:${crypto.randomUUID()}`]) {
+          await run('DELETE FROM sealpost_outbox');
+          await insert([{ ...row, id }]);
+          assert.deepEqual(await statuses(setUp(), [neighbour, ...mails]), ['absent', ...Array(4).fill('in_outbox')]);
+        }
       }
     }
+  });
+
+  test('200 keys cost two calls and two queries at most, which read no whole email and mind no broken row', async () => {
+    const read = [];
+    const counted = (rows) => read.push(JSON.stringify(rows.rows ?? rows).length) && rows;
+    const query = async (sql, values) =>
+      (
+        await settings.db
+          .prepare(sql)
+          .bind(...values)
+          .all()
+      ).results;
+    const database = settings.db
+      ? { sqlite: (...args) => query(...args).then(counted) }
+      : { postgres: (...args) => settings.postgres(...args).then(counted) };
+    const outbox = setUp({}, database);
+    const mails = range(0, 201).map((id) => ({ family: 'reminder', idempotencyKey: `é-${id}` }));
+    const content = { html: '<a href="\\">\0'.repeat(50_000) };
+    await store(mails.slice(1, 100));
+    await run("UPDATE sealpost_outbox SET refused_by = ''");
+    await store([{ content, ...mails[100] }, ...mails.slice(102)]);
+    const intent = JSON.stringify({ content, ...mails[101] }, null, 1).replace('é', '\\u00e9');
+    await insert([
+      { id: 'own', intent },
+      { id: 'broken', intent: '{"family":"reminder","idempotencyKey":"é-0"' },
+    ]);
+    const expected = ['absent', ...Array(99).fill('refused'), ...Array(101).fill('in_outbox')];
+    assert.deepEqual(await statuses(outbox, mails.slice(0, 200)), expected.slice(0, 200));
+    assert.deepEqual([outbox.sealpost.lookUps, read.length, read[0] < 100_000], [2, 1, true]);
+    assert.deepEqual([await statuses(outbox, mails), await statuses(outbox, [])], [expected, []]);
+  });
+
+  test("a key's state is that of its newest email, whether that is a row or recorded", async () => {
+    const mail = { family: 'reminder', idempotencyKey: 'a' };
+    const [plain, replace, cancel] = [{}, { replace: true }, { cancel: true }].map((flag) => ({ ...mail, ...flag }));
+    const state = { id: 'ntc_1', status: 'pending' };
+    const change = (committedAt, refused) => ({ committedAt, seq: Number.MAX_SAFE_INTEGER, refused });
+    for (const [waiting, refused, known, expected] of [
+      [[plain], [], { state }, 'pending'],
+      [[], [plain], { state }, 'pending'],
+      [[replace], [], { state }, 'in_outbox'],
+      [[], [replace], { state }, 'refused'],
+      [[replace], [replace], { state }, 'in_outbox'],
+      [[cancel], [], { state }, 'pending'],
+      [[cancel], [], {}, 'absent'],
+      [[plain, cancel], [], {}, 'in_outbox'],
+      [[], [replace], { state, lastChange: change(1, false) }, 'refused'],
+      [[], [replace], { state, lastChange: change(9e12, false) }, 'pending'],
+      [[plain], [plain], { lastChange: change(9e12, false) }, 'absent'],
+    ]) {
+      await run('DELETE FROM sealpost_outbox');
+      for (const row of refused) await store([row]);
+      await run("UPDATE sealpost_outbox SET refused_by = ''");
+      for (const row of waiting) await store([row]);
+      const { status } = await client.statusByKey(setUp({ known: () => known }), mail);
+      assert.equal(status, expected, JSON.stringify([waiting, refused, known]));
+    }
+  });
+
+  test('a refused key fails only a call for it alone, and only without a row', async () => {
+    const outbox = setUp({ known: ({ family }) => (family === 'undeployed' ? { refusal: REFUSAL } : {}) });
+    const mails = ['undeployed', 'reminder'].map((family) => ({ family, idempotencyKey: 'a' }));
+    const absent = { id: null, status: 'absent', cause: null, delivery: null };
+    assert.deepEqual(await client.statusByKey(outbox, mails), [{ ...absent, cause: 'family_unknown' }, absent]);
+    await assert.rejects(client.statusByKey(outbox, mails[0]), { code: 'intents_invalid', status: 422 });
+    await store(mails);
+    assert.equal((await client.statusByKey(outbox, mails[0])).status, 'in_outbox');
+    await assert.rejects(client.cancelByKey(outbox, mails[1]), { name: 'TypeError', message: /cancel: true/ });
   });
 
   test('the newest rows go first, in a small request, and the others in their order', async () => {
