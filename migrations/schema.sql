@@ -115,7 +115,10 @@ CREATE TABLE outbox (
   held_by TEXT,
   quota_turn_at INTEGER,
   fault TEXT,
-  failing_since INTEGER, hidden_from TEXT,
+  failing_since INTEGER,
+  committed_at INTEGER,
+  committed_seq INTEGER,
+  timing_hash TEXT, hidden_from TEXT,
 
   CONSTRAINT claim_belongs_to_processing CHECK ((status = 'processing') = (claim_token IS NOT NULL)),
   CONSTRAINT claim_has_an_end CHECK ((claim_token IS NULL) = (claim_expires_at IS NULL)),
@@ -1315,3 +1318,20 @@ CREATE TABLE relay_health (
 ,
   next_tick_by INTEGER,
   missed_at INTEGER, missed_ticks INTEGER) STRICT;
+
+CREATE TABLE outbox_key_changes (
+  -- The last request to replace or cancel the mails of a key, under the key's hash with revision 0.
+  key TEXT NOT NULL PRIMARY KEY,
+  committed_at INTEGER NOT NULL,
+  committed_seq INTEGER NOT NULL,
+  request_hash TEXT NOT NULL,
+  is_refused INTEGER NOT NULL CHECK (is_refused IN (0, 1)),
+  -- The mail that a replacement has brought, or that it equals.
+  mail_id TEXT,
+  -- The last mail before it that has left or may have.
+  left_id TEXT,
+  -- A JSON list of the mails that it ends.
+  ended_ids TEXT NOT NULL
+) STRICT, WITHOUT ROWID;
+
+CREATE INDEX outbox_key_changes_by_age ON outbox_key_changes (committed_at);

@@ -419,6 +419,7 @@ export type FieldCode =
   | 'object_expected'
   | 'place_missing'
   | 'recipients_too_many'
+  | 'replace_invalid'
   | 'replay_batch_invalid'
   | 'replay_intents_expected'
   | 'replay_mode_invalid'

@@ -669,7 +669,7 @@ async fn a_waiting_row_is_late_ten_minutes_after_its_commit() {
 #[tokio::test]
 async fn rows_that_move_canceled_mails_under_their_keys_are_posted_and_repetitions_are_not() {
     let hours = |hours: u64| json!({ "delay": hours * 3_600_000 });
-    let moved = &["refused 3 emails", "may have been canceled", "higher revision"][..];
+    let moved = &["refused 3 emails", "may have been canceled", "replace: true"][..];
     let new_text = json!({ "delay": 86_400_000, "content": { "subject": "Now on Friday", "text": "Hi" } });
     for (changes, parts) in [
         (new_text, moved),
