@@ -187,7 +187,9 @@ impl Why {
                 "Nothing went out: its recipient had reached the family's max_per_recipient. That says nothing against the address, and new emails go out once the earlier ones are old enough. If the person needs this one, send it again before its deadline: the limit does not apply to that."
             }
             Self::Expired => "Nothing went out, because its deadline passed. It cannot be sent any more.",
-            Self::Canceled => "It was canceled before it went out. To send it after all, the app can repeat it with replace: true.",
+            Self::Canceled => {
+                "It was canceled before it went out. To send it after all, the app can repeat it with replace: true."
+            }
             Self::FirstWasSent => {
                 "This copy is not needed, because the first email proved to have gone out. Nothing is missing."
             }
