@@ -109,7 +109,7 @@ async fn watch_sweeps(world: &impl World, config: &Config, request: &Request<'_>
 fn note_loss(refusal: &mut Refusal, row: &Row, verdict: &Verdict, config: &Config) {
     let kind = match verdict {
         Verdict::RefusedChange(objection) => {
-            // Whoever has mistyped the address, the person has lost the mail that waited.
+            // Whoever has mistyped the address, the person may have lost the mail that waited.
             if refusal.fault.is_address() {
                 refusal.fault = Blame::Unclear;
             }

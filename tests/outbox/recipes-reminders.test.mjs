@@ -107,6 +107,10 @@ test('its page invites once, and withdraws an invitation while Sealpost is out o
   isLockedOut = true;
   assert.equal(await submit({ withdraw: invited[0].id }), 'Withdrawn.');
   await until(() => lockedOutCalls > 0);
+  assert.deepEqual(
+    (await fates()).map(({ fate }) => fate),
+    ['not known'],
+  );
   isLockedOut = false;
   await worker.call('sweep', null);
   await sealpost.advance(4 * DAY_MS);

@@ -285,6 +285,25 @@ async fn an_unaccepted_batch_is_rebuilt_without_its_suppressed_and_expired_mails
 }
 
 #[tokio::test]
+async fn a_mail_that_a_row_cancels_during_a_refused_call_leaves_its_batch() {
+    let world = world_without_quiet_hours(&[]).await;
+    let mut mails = ["c0", "c1", "c2"].map(mail);
+    let ids = record_and_queue(&world, &mails).await;
+    world.mailer.fault_once("rate_limit");
+    world.consume_all_once().await;
+    let being_sent = "UPDATE outbox
+        SET status = 'processing', claim_token = 't', claim_expires_at = updated_at + 60000, next_attempt_at = NULL";
+    world.sql(being_sent, vec![]).await;
+    mails[0]["cancel"] = json!(true);
+    crate::app_outbox::hand_over(&world, std::time::Duration::ZERO, &mails[..1]).await;
+    let refused = "UPDATE outbox
+        SET status = 'retry', claim_token = NULL, claim_expires_at = NULL, next_attempt_at = updated_at";
+    world.sql(refused, vec![]).await;
+    world.run_with_redelivery_for(5 * MINUTE, MINUTE).await;
+    assert_eq!(world.statuses(&ids).await, ["canceled", "sent", "sent"]);
+}
+
+#[tokio::test]
 async fn the_queue_message_of_a_finished_member_does_not_send_its_batch() {
     let world = world_without_quiet_hours(&[]).await;
     let ids = campaign(&world, 3).await;

@@ -231,16 +231,36 @@ async fn a_mail_that_is_being_sent_is_neither_doubled_nor_drops_its_replacement(
 }
 
 #[tokio::test]
-async fn a_refused_replacement_ends_the_mail_that_waits_and_the_team_hears_of_it() {
-    let app = App::new().await;
-    let mistyped = |key| app.commit(with(replace(key, "Tuesday"), json!({ "to": "ada" })));
-    assert_eq!(app.post(&[&mistyped("first")]).await, ["address_at_missing"]);
-    assert_eq!(app.alarms().await, Vec::<Json>::new());
+async fn a_refused_replacement_ends_the_earlier_mail_and_the_team_hears_of_it_until_it_is_corrected() {
+    for (wrong, is_for_ada) in [(json!({ "to": "ada" }), false), (json!({ "from": "nobody" }), true)] {
+        for page_rows in [1, 2] {
+            let app = App::new().await;
+            let rows = [replace("a", "Monday"), with(replace("a", "Tuesday"), wrong.clone())];
+            let rows = rows.map(|intent| app.commit(intent));
+            let mut verdicts = Vec::new();
+            for page in rows.each_ref().chunks(page_rows) {
+                verdicts.extend(app.post(page).await);
+            }
+            assert_eq!(verdicts, ["ok", "address_at_missing"]);
+            assert_eq!(app.alarms().await, ["requests_refused"]);
+            assert_eq!(app.world.mailer.call_count(), 0);
+            if is_for_ada {
+                app.store(replace("a", "Tuesday")).await;
+                assert_eq!(app.alarms().await, Vec::<Json>::new());
+            }
+        }
+    }
+}
 
-    app.store(replace("a", "Monday")).await;
-    assert_eq!(app.post(&[&mistyped("a")]).await, ["address_at_missing"]);
-    assert_eq!(app.alarms().await, ["requests_refused"]);
-    assert_eq!(app.world.mailer.call_count(), 0);
+#[tokio::test]
+async fn a_flag_may_be_a_number_as_sql_writes_it() {
+    let app = App::new().await;
+    for (key, flags) in [("a", [1, 0]), ("b", [0, 1])] {
+        app.store(plain(key, "Monday")).await;
+        let flags = json!({ "replace": flags[0], "cancel": flags[1] });
+        app.store(with(plain(key, "Tuesday"), flags)).await;
+    }
+    assert_eq!(app.waiting().await, ["Tuesday"]);
 }
 
 #[tokio::test]

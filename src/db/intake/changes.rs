@@ -90,7 +90,7 @@ fn end_earlier_mails(summaries: &[Summary<'_>], now: Millis) -> [Statement; 2] {
     let changes = &json(&summaries);
     [
         query!("intake/cancel_changed", changes, now, cause = BY_APP),
-        query!("intake/mark_changed", changes, now, also_claimed = true),
+        query!("intake/mark_changed", changes, now),
     ]
 }
 

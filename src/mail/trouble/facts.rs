@@ -48,7 +48,7 @@ pub enum RefusalKind {
     RowForNow = 2,
     /// A row stays until somebody corrects it.
     RowForGood = 3,
-    /// Like `RowForNow`, for a cancellation, or a replacement that has stopped a mail. Even one is trouble.
+    /// Like `RowForNow`, for a replacement or a cancellation. Even one is trouble.
     ChangeForNow = 4,
     /// The same for `RowForGood`.
     ChangeForGood = 5,

@@ -48,7 +48,7 @@ pub(crate) enum Verdict {
     /// It is malformed or not allowed, or its key belongs to another person's mail, or to a different one that the app
     /// has canceled.
     Refused(Objection),
-    /// The same for a replacement that has stopped a mail, and for a cancellation, which may have missed one.
+    /// The same for a replacement or a cancellation. A mail is then missing, or an outdated one may go out.
     RefusedChange(Objection),
     /// It repeats a canceled mail, or one to the same person with other content, as when a webhook repeats a payment.
     Repeated(Problem),
@@ -116,7 +116,7 @@ pub(crate) async fn record(
             }
             Wish::Refused {
                 objection,
-                is_cancellation: true,
+                is_change: true,
             } => verdicts.push((at, Verdict::RefusedChange(objection))),
             Wish::Refused { objection, .. } => verdicts.push((at, Verdict::Refused(objection))),
         }
@@ -147,13 +147,10 @@ async fn end_mails(
         return Err(DatabaseError::Shape);
     }
     Ok(Vec::from_iter(rows.into_iter().zip(results).map(|(row, result)| {
-        let objection = row.objection.filter(|_| result.is_open);
-        let verdict = match (objection, row.is_cancellation, result.has_stopped_mail) {
-            // A mail can outlive its family.
-            (None, ..) | (Some(_), true, true) => Verdict::Done,
-            (Some(objection), false, false) => Verdict::Refused(objection),
-            (Some(objection), ..) => Verdict::RefusedChange(objection),
-        };
+        // A mail can outlive its family, so a refused cancellation may have done its job.
+        let is_done = !result.is_open || (row.is_cancellation && result.has_stopped_mail);
+        let objection = row.objection.filter(|_| !is_done);
+        let verdict = objection.map_or(Verdict::Done, Verdict::RefusedChange);
         (row.at, verdict)
     })))
 }

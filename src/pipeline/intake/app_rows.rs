@@ -19,6 +19,9 @@ use crate::mail::trouble::LATE_MAX;
 /// A shorter wait in the app's table is usual, and not worth the rows that its place in the timeline takes.
 const NOTED_WAIT_MIN: Duration = Duration::from_secs(5);
 
+/// The members with which a row ends the earlier mails of its key.
+const FLAGS: [&str; 2] = ["replace", "cancel"];
+
 /// A row of an app's outbox.
 pub(crate) struct Row {
     pub(crate) order: Order,
@@ -54,10 +57,7 @@ pub(super) enum Wish {
         objection: Option<Objection>,
     },
     /// Nothing can be done for it.
-    Refused {
-        objection: Objection,
-        is_cancellation: bool,
-    },
+    Refused { objection: Objection, is_change: bool },
 }
 
 impl Objection {
@@ -90,13 +90,7 @@ impl Row {
             Ok(read) => read,
             Err(problem) => return refused(Objection::of_form(problem), false),
         };
-        if document
-            .get("cancel")
-            .is_some_and(|flag| flag.is_null() || flag == false)
-            && let Some(members) = document.as_object_mut()
-        {
-            members.remove("cancel");
-        }
+        normalise_flags(&mut document);
         let is_set = |name| document.get(name) == Some(&Value::Bool(true));
         if is_set("cancel") || (is_set("replace") && self.is_canceled) {
             return ending(&document, None, families, config);
@@ -124,8 +118,8 @@ impl Row {
         if is_set("replace") {
             ending(&document, Some(objection), families, config)
         } else {
-            // Its `cancel` may be a text or a number.
-            refused(objection, document.get("cancel").is_some())
+            // A flag may be neither true nor false.
+            refused(objection, FLAGS.iter().any(|name| document.get(name).is_some()))
         }
     }
 
@@ -144,11 +138,22 @@ impl Row {
     }
 }
 
-const fn refused(objection: Objection, is_cancellation: bool) -> Wish {
-    Wish::Refused {
-        objection,
-        is_cancellation,
-    }
+/// SQL's functions for JSON write a boolean as 1 or 0. A flag that is off is removed.
+fn normalise_flags(row: &mut Value) {
+    let Some(members) = row.as_object_mut() else {
+        return;
+    };
+    members.retain(|name, flag| {
+        let is_flag = FLAGS.contains(&name.as_str());
+        if is_flag && *flag == 1 {
+            *flag = Value::Bool(true);
+        }
+        !(is_flag && (flag.is_null() || *flag == false || *flag == 0))
+    });
+}
+
+const fn refused(objection: Objection, is_change: bool) -> Wish {
+    Wish::Refused { objection, is_change }
 }
 
 /// The wish of a cancellation, or of a replacement with this objection. Only its family and key count. Apps may share
@@ -169,7 +174,7 @@ fn ending(row: &Value, objection: Option<Objection>, families: &dyn FamilyLookup
         }
         Err(problem) => Objection::of_form(problem),
     };
-    refused(objection.unwrap_or(own), is_cancellation)
+    refused(objection.unwrap_or(own), true)
 }
 
 /// Says of each row whether a later one of this request replaces or cancels its key.

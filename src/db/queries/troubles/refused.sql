@@ -6,12 +6,12 @@ SELECT
   CASE WHEN is_failure IN (2, 4) THEN 'row_for_now' WHEN is_failure IN (3, 5) THEN 'row_for_good' ELSE 'request' END
     AS fate,
   is_failure IN (4, 5) AS is_change,
-  -- A later mail of its family to that person is taken for its repetition. A row's must have been committed before.
+  -- A later mail of its family to that person is taken for its repetition. A plain row's must have been committed first.
   EXISTS (
     SELECT 1
     FROM (SELECT * FROM outbox WHERE recipient_hash = refused.recipient_hash ORDER BY seq DESC LIMIT 10) later
     WHERE family = refused.family AND created_at > refused.last_at AND (
-      is_failure = 1
+      is_failure IN (1, 4, 5)
       OR EXISTS (SELECT 1 FROM events WHERE outbox_id = later.id AND cause = 'committed' AND at <= refused.last_at)
     )
   ) AS is_repeated
