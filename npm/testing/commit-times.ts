@@ -15,6 +15,8 @@ export interface CommitTimes {
   ofRow(row: Stamp): Stamp;
   /** Translates a request's `requestedAt` and `seq`, if it has them. A retry gets the stamp of its first attempt. */
   ofRequest(request: Stamp | undefined, text: string): Stamp;
+  /** Translates a stamp back, so that the client can compare it with the rows of its table. */
+  toReal(stamp: Stamp): Stamp;
 }
 
 /** Keeps the commits before and after a move of the clock apart, although D1's times are whole milliseconds. */
@@ -38,7 +40,7 @@ export function commitTimes(startMs: number): CommitTimes {
   const start = { realMs: realNow(), testMs: startMs };
   const moves = [start];
   /** A row from a clock that is ahead would otherwise follow each later move. */
-  const rows = new Map<string, Stamp>();
+  const rows = new Map<string, { own: Stamp; translated: Stamp }>();
   const requests = new Map<string, { own: Stamp; translated: Stamp }>();
   let arrivals = 0;
 
@@ -72,9 +74,13 @@ export function commitTimes(startMs: number): CommitTimes {
     },
     ofRow({ at, seq }) {
       const name = `${at} ${seq}`;
-      const stamp = rows.get(name) ?? stampOf(at, seq % PLACES);
-      rows.set(name, stamp);
-      return stamp;
+      const row = rows.get(name) ?? { own: { at, seq }, translated: stampOf(at, seq % PLACES) };
+      rows.set(name, row);
+      return row.translated;
+    },
+    toReal(stamp) {
+      const row = [...rows.values()].find(({ translated }) => compare(translated, stamp) === 0);
+      return row?.own ?? { at: start.realMs + Math.floor(stamp.seq / (2 * PLACES)), seq: stamp.seq % (2 * PLACES) };
     },
     ofRequest(own, text) {
       if (!own) return ofArrival();

@@ -124,7 +124,7 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
         const request = await clock.translate(new Request(input, init));
         const result = await respond(core, request, app);
         if (request.method !== 'GET') await deliver();
-        return result;
+        return clock.translateBack(request, result);
       });
       await onEventQueue.drain();
       return response;

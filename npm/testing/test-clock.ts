@@ -7,6 +7,8 @@ interface TestClock {
   movedTo(testMs: number): void;
   /** Translates a hand-over or a `send`, and returns any other request as it is. */
   translate(request: Request): Promise<Request>;
+  /** Translates the stamps in the response for a list of keys back, and returns any other as it is. */
+  translateBack(request: Request, response: Response): Promise<Response>;
 }
 
 const isWhole = (value: unknown): value is number => Number.isSafeInteger(value);
@@ -34,6 +36,13 @@ export function testClock(startMs: number): TestClock {
     return { ...fresh, requestedAt: at, seq };
   }
 
+  function withRealChange(answer: Fields): Fields {
+    const change = answer.lastChange as { committedAt: number; seq: number } | undefined;
+    if (!change) return answer;
+    const { at, seq } = commits.toReal({ at: change.committedAt, seq: change.seq });
+    return { ...answer, lastChange: { ...change, committedAt: at, seq } };
+  }
+
   const editors: Record<string, (body: Fields) => Fields> = {
     '/v1/outbox': (body) => withEach(body, 'rows', translateRow),
     '/v1/intents': (body) => withEach(body, 'intents', translateIntent),
@@ -50,6 +59,11 @@ export function testClock(startMs: number): TestClock {
       const text = await request.clone().text();
       const body = edited(text, edit);
       return body === text ? request : new Request(request, { body });
+    },
+    async translateBack(request, response) {
+      if (new URL(request.url).pathname !== '/v1/keys/status') return response;
+      const body = edited(await response.text(), (answers) => withEach(answers, 'keys', withRealChange));
+      return new Response(body, response);
     },
   };
 }
