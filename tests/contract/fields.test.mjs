@@ -67,6 +67,7 @@ const INTENTS = [
   ['/key/reference', 'key_part_invalid', key('')],
   ['/revision', 'revision_invalid', { revision: -1 }],
   ['/id', 'send_id_invalid', { id: '' }],
+  ['/revision', 'replace_invalid', { replace: true, revision: 1 }],
   ['/content', 'content_required', content({ text: undefined })],
   ['/content/text', 'content_empty', content({ text: '' })],
   ['/content', 'object_expected', { content: 'Good news.' }],

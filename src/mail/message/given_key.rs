@@ -14,7 +14,7 @@ pub struct GivenKey {
     pub idempotency_key: Option<Value>,
     /// Its `key`, likewise.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(feature = "schemas", schemars(extend("type" = "object")))]
+    #[cfg_attr(feature = "schemas", schemars(extend("type" = "object", "additionalProperties" = true)))]
     pub key: Option<Value>,
     /// Its revision. It comes with either key.
     pub revision: u32,

@@ -6,7 +6,7 @@ SELECT
   CASE WHEN is_failure IN (2, 4) THEN 'row_for_now' WHEN is_failure IN (3, 5) THEN 'row_for_good' ELSE 'request' END
     AS fate,
   is_failure IN (4, 5) AS is_change,
-  -- A later mail of its family to that person is taken for its repetition. A plain row's must have been committed first.
+  -- A later mail of its family to that person is taken for its repetition. A plain row's must be committed earlier.
   EXISTS (
     SELECT 1
     FROM (SELECT * FROM outbox WHERE recipient_hash = refused.recipient_hash ORDER BY seq DESC LIMIT 10) later
