@@ -1,7 +1,7 @@
 // Describes what restoring a backup would lose. `sealpost restore` prints this before it replaces existing mails. If
 // Monday's backup is restored on Tuesday, there are two kinds of loss:
 //
-// - Mails that were accepted since Monday are dropped, if they still wait. The others lose their content.
+// - Mails that were accepted since Monday are dropped. Those that were canceled or may have gone out keep their keys.
 // - Mails that were waiting on Monday may have been sent since. Unless the database knows that, they get the status
 //   `unknown`, and an operator must give a verdict on each: sent or not.
 //

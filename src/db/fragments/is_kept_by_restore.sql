@@ -1,5 +1,5 @@
--- Condition: a restore keeps what has become of the mail `o`. It replaces only a mail that is still owed and is known
--- to be unsent, since sending that one after all can be neither a second mail nor an unwanted one.
+-- Condition: what has become of the mail `o` outranks a backup's copy of it. That copy wins only if the mail still
+-- waits and is known to be unsent, since sending it after all can be neither a second mail nor an unwanted one.
 (
   o.status IN ('sent', 'external', 'shadowed', 'unknown') OR o.doubts > 0 OR o.called_off_at IS NOT NULL
   -- The app's key points to an original, so the mails that an operator sent in its place count for it.

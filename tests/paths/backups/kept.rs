@@ -205,12 +205,18 @@ async fn a_later_mail_that_has_ended_unsent_can_be_submitted_again() {
     let purge = json!({ "family": "notice", "note": "a mistake" });
     ok(operator_post(&world, "/v1/queues/main/purge", &purge).await);
     assert_eq!(world.cause(&id).await, "purged");
+    let sent = world.record_one(intent_for("notice", "sent")).await;
+    world.deliver_ids(&[&sent]).await;
+    // The preview says of each mail, newest first, whether it would be kept.
+    let preview = run_step(&world, "mails", "b").await;
+    let are_kept = Vec::from_iter(preview.as_array().unwrap().iter().map(|row| row[3].clone()));
+    assert_eq!(are_kept, [json!("is_kept"), json!(1), json!(0), json!(0)]);
     restore(&world, &backup).await;
-    for name in ["expired", "purged"] {
+    for name in ["expired", "purged", "sent"] {
         world.record_one(intent_for("notice", name)).await;
     }
     lift_pause_and_run(&world).await;
-    assert_eq!(world.mailer.accepted_count(), 2);
+    assert_eq!(world.mailer.accepted_count(), 3);
 }
 
 #[tokio::test]
