@@ -33,7 +33,7 @@ export function checkChange(row: Change): void {
   if (isGiven(row.key) && isGiven(row.idempotencyKey)) refuse(`${needs} key or idempotencyKey, and not both.`);
   if (row.cancel) return;
   if (isGiven(row.id)) refuse('a replacement cannot be merged into another email. Remove id.');
-  if (Number(row.revision ?? 0) !== 0) refuse('replace ends every revision of its key. Remove revision.');
+  if (Number(row.revision ?? 0) !== 0) refuse('replace ends the earlier emails of its key. Remove revision.');
 }
 
 function isGiven(value: unknown): boolean {

@@ -188,7 +188,7 @@ impl Why {
             }
             Self::Expired => "Nothing went out, because its deadline passed. It cannot be sent any more.",
             Self::Canceled => {
-                "It was canceled before it went out. To send it after all, the app can repeat it with replace: true."
+                "It was canceled before it went out. To send it after all, the app can repeat it with replace: true, and without any id or revision."
             }
             Self::FirstWasSent => {
                 "This copy is not needed, because the first email proved to have gone out. Nothing is missing."

@@ -14,7 +14,7 @@ const NOT_HERE: Fault = Fault::new(
 );
 const NO_REVISION: Fault = Fault::new(
     FieldCode::ReplaceInvalid,
-    "Remove it; replace ends every revision of the key, and needs no counter.",
+    "Remove it; replace ends the earlier emails of the key, and needs no counter.",
 );
 const NO_MERGING: Fault = Fault::new(
     FieldCode::ReplaceInvalid,
