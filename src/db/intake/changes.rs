@@ -38,6 +38,27 @@ pub struct Change {
     pub is_refused: bool,
 }
 
+/// What tells SQL whether a later change has overtaken a mail.
+#[derive(Clone, Serialize)]
+pub struct Commit {
+    committed_at: i64,
+    committed_seq: i64,
+    /// For a revision: the hashes of its key with revision 0.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    first_keys: Vec<String>,
+}
+
+impl Commit {
+    /// `first_keys` are empty unless the mail is a revision.
+    pub const fn new(order: Order, first_keys: Vec<String>) -> Self {
+        Self {
+            committed_at: order.at.get(),
+            committed_seq: order.seq,
+            first_keys,
+        }
+    }
+}
+
 /// What the statements that carry a change out need of it.
 #[derive(Serialize)]
 struct Summary<'a> {

@@ -14,7 +14,8 @@ use std::sync::Arc;
 use libsql::Value;
 use serde::Serialize;
 
-use super::record::{Commit, NewIntent, NewKey};
+use super::changes::Commit;
+use super::record::{NewIntent, NewKey};
 use crate::config::Owners;
 use crate::db::query::json;
 use crate::ports::database::Statement;

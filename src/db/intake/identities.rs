@@ -7,7 +7,8 @@
 use libsql::Value;
 use serde::Serialize;
 
-use super::record::{Commit, NewIntent, NewKey};
+use super::changes::Commit;
+use super::record::{NewIntent, NewKey};
 use crate::db::query::json;
 use crate::mail::status::Status;
 

@@ -15,7 +15,7 @@ use libsql::Value;
 use serde::Serialize;
 
 use super::changed::mark_readdressed;
-use super::changes::{self, Change};
+use super::changes::{self, Change, Commit};
 use super::former::{self, Former};
 use super::identities::identities;
 use super::limit::{self, Limit};
@@ -31,7 +31,6 @@ use crate::mail::codes::Cause;
 use crate::mail::daily::DailyLimit;
 use crate::mail::facts::Recipient;
 use crate::mail::message::attachment::Bytes;
-use crate::mail::order::Order;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, TransactionKind};
@@ -162,27 +161,6 @@ pub struct NewIntent {
     /// Set if it replaces the earlier mails of its key.
     #[serde(skip)]
     pub change: Option<Change>,
-}
-
-/// What tells SQL whether a later change has overtaken a mail.
-#[derive(Clone, Serialize)]
-pub struct Commit {
-    committed_at: i64,
-    committed_seq: i64,
-    /// For a revision: the hashes of its key with revision 0.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    first_keys: Vec<String>,
-}
-
-impl Commit {
-    /// `first_keys` are empty unless the mail is a revision.
-    pub const fn new(order: Order, first_keys: Vec<String>) -> Self {
-        Self {
-            committed_at: order.at.get(),
-            committed_seq: order.seq,
-            first_keys,
-        }
-    }
 }
 
 /// An attachment to insert.

@@ -6,8 +6,8 @@ use std::sync::Arc;
 
 use super::keys::Hashes;
 use crate::config::{Config, Owners};
-use crate::db::intake::changes::Change;
-use crate::db::intake::record::{Commit, NewIntent};
+use crate::db::intake::changes::{Change, Commit};
+use crate::db::intake::record::NewIntent;
 use crate::mail::intent::Intent;
 use crate::mail::order::{NUMBER_MAX, Order};
 use crate::mail::proof::identity::Identity;
