@@ -5,14 +5,12 @@ import type { Connection } from './connection.js';
 import { SealpostError } from './error.js';
 import type { Options } from './exchange.js';
 import type { MailKey } from './intent.js';
-import { clueOf, type Keyed, keyedOf, keyText, lacksKey, rangesOfKey } from './outbox-ids.js';
+import { clueOf, keyText, lacksKey, type Outline, outlineOf, rangesOfKey } from './outbox-ids.js';
 import type { OutboxTable, PageRow } from './outbox-table.js';
 
 /** A row whose `intent` has been parsed. */
-type Row = PageRow & { mail: Keyed & { replace?: unknown; cancel?: unknown } };
+type Row = PageRow & { mail: Outline };
 type Order = Pick<PageRow, 'committedAt' | 'seq'>;
-
-const TEXT_OR_LONG_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|(?<=:\s*)(-?\d{16,})(?=\s*[,}])/g;
 
 export function outboxByKey(table: OutboxTable, connection: Connection): Pick<KeySource, 'statusByKey'> {
   /** A row may have an `idempotencyKey` as its family's only key field, and only Sealpost knows that field's name. */
@@ -32,7 +30,7 @@ export function outboxByKey(table: OutboxTable, connection: Connection): Pick<Ke
     table.assertNoneHidden();
     const byKey = new Map<string, Row[]>();
     for (const row of found.sort(compare)) {
-      const mail = parsed(row.intent);
+      const mail = outlineOf(row);
       const rows = byKey.get(keyText(mail)) ?? [];
       rows.push({ ...row, mail });
       byKey.set(keyText(mail), rows);
@@ -46,7 +44,7 @@ export function outboxByKey(table: OutboxTable, connection: Connection): Pick<Ke
     return mails.map((mail, at) => {
       const answer = answers[at] ?? {};
       // The rows that lack the same value are other people's. Sealpost takes the key if the family has no such field.
-      const rows = answer.refusal && lacksKey(mail) ? [] : byKey.get(keyText(parsed(keyJson(mail))));
+      const rows = answer.refusal && lacksKey(mail) ? [] : byKey.get(keyText(outlineOf({ intent: keyJson(mail) })));
       return { ...answer, rows: rows ?? [] };
     });
   }
@@ -62,17 +60,12 @@ export function outboxByKey(table: OutboxTable, connection: Connection): Pick<Ke
   return { statusByKey: oneOrMany(one, async (mails, options) => (await find(mails, options)).map(newestState)) };
 }
 
-/** A number beyond 2^53 would be rounded to its neighbour's key, so it becomes a text. */
-function parsed(json: string): Row['mail'] {
-  return keyedOf({ intent: json.replace(TEXT_OR_LONG_NUMBER, (text, number) => (number ? `"${number}"` : text)) });
-}
-
 /**
  * The state of a key's newest mail, which is a row's if that replaces the recorded mail or there is none. A cancellation
  * counts only once Sealpost has it, since the mail may go out until then.
  */
 function newestState(found: KeyAnswer & { rows: Row[] }): KeyState {
-  const open = found.rows.filter((row) => row.mail.cancel !== true && !isOutdated(row, found));
+  const open = found.rows.filter((row) => !row.mail.cancel && !isOutdated(row, found));
   const replacement = open.map(({ mail }) => mail.replace).lastIndexOf(true);
   if (open.length === 0 || (found.state && replacement < 0)) return stateOf(found, 'absent');
   const waits = open.slice(Math.max(replacement, 0)).some(({ refusedBy }) => refusedBy === null);

@@ -1,27 +1,26 @@
 // Finds the refused rows that a later row of their key has ended, with `replace` or `cancel`. No sweep may offer them
 // again, so they would stay in the table, and be listed as lost.
-import { canonicalKey, isAppsOwnId, type Keyed, lacksKey, rangeOfRow, rangesOfKey } from './outbox-ids.js';
+import { isAppsOwnId, keyText, lacksKey, outlineOf, rangeOfRow, rangesOfKey } from './outbox-ids.js';
 import type { OutboxTable, PageRow } from './outbox-table.js';
 
 /** The refused rows among which those with an app's own ids are looked for. No index finds these by their keys. */
 const ROWS_MAX = 100;
 /** Spares parsing a plain row. */
-const MAY_BE_CHANGE = /"(?:replace|cancel)"\s*:\s*true/;
-
-type Parsed = Keyed & { replace?: unknown; cancel?: unknown };
+const MAY_BE_CHANGE = /"(?:replace|cancel)"/;
 
 /** Sealpost has answered each row of `page`, and has refused `refusedNow`. A page of plain rows costs no query. */
 export async function endedRows(table: OutboxTable, page: PageRow[], refusedNow: PageRow[]): Promise<{ id: string }[]> {
   const changes = page
     .filter(({ intent }) => MAY_BE_CHANGE.test(intent))
-    .map((row) => ({ row, mail: parse(row) }))
+    .map((row) => ({ row, mail: outlineOf(row) }))
     // The rows that lack the same value are other people's.
-    .filter(({ mail }) => (mail.replace === true || mail.cancel === true) && !lacksKey(mail))
-    .map((change) => ({ ...change, key: keyText(change.mail) }));
+    .filter(({ mail }) => (mail.replace || mail.cancel) && !lacksKey(mail))
+    // A change ends each revision of its key.
+    .map((change) => ({ ...change, key: keyText({ ...change.mail, revision: 0 }) }));
   if (changes.length === 0) return [];
 
   function isEnded(refused: PageRow): boolean {
-    const refusedKey = keyText(parse(refused));
+    const refusedKey = keyText({ ...outlineOf(refused), revision: 0 });
     return changes.some(
       ({ row, key }) => key === refusedKey && (row.committedAt - refused.committedAt || row.seq - refused.seq) > 0,
     );
@@ -39,22 +38,4 @@ export async function endedRows(table: OutboxTable, page: PageRow[], refusedNow:
     }
   }
   return ids.map((id) => ({ id }));
-}
-
-/** The same for each revision. */
-function keyText(mail: Keyed): string {
-  return JSON.stringify([mail.family, canonicalKey(mail)]);
-}
-
-/** Numbers become their texts, because two keys beyond 2^53 would otherwise be the same. */
-function parse({ intent }: PageRow): Parsed {
-  function asText(_: string, value: unknown, context?: { source?: string }): unknown {
-    if (typeof value !== 'number') return value;
-    return Number.isSafeInteger(value) ? String(value) : (context?.source ?? '');
-  }
-  try {
-    return JSON.parse(intent, asText) ?? {};
-  } catch {
-    return {};
-  }
 }

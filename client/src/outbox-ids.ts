@@ -5,6 +5,9 @@ import { toJson } from './json.js';
 const KEY_HASH_DIGITS = 8;
 const ROW_ID = /^[\da-f]{8}:[\da-f]{8}-/;
 
+/** A broken row may end within a text. */
+const TEXT_OR_LONG_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"?|(?<=:\s*)(-?\d{16,})(?=\s*[,}])/g;
+
 const FNV_OFFSET = 0x811c9dc5;
 const FNV_PRIME = 0x01000193;
 
@@ -14,6 +17,12 @@ export interface Keyed {
   key?: unknown;
   idempotencyKey?: unknown;
   revision?: unknown;
+}
+
+/** A row's key, and whether the row ends the earlier mails of that key. */
+export interface Outline extends Keyed {
+  replace: boolean;
+  cancel: boolean;
 }
 
 /** The lowest and the highest id that a row of one key can have. */
@@ -44,11 +53,19 @@ export function rangesOfKey(mail: Keyed, keyField?: string): KeyRange[] {
   return [normalisedKey(mail), other, mail.key ?? mail.idempotencyKey ?? ''].map(hashOf).map(rangeOf);
 }
 
-/** The identifying members of a row's mail. Sealpost refuses a row that is no JSON object, with its reason. */
-export function keyedOf({ intent }: { intent: string }): Keyed {
+/** Reads a row as Sealpost does. SQL's functions for JSON write a flag that is on as 1. */
+export function outlineOf({ intent }: { intent: string }): Outline {
+  const { family, key, idempotencyKey, revision, replace, cancel } = membersOf(intent);
+  const isOn = (flag: unknown): boolean => flag === true || flag === 1;
+  return { family, key, idempotencyKey, revision, replace: isOn(replace), cancel: isOn(cancel) };
+}
+
+/** A number beyond 2^53 would be rounded to its neighbour's key, so it becomes a text. */
+function membersOf(json: string): Record<string, unknown> {
   try {
-    return JSON.parse(intent) ?? {};
+    return JSON.parse(json.replace(TEXT_OR_LONG_NUMBER, (text, number) => (number ? `"${number}"` : text))) ?? {};
   } catch {
+    // Sealpost refuses a row that is no JSON object, with its reason.
     return {};
   }
 }
@@ -76,7 +93,7 @@ export function clueOf(mail: Keyed): string {
 }
 
 /** A family's only key field is the same as an `idempotencyKey`. */
-export function canonicalKey(mail: Keyed): unknown {
+function canonicalKey(mail: Keyed): unknown {
   const key = normalisedKey(mail);
   const values = typeof key === 'object' && key !== null ? Object.values(key) : [];
   return values.length === 1 ? (values[0] ?? '') : key;

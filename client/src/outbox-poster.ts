@@ -10,7 +10,7 @@ import { adviceForRefusal } from './advice.js';
 import { type Problem, SealpostError } from './error.js';
 import type { Options } from './exchange.js';
 import { endedRows } from './outbox-ended.js';
-import { keyedOf, rangeOfRow } from './outbox-ids.js';
+import { outlineOf, rangeOfRow } from './outbox-ids.js';
 import { isTableTaken } from './outbox-mark.js';
 import type { OutboxTable, PageRow, Refusal } from './outbox-table.js';
 import type { World } from './world.js';
@@ -94,7 +94,7 @@ export class Poster {
 
   /** Offers each family until it fails. When room is short, the least urgent family of a request decides for all. */
   async offerByFamily(page: PageRow[]): Promise<void> {
-    for (const family of grouped(this.withoutFailed(page), (row) => keyedOf(row).family)) {
+    for (const family of grouped(this.withoutFailed(page), (row) => outlineOf(row).family)) {
       for (const part of chunks(family, SMALL_PAGE_ROWS)) {
         if (!this.isOver && (await this.request(part))) continue;
         this.giveUp(family);
@@ -150,7 +150,7 @@ export function chunks<Item>(items: Item[], size: number): Item[][] {
 
 /** Two families may use the same key, as a sign-up's welcome and its code do with the user's id. */
 function keyOf(row: PageRow): string {
-  return JSON.stringify([rangeOfRow(row), keyedOf(row).family]);
+  return JSON.stringify([rangeOfRow(row), outlineOf(row).family]);
 }
 
 /** The group of the newest row comes first, and each keeps its order. */
@@ -161,7 +161,7 @@ function grouped(rows: PageRow[], groupOf: (row: PageRow) => unknown): PageRow[]
 
 /** Leaves out a value that does not look like a family's name, because it could be personal data. */
 function familyForLog(row: PageRow | undefined): string {
-  const family = row && keyedOf(row).family;
+  const family = row && outlineOf(row).family;
   return typeof family === 'string' && /^[a-z][\w-]{0,63}$/.test(family) ? ` Its family is ${family}.` : '';
 }
 

@@ -439,6 +439,26 @@ export function testSweepRules({ settings, run, insert, timeOf }) {
     assert.deepEqual(await post(keys.slice(1).map((key) => row(key, '"cancel": true'))), [keys[0], keys[2]]);
   });
 
+  test("a flag is on as SQL's functions for JSON write it, and off as 0, false or null", async () => {
+    const mail = { family: 'reminder', key: { id: 7 } };
+    const row = (more) => ({ id: crypto.randomUUID(), intent: JSON.stringify({ ...mail, ...more }) });
+    const statusWith = async (known) => (await statuses(setUp({ known: () => known }), [mail]))[0];
+    for (const value of [1, true, 0, false, null, '1']) {
+      const isOn = value === 1 || value === true;
+      for (const [flag, known, on, off] of [
+        ['replace', { state: { id: 'ntc_1', status: 'pending' } }, 'in_outbox', 'pending'],
+        ['cancel', {}, 'absent', 'in_outbox'],
+      ]) {
+        await run('DELETE FROM sealpost_outbox');
+        await insert([row({ [flag]: value })]);
+        assert.equal(await statusWith(known), isOn ? on : off, `${flag}: ${value}`);
+        await run('DELETE FROM sealpost_outbox');
+        const left = await refusing().post([wrong('earlier'), row({ [flag]: value })]);
+        assert.deepEqual(left, isOn ? [] : ['earlier'], `${flag}: ${value}`);
+      }
+    }
+  });
+
   test('a missing table is logged with its cure', async () => {
     await backlog(1);
     await run('ALTER TABLE sealpost_outbox RENAME TO away');
