@@ -30,28 +30,37 @@ export interface KeyCanceled {
   status: KeyStatus;
 }
 
+type OneOrMany = MailKey | readonly MailKey[];
+
+/**
+ * Lets the compiler infer `Asked`, and yet check the argument as `OneOrMany`. Checked as `Asked`, a misspelt `revision`
+ * would pass, and with overloads each error would list them all.
+ */
+type Keys<Asked> = [Asked] extends [never] ? Asked : OneOrMany;
+
+/** A state for one key, and a list for a list. An `any` counts as one key. */
+type States<Asked> = Asked extends readonly unknown[] ? ([Asked] extends [MailKey] ? KeyState : KeyState[]) : KeyState;
+
 /** A client. An outbox has only `statusByKey`. The functions of the same names call these members. */
 export interface KeySource {
-  statusByKey(mails: readonly MailKey[], options?: Options): Promise<KeyState[]>;
-  statusByKey(mail: MailKey, options?: Options): Promise<KeyState>;
+  statusByKey<Asked extends OneOrMany>(asked: Keys<Asked>, options?: Options): Promise<States<Asked>>;
   cancelByKey(mail: MailKey, options?: Options): Promise<KeyCanceled>;
 }
 
 type StatusSource = Pick<KeySource, 'statusByKey'>;
 
 /**
- * The states of the newest mails with these families, keys and revisions, in the same order. For mails from an outbox,
- * pass that outbox. A key that Sealpost refuses, as for an unknown family, has no mail, and the reason as its `cause`.
+ * The state of the newest mail with this family, key and revision. For a mail from an outbox, pass that outbox.
+ *
+ * For a list, it returns the states in the same order. A key in it that Sealpost refuses, as for an unknown family, has no
+ * mail, and the reason as its `cause`.
  */
-export function statusByKey(source: StatusSource, mails: readonly MailKey[], options?: Options): Promise<KeyState[]>;
-/** The state of the newest mail with this family, key and revision. For a mail from an outbox, pass that outbox. */
-export function statusByKey(source: StatusSource, mail: MailKey, options?: Options): Promise<KeyState>;
-export async function statusByKey(
+export async function statusByKey<Asked extends OneOrMany>(
   source: StatusSource,
-  asked: MailKey | readonly MailKey[],
+  asked: Keys<Asked>,
   options?: Options,
-): Promise<KeyState | KeyState[]> {
-  return source.statusByKey(asked as MailKey, options);
+): Promise<States<Asked>> {
+  return source.statusByKey<Asked>(asked, options);
 }
 
 /**
@@ -104,7 +113,7 @@ export function oneOrMany(
   one: (mail: MailKey, options?: Options) => Promise<KeyState>,
   many: (mails: readonly MailKey[], options?: Options) => Promise<KeyState[]>,
 ): KeySource['statusByKey'] {
-  async function either(asked: MailKey | readonly MailKey[], options?: Options): Promise<KeyState | KeyState[]> {
+  async function either(asked: OneOrMany, options?: Options): Promise<KeyState | KeyState[]> {
     if (!Array.isArray(asked)) return one(asked as MailKey, options);
     const states: KeyState[] = [];
     for (let at = 0; at < asked.length; at += KEYS_MAX)

@@ -124,6 +124,7 @@ type Revision<Name extends FamilyName, By extends Way> = { [Field in keyof Later
 type Row<Name extends FamilyName, By extends Way> = { [Field in keyof (First<Name, By> & MayCancel)]: (First<Name, By> & MayCancel)[Field] };
 type RevisionRow<Name extends FamilyName, By extends Way> = { [Field in keyof (Later<Name, By> & MayCancel)]: (Later<Name, By> & MayCancel)[Field] };
 type Cancel<Name extends FamilyName, By extends Way> = { [Field in keyof (Identity<Name, By> & { cancel: true })]: (Identity<Name, By> & { cancel: true })[Field] };
+type Key<Name extends FamilyName, By extends Way> = { [Field in keyof (Identity<Name, By> & { revision?: number })]: (Identity<Name, By> & { revision?: number })[Field] };
 
 type IfSecretNeeded<Name extends FamilyName, Mail> = Secret<Families[Name]> extends { secret: unknown } ? Mail : never;
 
@@ -137,7 +138,7 @@ export type OutboxMail<Name extends FamilyName = FamilyName> = { [Each in Name]:
 export type Cancellation<Name extends FamilyName = FamilyName> = { [Each in Name]: { [By in Keyed]: Cancel<Each, By> }[Keyed] }[Name];
 
 /** What identifies a mail. `revision` is 0 by default, as in the mail. */
-export type MailKey = { [Name in FamilyName]: Identity<Name, Keyed> & { revision?: number } }[FamilyName];
+export type MailKey = { [Name in FamilyName]: { [By in Keyed]: Key<Name, By> }[Keyed] }[FamilyName];
 
 /** A backlog that is sent again. */
 export interface Replay {
