@@ -7,7 +7,7 @@ interface TestClock {
   movedTo(testMs: number): void;
   /** Translates a hand-over or a `send`, and returns any other request as it is. */
   translate(request: Request): Promise<Request>;
-  /** Translates the stamps in the response for a list of keys back, and returns any other as it is. */
+  /** Translates the deadlines and stamps in a response about mails or keys back, and returns any other as it is. */
   translateBack(request: Request, response: Response): Promise<Response>;
 }
 
@@ -15,7 +15,7 @@ const isWhole = (value: unknown): value is number => Number.isSafeInteger(value)
 
 export function testClock(startMs: number): TestClock {
   const commits = commitTimes(startMs);
-  const keepFresh = freshDeadlines(startMs);
+  const { keepFresh, restore } = freshDeadlines(startMs);
   let nowMs = startMs;
 
   function translateRow(row: Fields): Fields {
@@ -61,18 +61,23 @@ export function testClock(startMs: number): TestClock {
       return body === text ? request : new Request(request, { body });
     },
     async translateBack(request, response) {
-      if (new URL(request.url).pathname !== '/v1/keys/status') return response;
-      const body = edited(await response.text(), (answers) => withEach(answers, 'keys', withRealChange));
+      if (!/^\/v1\/(intents|keys)\b/.test(new URL(request.url).pathname) || !response.body) return response;
+      const body = edited(restore(await response.text()), (answers) => withEach(answers, 'keys', withRealChange));
       return new Response(body, response);
     },
   };
+}
+
+/** Keeps a number that JavaScript would write differently, such as a key beyond 2^53. */
+function asSpelt(_: string, value: unknown, { source }: { source?: string } = {}): unknown {
+  return typeof value === 'number' && String(value) !== source ? Reflect.get(JSON, 'rawJSON')(source) : value;
 }
 
 /** Edits a JSON text. It keeps its spelling if `edit` returns its argument. */
 function edited<Text>(text: Text, edit: (value: Fields) => Fields): Text | string {
   if (typeof text !== 'string') return text;
   try {
-    const value = JSON.parse(text);
+    const value = JSON.parse(text, asSpelt);
     const result = edit(value);
     return result === value ? text : JSON.stringify(result);
   } catch {

@@ -13,6 +13,7 @@ const notice = (subject, more) => ({ ...KEY, to: 'ada@example.com', content: { s
 const reminder = (subject) => notice(subject, { replace: true, delay: DAY_MS });
 const link = (name, more) =>
   notice(name, { idempotencyKey: name, notAfter: new Date(Date.now() + 15 * MINUTE_MS), ...more });
+const inDays = (days) => new Date(Date.now() + days * DAY_MS);
 const subjects = ({ mails }) => mails.map(({ subject }) => subject);
 
 async function post(sealpost, path, body) {
@@ -125,7 +126,6 @@ test('a deadline that advance passes ends its email, whether it waits in Sealpos
 
 test("an appointment keeps its time after advance, and so does a deadline by an app's clock that moves too", async (context) => {
   const sealpost = await createTestClient();
-  const inDays = (days) => new Date(Date.now() + days * DAY_MS);
   const [notBefore, notAfter, missed] = [2, 3, 2.5].map(inDays);
   await sealpost.advance(DAY_MS);
   await sealpost.send(notice('appointment', { notBefore, notAfter }));
@@ -135,6 +135,49 @@ test("an appointment keeps its time after advance, and so does a deadline by an 
   await sealpost.advance(DAY_MS);
   context.mock.timers.enable({ apis: ['Date'], now: notAfter });
   assert.equal((await sealpost.send(link('missed', { notAfter: missed }))).reason, 'window_missed');
+});
+
+test('a link has its whole life after advance, however long it waits', async () => {
+  for (const [way, send] of Object.entries({ row: WAYS.row, send: WAYS.send })) {
+    for (const [delayDays, laterDays, expected] of [
+      [2, 2, ['link']],
+      [0.5, 3.9, ['link']],
+      [2, 4.1, []],
+    ]) {
+      const sealpost = await createTestClient();
+      await sealpost.advance(3 * DAY_MS);
+      await send(sealpost, link('link', { notAfter: inDays(4), delay: delayDays * DAY_MS }));
+      await sealpost.advance(laterDays * DAY_MS);
+      assert.deepEqual(subjects(sealpost), expected, `${way}, ${laterDays} days later`);
+    }
+  }
+});
+
+test('the app reads back the deadline that it has given', async () => {
+  const sealpost = await createTestClient();
+  await sealpost.advance(3 * DAY_MS);
+  const mail = link('link');
+  const { id } = await sealpost.send(mail);
+  assert.equal(Date.parse((await sealpost.intent(id)).notAfter), mail.notAfter.getTime());
+});
+
+test('an appointment that advance has passed stays missed', async () => {
+  const sealpost = await createTestClient();
+  await sealpost.advance(3 * DAY_MS);
+  for (const [name, times] of Object.entries({
+    window: { notBefore: inDays(1), notAfter: inDays(2) },
+    durations: { businessAt: inDays(2), notBefore: '-P1D', notAfter: 'PT0S' },
+    'only an end': { businessAt: inDays(2), notAfter: '-PT1H' },
+  }))
+    assert.equal((await sealpost.send(link(name, times))).reason, 'window_missed', name);
+});
+
+test('fresh links keep their keys beyond 2^53', async () => {
+  const sealpost = await createTestClient();
+  await sealpost.advance(DAY_MS);
+  for (const idempotencyKey of [2n ** 53n, 2n ** 53n + 1n])
+    await sealpost.send(link(`${idempotencyKey}`, { idempotencyKey }));
+  assert.deepEqual(subjects(sealpost), ['9007199254740992', '9007199254740993']);
 });
 
 test('with `now`, a fresh link goes out, and a deadline by that clock can have passed', async () => {
