@@ -46,10 +46,14 @@ export function productionBindings(live: Databases[], table: Databases | undefin
   return [...d1, ...hyperdrives].map(({ binding }) => binding);
 }
 
-/** The code that opens an outbox in each kind of database. MySQL's recipe has no function of the client. */
-const OPENS_OUTBOX: [DatabaseKind, RegExp][] = [
-  ['d1_databases', /\bcreateOutbox\b/],
-  ['hyperdrive', /\bcreateSqlOutbox\b(?!\([^()]*\bsqlite\b)\(|\bsealpost-sweep\b/i],
+/** An import can rename the function, so its name counts wherever it stands, unless the file's only setting is `sqlite`. */
+const opensPostgres = (words: Set<string>): boolean =>
+  words.has('createSqlOutbox') && (words.has('postgres') || !words.has('sqlite'));
+
+/** Whether a file opens an outbox in each kind of database. MySQL's recipe has no function of the client. */
+const OPENS_OUTBOX: [DatabaseKind, (words: Set<string>, text: string) => boolean][] = [
+  ['d1_databases', (words) => words.has('createOutbox')],
+  ['hyperdrive', (words, text) => opensPostgres(words) || /\bsealpost-sweep\b/i.test(text)],
 ];
 
 const SOURCE_FILE = /(?<!\.(d|test|spec))\.([cm]?[jt]sx?|svelte|vue|astro)$/;
@@ -80,9 +84,9 @@ export function outboxesIn(folder: string, table: Databases) {
   return sourcesIn(folder).flatMap((file) => {
     const text = textOf(file);
     if (!/sealpost/i.test(text)) return [];
-    return OPENS_OUTBOX.filter(([, code]) => code.test(text)).map(([kind]) => {
+    const words = new Set(text.match(/[\w$]+/g));
+    return OPENS_OUTBOX.filter(([, opens]) => opens(words, text)).map(([kind]) => {
       const all = [table[kind] ?? []].flat().map(({ binding }) => binding);
-      const words = new Set(text.match(/[\w$]+/g));
       const named = all.filter((binding) => words.has(binding));
       return { kind, file, bindings: named.length > 0 ? named : all };
     });
