@@ -65,3 +65,208 @@ WHERE (recipient_hash, family) IN (
     AND s.reason = 'unsubscribed' AND s.outbox_id IS NULL AND instr(logged.selection, json_quote(s.family)) > 0
     AND s.lifted_at IS NULL AND s.grounds IS wide.grounds
 );
+
+-- Each recipient's own result, in the words of the mail's columns.
+ALTER TABLE outbox_recipients ADD COLUMN delivery TEXT;
+ALTER TABLE outbox_recipients ADD COLUMN delivery_at INTEGER;
+ALTER TABLE outbox_recipients ADD COLUMN delivery_detail TEXT;
+ALTER TABLE outbox_recipients ADD COLUMN fault TEXT;
+-- Why the mail goes without this person, who is in its `left_out`.
+ALTER TABLE outbox_recipients ADD COLUMN cause TEXT;
+-- 1: a failure was reported that may be this person's or another's.
+ALTER TABLE outbox_recipients ADD COLUMN is_unclear INTEGER NOT NULL DEFAULT 0;
+
+-- For a copy to one address: the hash of the first mail's recipient for whom it stands, or '' if that is nobody.
+ALTER TABLE outbox ADD COLUMN copy_for TEXT;
+
+-- Whom a dead letter's copy leaves out is still owed that mail.
+DROP VIEW unreached_mails;
+DROP INDEX outbox_unreached;
+CREATE INDEX outbox_unreached ON outbox (settled_at, seq)
+  WHERE (status IN ('failed', 'suppressed', 'expired') OR delivery IN ('failed', 'suppressed', 'bounced')
+    OR cause = 'replaced_by_copy');
+CREATE VIEW unreached_mails AS SELECT * FROM outbox
+  WHERE (status IN ('failed', 'suppressed', 'expired') OR delivery IN ('failed', 'suppressed', 'bounced')
+    OR cause = 'replaced_by_copy');
+
+CREATE VIEW outbox_people AS
+  -- Each mail once for each recipient, as if it were theirs alone: the columns before `o.*` hide the mail's of the same
+  -- name. `person` is the same in a mail and in the copies that stand for her, whatever their addresses.
+  SELECT coalesce(r.position, 0) AS position, coalesce(r.recipient_hash, o.recipient_hash) AS recipient_hash,
+    coalesce(nullif(o.copy_for, ''), r.recipient_hash, o.recipient_hash) AS person,
+    coalesce(r.domain_hash, o.domain_hash) AS domain_hash,
+    o.left_out IS NOT NULL AND (r.position IS NULL OR r.cause IS NOT NULL) AS is_left_out,
+    coalesce(r.is_unclear AND r.delivery IS NULL AND r.cause IS NULL, 0) AS is_unclear,
+    iif(o.left_out IS NOT NULL AND iif(r.position IS NULL, true, r.cause IS NOT NULL AND r.delivery IS NOT 'bounced'),
+      'suppressed', o.status) AS status,
+    CASE
+      WHEN r.cause IS NOT NULL THEN r.cause
+      WHEN r.position IS NULL AND o.left_out IS NOT NULL THEN 'recipient_not_allowed'
+      -- It has gone to nobody in `cc` or `bcc`, since nobody was left in `to`.
+      WHEN NOT r.is_to AND o.cause = 'recipient_suppressed' THEN 'recipient_left_out'
+      ELSE o.cause
+    END AS cause,
+    CASE
+      WHEN r.position IS NULL THEN iif(o.left_out IS NULL, o.delivery, NULL)
+      WHEN r.cause IS NULL OR r.delivery = 'bounced' THEN r.delivery
+    END AS delivery,
+    iif(r.position IS NULL, o.delivery_at, r.delivery_at) AS delivery_at,
+    iif(r.position IS NULL, o.delivery_detail, r.delivery_detail) AS delivery_detail,
+    iif(r.position IS NULL OR o.status <> 'sent', o.fault, r.fault) AS fault,
+    o.*
+  FROM outbox o
+  LEFT JOIN outbox_recipients r ON r.outbox_id = o.id;
+
+CREATE TRIGGER outbox_left_out AFTER UPDATE OF left_out ON outbox WHEN OLD.left_out IS NOT NEW.left_out BEGIN
+  -- A list grows at the intake, when a request is given up, when one is frozen, and when a mail server refuses.
+  UPDATE outbox_recipients SET cause = CASE
+    WHEN cause IS NOT NULL THEN NULL
+    WHEN EXISTS (SELECT 1 FROM outbox_recipient_counts c
+      WHERE c.outbox_id = NEW.id AND c.recipient_hash = outbox_recipients.recipient_hash
+        AND c.stopped_at IS NOT NULL) THEN 'recipient_limit'
+    WHEN NEW.request_id IS NULL THEN 'copies_left_out'
+    WHEN OLD.request_id IS NOT NULL THEN 'refused_by_server'
+    -- The block may have ended since the Worker read it.
+    WHEN EXISTS (SELECT 1 FROM suppressions s WHERE s.recipient_hash = outbox_recipients.recipient_hash
+      AND s.family IN ('*', NEW.family)
+      AND coalesce(s.lifted_at, s.until, NEW.updated_at) > NEW.updated_at - 60000) THEN 'recipient_suppressed'
+    ELSE 'recipient_not_allowed'
+  END
+  WHERE outbox_id = NEW.id AND (cause IS NULL) = (position IN (SELECT value FROM json_each(NEW.left_out)));
+END;
+
+CREATE VIEW outbox_new_results (id, person, is_worst, delivery, at, rank, detail, fault, now) AS
+  -- An INSERT stores a result. `person` is a recipient's hash, '' for the only recipient, or NULL if it is unclear.
+  SELECT NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL WHERE false;
+
+CREATE TRIGGER outbox_store_result INSTEAD OF INSERT ON outbox_new_results BEGIN
+  UPDATE outbox
+  SET delivery = NEW.delivery, delivery_at = NEW.at, delivery_rank = NEW.rank, delivery_detail = NEW.detail,
+    fault = NEW.fault, updated_at = NEW.now
+  WHERE NEW.is_worst AND id = NEW.id AND ((delivery, delivery_at, delivery_detail) IS NOT (NEW.delivery, NEW.at, NEW.detail)
+    OR (NEW.fault GLOB 'set_up*' AND fault NOT GLOB 'set_up*'));
+  UPDATE outbox_recipients SET delivery = NEW.delivery, delivery_at = NEW.at, delivery_detail = NEW.detail, fault = NEW.fault
+  WHERE NEW.person <> '' AND outbox_id = NEW.id AND recipient_hash = NEW.person
+    AND (delivery, delivery_at, delivery_detail, fault) IS NOT (NEW.delivery, NEW.at, NEW.detail, NEW.fault);
+  UPDATE outbox_recipients SET is_unclear = NOT is_unclear
+  WHERE NEW.person IS NULL AND outbox_id = NEW.id AND is_unclear <> (NEW.delivery IN ('suppressed', 'bounced', 'complained'));
+END;
+
+DROP TRIGGER outbox_id_of_copy;
+CREATE TRIGGER outbox_id_of_copy AFTER UPDATE OF copy_of ON outbox BEGIN
+  -- The copy of what has gone out is meant as a second mail, and keeps its own id. That of a dead letter never is. Only
+  -- a copy that goes to the first recipient can take a mail's place.
+  UPDATE outbox SET first_id = (SELECT coalesce(original.first_id, original.id)
+    FROM outbox original LEFT JOIN outbox head ON head.id = original.first_id
+    WHERE original.id = NEW.copy_of AND (NEW.copy_for IS NULL OR NEW.copy_for IN (original.copy_for, original.recipient_hash))
+      AND (original.status = 'dead_letter' OR original.cause = 'replaced_by_copy'
+        OR coalesce(head.id_status, original.status) NOT IN ('sent', 'external', 'shadowed')))
+  WHERE seq = NEW.seq;
+END;
+
+-- A later delivery or click outranks a failure.
+UPDATE outbox SET delivery = 'delivered', delivery_at = later.at, delivery_rank = 3, delivery_detail = NULL, fault = NULL
+FROM (
+  SELECT o.seq, max(r.at) AS at
+  FROM unreached_mails o CROSS JOIN receipts r ON r.outbox_id = o.id AND r.at > o.delivery_at
+  WHERE o.settled_at > 0 AND r.news IN ('delivered', 'clicked')
+    AND NOT EXISTS (SELECT 1 FROM outbox_recipients WHERE outbox_id = o.id)
+  GROUP BY +o.seq
+) AS later
+WHERE outbox.seq = later.seq;
+
+-- Why people were left out. A bounce among the events tells a mail server's refusal.
+UPDATE outbox_recipients AS r SET cause = (
+  SELECT CASE
+    WHEN EXISTS (SELECT 1 FROM outbox_recipient_counts c
+      WHERE c.outbox_id = o.id AND c.recipient_hash = r.recipient_hash AND c.stopped_at IS NOT NULL) THEN 'recipient_limit'
+    WHEN EXISTS (SELECT 1 FROM receipts WHERE outbox_id = o.id AND recipient_hash = r.recipient_hash AND news = 'bounced')
+      OR EXISTS (SELECT 1 FROM suppression_history WHERE recipient_hash = r.recipient_hash AND outbox_id = o.id)
+      THEN 'refused_by_server'
+    WHEN EXISTS (SELECT 1 FROM suppression_history h WHERE h.recipient_hash = r.recipient_hash
+      AND h.family IN ('*', o.family) AND h.at <= coalesce(o.settled_at, o.updated_at)) THEN 'recipient_suppressed'
+    WHEN EXISTS (SELECT 1 FROM events WHERE outbox_id = o.id AND cause = 'copies_left_out') THEN 'copies_left_out'
+    WHEN o.provider = 'smtp' AND o.delivery = 'bounced' THEN 'refused_by_server'
+    ELSE 'recipient_not_allowed'
+  END
+  FROM outbox o WHERE o.id = r.outbox_id
+)
+WHERE position IN (SELECT value FROM json_each((SELECT left_out FROM outbox WHERE id = r.outbox_id)));
+
+-- Each person's result, from the events that certainly name them, or from the block that such an event has set.
+WITH report AS (
+  SELECT r.outbox_id AS id, r.recipient_hash AS person, r.news, r.at, r.detail, r.fault, r.is_refusal
+  FROM outbox_recipients named
+  CROSS JOIN receipts r ON r.outbox_id = named.outbox_id AND r.recipient_hash = named.recipient_hash
+  WHERE r.is_exact OR named.cause IS NULL AND (
+    SELECT count(DISTINCT recipient_hash) = 1 OR max(is_to AND recipient_hash <> r.recipient_hash)
+    FROM outbox_recipients WHERE outbox_id = r.outbox_id AND cause IS NULL
+  )
+  UNION ALL
+  SELECT o.id, h.recipient_hash, h.reason, iif(h.reason = o.delivery, o.delivery_at, h.at),
+    iif(h.reason = 'bounced', 'permanent', NULL), iif(h.reason = o.delivery, o.fault, NULL), 1
+  FROM outbox_recipients named
+  CROSS JOIN suppression_history h ON h.recipient_hash = named.recipient_hash AND h.outbox_id = named.outbox_id
+  CROSS JOIN outbox o ON o.id = named.outbox_id
+  WHERE h.change = 'suppressed' AND h.reason IN ('bounced', 'complained')
+    AND NOT EXISTS (SELECT 1 FROM receipts WHERE outbox_id = o.id AND recipient_hash = h.recipient_hash AND news = h.reason)
+),
+judged AS (
+  SELECT *, news IN ('failed', 'suppressed', 'bounced') AND (
+    at < max(iif(news IN ('delivered', 'clicked'), at, 0)) OVER own
+    OR detail IN ('transient', 'undetermined') AND max(news IN ('opened', 'clicked')) OVER own
+    OR detail = 'transient' AND NOT is_refusal AND max(news = 'delivered') OVER own
+  ) AS is_disproved
+  FROM report
+  WINDOW own AS (PARTITION BY id, person)
+),
+ranked AS (
+  SELECT *, row_number() OVER (
+    PARTITION BY id, person
+    ORDER BY instr('failed suppressed bounced complained', news) DESC, detail IS 'permanent' DESC,
+      news IN ('scheduled', 'sent'), at DESC, news = 'delayed'
+  ) AS place
+  FROM judged WHERE is_disproved IS NOT true
+)
+UPDATE outbox_recipients
+SET delivery = iif(news IN ('opened', 'clicked'), 'delivered', news), delivery_at = at, delivery_detail = detail,
+  fault = ranked.fault
+FROM ranked
+WHERE place = 1 AND outbox_id = ranked.id AND recipient_hash = ranked.person
+  AND (SELECT status FROM outbox WHERE id = ranked.id) = 'sent';
+
+-- Where nobody's result explains the mail's, it was shown for all who have none, unless it is a failure of only some.
+UPDATE outbox_recipients AS r
+SET is_unclear = NOT is_shared, delivery = iif(is_shared, mail.delivery, NULL),
+  delivery_at = iif(is_shared, mail.delivery_at, NULL), delivery_detail = iif(is_shared, mail.delivery_detail, NULL),
+  fault = iif(is_shared, mail.fault, NULL)
+FROM (
+  SELECT o.id, o.delivery, o.delivery_at, o.delivery_detail, o.fault, max(p.cause IS 'refused_by_server') AS was_refused,
+    o.delivery NOT IN ('suppressed', 'bounced', 'complained') OR max(p.cause IS 'refused_by_server')
+      OR count(*) - count(p.cause) = 1 AS is_shared
+  FROM outbox_recipients p CROSS JOIN outbox o ON o.id = p.outbox_id
+  WHERE o.delivery IS NOT NULL
+  GROUP BY p.outbox_id
+  HAVING NOT max(p.delivery IS o.delivery)
+) AS mail
+WHERE r.outbox_id = mail.id AND r.delivery IS NULL
+  AND r.cause IS iif(was_refused AND mail.delivery = 'bounced', 'refused_by_server', NULL);
+
+-- Whom a copy to one address stands for. A new address was taken for a correction: of the first who missed the mail.
+WITH RECURSIVE copy (id, person) AS (
+  SELECT id, NULL FROM outbox
+  WHERE id IN (SELECT copy_of FROM outbox WHERE copy_of > '' UNION SELECT resend_of FROM outbox WHERE resend_of > '')
+    AND NOT EXISTS (SELECT 1 FROM outbox earlier WHERE earlier.id = coalesce(outbox.copy_of, outbox.resend_of))
+  UNION
+  SELECT made.id, coalesce(copy.person, (
+    SELECT recipient_hash FROM (
+      SELECT p.recipient_hash, p.position, p.recipient_hash = made.recipient_hash AS is_same,
+        p.status <> 'sent' OR p.delivery IN ('failed', 'suppressed', 'bounced') AS has_missed
+      FROM outbox_people p
+      WHERE p.id = copy.id AND NOT EXISTS (SELECT 1 FROM outbox_recipients WHERE outbox_id = made.id)
+    )
+    ORDER BY is_same DESC, has_missed IS true DESC, position LIMIT 1
+  ))
+  FROM copy CROSS JOIN outbox made ON made.copy_of = copy.id OR made.resend_of = copy.id
+)
+UPDATE outbox SET copy_for = copy.person FROM copy WHERE outbox.id = copy.id AND copy.person IS NOT NULL;

@@ -1,10 +1,12 @@
 //! The columns needed to display a stored mail, shared by all queries that show one.
 
 use crate::db::query::json;
-use crate::db::row::{derive_with, json_lists, parts, row};
+use crate::db::row::{Column, derive_with, json_lists, parts, row, text_of};
 use crate::db::transaction::read_first;
+use crate::mail::delivery::{BounceType, EventKind};
 use crate::mail::family::HiddenFrom;
-use crate::mail::recipient_results::{RecipientEvent, RecipientResults};
+use crate::mail::recipient_results::{RecipientResult, RecipientResults};
+use crate::mail::status::Status;
 use crate::ports::database::{Database, DatabaseError};
 use crate::provider;
 
@@ -13,17 +15,37 @@ use crate::provider;
 parts!(RecipientResults, StoredMail);
 row!(RecipientResults {
     status,
+    cause,
     delivery,
     bounce_type,
-    hashes,
-    left_out,
-    limited,
-    left_out_has_all_bounces,
-    provider_events
+    recipients,
+    not_owed
 });
 
 // Lists of these types are read from columns that contain JSON.
-json_lists!(String, Vec<String>, RecipientEvent);
+json_lists!(String, Vec<String>);
+
+/// An item of `recipient_outcomes.sql`.
+type StoredResult<'a> = (&'a str, &'a str, &'a str, Option<&'a str>, Option<&'a str>, u8, u8);
+
+impl Column for Vec<RecipientResult> {
+    fn read(value: &libsql::Value) -> Option<Self> {
+        let stored: Vec<StoredResult<'_>> = serde_json::from_str(text_of(value)?).ok()?;
+        let results = stored.into_iter().map(|result| {
+            let (hash, status, cause, delivery, bounce_type, is_left_out, is_unclear) = result;
+            Some(RecipientResult {
+                hash: hash.to_owned(),
+                status: Status::of(status)?,
+                cause: cause.to_owned(),
+                delivery: delivery.and_then(EventKind::of),
+                bounce_type: bounce_type.and_then(BounceType::of),
+                is_left_out: is_left_out == 1,
+                is_unclear: is_unclear == 1,
+            })
+        });
+        results.collect()
+    }
+}
 
 /// A mail with its content. It has no `Debug`, because it is personal data.
 #[derive(Clone, Default)]

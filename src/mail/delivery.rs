@@ -63,8 +63,8 @@ impl EventKind {
         }
     }
 
-    /// Whether the event is a failure. A failure overrides even later successes, except that a non-permanent bounce can
-    /// be superseded (`provider_events/delivery.sql`).
+    /// Whether the event is a failure. It outranks other events, unless those show that the mail has arrived
+    /// (`provider_events/delivery.sql`).
     pub const fn is_failure(self) -> bool {
         self.rank() >= FIRST_FAILURE_RANK
     }

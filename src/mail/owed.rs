@@ -19,8 +19,6 @@ string_enum! {
         /// A later mail to its recipient has the same `id` or a higher revision, or is another urgent one of its
         /// family. Sealpost cannot tell whether that is meant to replace it.
         MaybeReplaced = "maybe_replaced",
-        /// It may have reached some of its recipients.
-        SeveralRecipients = "several_recipients",
         /// It is no longer in a state that can be retried.
         NotDead = "not_dead",
     }
@@ -37,9 +35,7 @@ impl Skip {
             Self::AlreadySentAgain => {
                 Some("Another copy of this email has arrived, still may, or has taken its place.")
             }
-            Self::ContentGone | Self::WasUnknown | Self::MaybeReplaced | Self::SeveralRecipients | Self::NotDead => {
-                None
-            }
+            Self::ContentGone | Self::WasUnknown | Self::MaybeReplaced | Self::NotDead => None,
         }
     }
 }

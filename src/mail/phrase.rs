@@ -27,7 +27,6 @@ pub fn phrase(code: &str) -> String {
         "expired on arrival" => "It had expired when it came, as after a long wait in an app's outbox",
         "key_known_with_other_meaning" => "Its key belongs to another email, which may have been canceled",
         "window_closed" => "Its time to be sent is over",
-        "several_recipients" => "It may have reached its other recipients",
         "fallback_refused" => "The fallback refused it",
         "refusal_unexplained" => "Refused, perhaps only for now",
         "second_copy" => "Its family prefers a second copy to none",

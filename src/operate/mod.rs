@@ -5,6 +5,7 @@
 //! `/mcp`, and most other modules hold the handlers. `wording` says in words what the responses mean.
 
 pub(crate) mod alarms;
+mod audience;
 pub(crate) mod audit;
 pub(crate) mod cancel;
 pub mod catalogue;
@@ -38,7 +39,6 @@ pub(crate) mod reveal;
 pub(crate) mod run;
 pub(crate) mod search;
 mod search_keys;
-mod second_mail;
 pub(crate) mod send_again;
 mod sendable;
 pub(crate) mod suppressions;

@@ -15,7 +15,7 @@ use serde_json::json;
 
 use super::dead_letters::{STAYS_ENDED, retry};
 use super::handler::{Context, Done, Failure, are_mail_ids, optional_time};
-use super::retry_bounced::{COPIES_MAX, copy_all};
+use super::retry_bounced::{COPIES_MAX, copy_all, fitting};
 use crate::config::{Role, is_name};
 use crate::db::operate::dead_letters::{DeadClass, Ended, Filter, RetryDecision, id_of, next_dead, next_ended};
 use crate::db::operate::operator_log::Attribution;
@@ -222,7 +222,10 @@ async fn retry_ended(
         urgent_families: config.policy.urgent_names(),
     };
 
-    let candidates = next_ended(world.database(), &filter, arguments.after.unwrap_or(0), limit).await?;
+    let mut candidates = next_ended(world.database(), &filter, arguments.after.unwrap_or(0), limit).await?;
+    let page_size = fitting(&candidates);
+    let may_have_more = candidates.len() == limit || candidates.len() > page_size;
+    candidates.truncate(page_size);
     // An empty first page may mean a misspelt family. A later page is just the end of the list.
     if arguments.after.is_none() {
         refuse_unknown_family(config, family, candidates.len())?;
@@ -257,8 +260,7 @@ async fn retry_ended(
                 why: mail.why_not_retryable.map(Skip::as_str),
             },
         });
-    // A full page may be followed by another.
-    let last_of_full_page = candidates.last().filter(|_| candidates.len() == limit);
+    let last_of_full_page = candidates.last().filter(|_| may_have_more);
     let response = RetriedMails {
         items: items.collect(),
         next: Some(OrNull(last_of_full_page.map(|last| last.seq))),

@@ -69,7 +69,7 @@ pub(crate) async fn list(context: Context<'_, impl World>) -> Result<Items<Revea
                 .collect(),
             suppressions: view
                 .iter()
-                .flat_map(|view| suppressions(view, &row.outcomes.hashes, &row.suppressions))
+                .flat_map(|view| suppressions(view, &row.outcomes, &row.suppressions))
                 .collect(),
             left_out: view.iter().flat_map(MailView::left_out).collect(),
             subject: view.and_then(|view| if is_cut { view.app_subject() } else { view.subject() }),
@@ -80,11 +80,11 @@ pub(crate) async fn list(context: Context<'_, impl World>) -> Result<Items<Revea
 
 /// Returns each recipient's state, or nothing if one state is true of them all.
 fn differing_states(view: &MailView<'_>, outcomes: &RecipientResults) -> Vec<MailboxState> {
-    let results = view.specified_recipients().zip(outcomes.each());
+    let results = view.specified_recipients().zip(&outcomes.recipients);
     let states = Vec::from_iter(results.map(|((_, address), result)| MailboxState {
         mailbox: mailbox(address),
         state: result.state(),
-        bounce_type: outcomes.bounce_type_of(&result).map(BounceType::as_str),
+        bounce_type: result.bounce_type.map(BounceType::as_str),
         unclear: result.is_unclear,
     }));
     let first = states.first().map(|first| (first.state, first.bounce_type));
@@ -95,10 +95,10 @@ fn differing_states(view: &MailView<'_>, outcomes: &RecipientResults) -> Vec<Mai
 }
 
 /// Names the recipients whose hashes have an entry, `[hash, reason]`, in `stored`.
-fn suppressions(view: &MailView<'_>, hashes: &[String], stored: &[Vec<String>]) -> Vec<SuppressedMailbox> {
-    let recipients = view.specified_recipients().zip(hashes);
-    Vec::from_iter(recipients.filter_map(|((_, address), hash)| {
-        let entry = stored.iter().find(|entry| entry.first() == Some(hash))?;
+fn suppressions(view: &MailView<'_>, outcomes: &RecipientResults, stored: &[Vec<String>]) -> Vec<SuppressedMailbox> {
+    let recipients = view.specified_recipients().zip(&outcomes.recipients);
+    Vec::from_iter(recipients.filter_map(|((_, address), result)| {
+        let entry = stored.iter().find(|entry| entry.first() == Some(&result.hash))?;
         Some(SuppressedMailbox {
             mailbox: mailbox(address),
             reason: entry.last()?.clone(),

@@ -204,7 +204,7 @@ fn provider_ids(text: &str, spellings: &[&str]) -> Vec<String> {
 /// can differ, so the filters by state and bounce type are applied again here.
 pub(super) fn search_result(row: &FoundRow, recipient_hash: Option<&str>, filter: &Filter<'_>) -> Option<FoundMail> {
     let outcome = row.outcomes.of(recipient_hash);
-    let bounce_type = row.outcomes.bounce_type_of(&outcome).map(BounceType::as_str);
+    let bounce_type = outcome.bounce_type.map(BounceType::as_str);
     if filter.state.is_some_and(|state| state != outcome.state())
         || filter.bounce_type.is_some_and(|wanted| Some(wanted) != bounce_type)
     {
@@ -216,7 +216,7 @@ pub(super) fn search_result(row: &FoundRow, recipient_hash: Option<&str>, filter
         family: row.family.clone(),
         state: outcome.state(),
         status: outcome.status,
-        cause: outcome.cause(&row.cause).to_owned(),
+        cause: outcome.cause,
         delivery: outcome.delivery.map(EventKind::as_str),
         bounce_type,
         unclear: outcome.is_unclear,

@@ -10,9 +10,9 @@
 
 use serde::Deserialize;
 
+use super::audience::{Audience, Chosen};
 use super::handler::{Context, Done, Failure, no_such_intent};
-use super::second_mail;
-use super::sendable::{CONTENT_GONE, Obstacle, check_sendable, has_secrets};
+use super::sendable::{CONTENT_GONE, Obstacle, check_sendable};
 use crate::config::Config;
 use crate::db::facts::read_for_mails;
 use crate::db::intake::record::NewIntent;
@@ -26,7 +26,7 @@ use crate::mail::codes::{Cause, RefusalCode};
 use crate::mail::family::{Family, HiddenFrom};
 use crate::mail::id::{UUID, is_uuid, request_id};
 use crate::mail::intent::{Intent, Window};
-use crate::mail::message::address::{self, Address};
+use crate::mail::message::address;
 use crate::mail::message::content::MailContent;
 use crate::mail::message::headers::MESSAGE_ID;
 use crate::mail::owed::Skip;
@@ -47,18 +47,10 @@ struct SendAgainArguments {
     to: Option<String>,
     /// Sends the copy only to the original's recipient with this address hash. It cannot be combined with `to`.
     recipient_hash: Option<String>,
+    /// Whose address `to` is: a recipient's address, hash or number, or `nobody`.
+    whose: Option<String>,
     /// The operator's comment for the log.
     note: Option<String>,
-}
-
-/// Whom the operator has chosen to get the copy.
-enum Audience {
-    AllRecipients,
-    /// `address` is `None` if the operator gave only its hash.
-    OnePerson {
-        hash: String,
-        address: Option<Address>,
-    },
 }
 
 /// Sends a mail again.
@@ -80,12 +72,18 @@ pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Done<New
     };
 
     let identity = copy_key(&context, id);
-    let audience = choose_audience(config, to, arguments.recipient_hash).map_err(refused)?;
+    let chosen = Chosen {
+        to,
+        recipient_hash: arguments.recipient_hash,
+        whose: arguments.whose,
+    };
+    let audience = Audience::of(chosen, &outcomes, config).map_err(refused)?;
     // If this request is a repeat, the first one has already canceled the dead letter with `ReplacedByCopy`.
-    let replaces_dead_letter =
+    let was_dead_letter =
         source_mail.status == Status::DeadLetter || Cause::ReplacedByCopy == source_mail.cause.as_str();
+    let replaces_dead_letter = was_dead_letter && source_mail.is_replaced_by_copy_for(audience.stands_for());
     if let Some(copy) = find_earlier_copy(&identity, &source_mail, &copies, config) {
-        if !went_to(copy, &audience, &source_mail) {
+        if !audience.got(copy, &source_mail) {
             return Err(refused(ORDER_ID_REUSED));
         }
         return Ok(Done::from(NewCopy {
@@ -103,13 +101,12 @@ pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Done<New
 
     let now = world.now();
     let (family, mut content) = check_sendable(world, config, &source_mail, now).map_err(refused)?;
-    let has_new_address = readdress(&mut content, audience, &source_mail, config).map_err(refused)?;
+    let has_new_address = audience
+        .readdress(&mut content, &source_mail, config)
+        .map_err(refused)?;
     let recipients = predict_recipients(world, config, id, &content, now).await?;
-    let getters = recipients
-        .iter()
-        .filter(|one| !one.left_out)
-        .map(|one| &*one.recipient_hash);
-    let warning = second_mail::warning(&source_mail, &outcomes, &Vec::from_iter(getters), &copies);
+    let is_left_out = |hash: &str| recipients.iter().any(|one| one.left_out && one.recipient_hash == hash);
+    let (not_owed, warning) = audience.objection(&outcomes, is_left_out);
     let intent = copy_intent(&source_mail, family, identity, content, now);
     let copy_row = new_row(world, config, &source_mail, intent, now)?;
 
@@ -119,11 +116,12 @@ pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Done<New
         Occasion::SameAddress
     };
     let attribution = context.operator.attribution(note.as_deref(), now);
+    let stands_for = audience.stands_for();
     let recorded = record_copy(
         world.database(),
-        id,
-        source_mail.status,
+        &source_mail,
         &copy_row,
+        stands_for,
         occasion,
         &attribution,
     )
@@ -140,7 +138,7 @@ pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Done<New
         status: mail.status,
         duplicate: false,
         recipients: Some(recipients),
-        not_owed: source_mail.not_owed.map(Skip::as_str),
+        not_owed: not_owed.map(Skip::as_str),
         warning,
         resend_of: id.to_owned(),
         replaces_dead_letter,
@@ -166,16 +164,6 @@ pub(super) fn obstacle_of(error: &DatabaseError) -> Option<Obstacle> {
     }
 }
 
-fn choose_audience(config: &Config, to: Option<Address>, hash: Option<String>) -> Result<Audience, Obstacle> {
-    let hash = match (&to, hash) {
-        (None, None) => return Ok(Audience::AllRecipients),
-        (Some(_), Some(_)) => return Err(NO_RECIPIENT),
-        (Some(address), None) => recipient_hash(&config.recipient_secret, address),
-        (None, Some(hash)) => hash.to_ascii_lowercase(),
-    };
-    Ok(Audience::OnePerson { hash, address: to })
-}
-
 /// Builds the copy's deduplication key from the original's id and the `orderId` (`operation_id`), so that a repeated
 /// request finds the same copy. Without an `orderId` a random id is used, so every request makes a new copy.
 pub(super) fn copy_key(context: &Context<'_, impl World>, id: &str) -> Identity {
@@ -199,50 +187,6 @@ fn find_earlier_copy<'a>(
         let key = business_key(secret, &source_mail.stored.family, identity, 0);
         copies.iter().find(|copy| copy.idempotency_key.contains(&key))
     })
-}
-
-/// Whether an earlier copy went to exactly this audience. If not, the operator has reused an `orderId` for somebody
-/// else, and a response of "duplicate" would hide that this person gets no mail.
-fn went_to(copy: &CopyRow, audience: &Audience, source_mail: &Original) -> bool {
-    // `further_recipients` is `None` if the original has a single recipient. Otherwise it counts the copy's recipients
-    // after the first.
-    let original_has_several = copy.further_recipients.is_some();
-    let copy_has_several = copy.further_recipients.unwrap_or(0) > 0;
-    // A mail's `recipient_hash` is that of its first recipient.
-    match audience {
-        Audience::OnePerson { hash, .. } => copy.recipient_hash == *hash && !copy_has_several,
-        Audience::AllRecipients => {
-            copy.recipient_hash == source_mail.recipient_hash && copy_has_several == original_has_several
-        }
-    }
-}
-
-/// Addresses the content to the audience. Returns whether that is somebody who was not a recipient before.
-fn readdress(
-    content: &mut MailContent,
-    audience: Audience,
-    source_mail: &Original,
-    config: &Config,
-) -> Result<bool, Obstacle> {
-    let Audience::OnePerson { hash, address } = audience else {
-        return Ok(false);
-    };
-    let stored_address = content
-        .recipients
-        .iter()
-        .map(|(_, address)| address)
-        .find(|address| recipient_hash(&config.recipient_secret, address) == hash)
-        .cloned();
-    let is_new = stored_address.is_none();
-    let address = match address {
-        // A mail with secrets, such as a login code, goes only to the address as it is stored, because another spelling
-        // with the same hash could be another mailbox.
-        Some(_) if has_secrets(config, source_mail, content) => stored_address.ok_or(HAS_SECRET)?,
-        Some(address) => address,
-        None => stored_address.ok_or(NO_RECIPIENT)?,
-    };
-    content.recipients = address.into();
-    Ok(is_new)
 }
 
 /// Predicts which recipients of the copy will be left out because of a suppression or `ALLOWED_RECIPIENTS`.
@@ -369,14 +313,6 @@ const REPLACED: Obstacle = (
     RefusalCode::AlreadySentAgain,
     "This dead letter was sent again before, and that email takes its place. If the recipient needs one more, send that email again.",
 );
-const HAS_SECRET: Obstacle = (
-    RefusalCode::SecretForOtherRecipient,
-    "This email has a one-time code or link, or is hidden from operators, so it goes to no other address. The app has to send a new one.",
-);
-const NO_RECIPIENT: Obstacle = (
-    RefusalCode::OperationInvalid,
-    "Send as recipientHash the hash of one of this email's recipients, and leave out to.",
-);
 const SUPPRESSED: Obstacle = (
     RefusalCode::RecipientSuppressed,
     "This recipient must not be written to. Send it to a corrected address, or lift the suppression first.",
@@ -407,11 +343,11 @@ responses! {
         /// By position. A duplicate does not have them.
         #[serde(skip_serializing_if = "Option::is_none")]
         recipients: Option<Vec<CopyRecipient>>,
-        /// Set if the original was no longer owed: `called_off`, `arrived` or `already_sent_again`. The copy goes out
+        /// Set if somebody whom it stands for was no longer owed the original: `called_off`, `arrived` or `already_sent_again`. The copy goes out
         /// all the same.
         #[serde(skip_serializing_if = "Option::is_none")]
         not_owed: Option<&'static str>,
-        /// For a person: that it may be unwanted, be a second mail for somebody who gets it, or mislead the app.
+        /// For a person: that it may be unwanted, or a second mail for somebody who gets it.
         #[serde(skip_serializing_if = "Option::is_none")]
         warning: Option<&'static str>,
         /// The original mail.

@@ -71,7 +71,7 @@ pub(super) fn timeline(data: &TimelineData, config: &Config) -> Timeline {
     steps.extend(second_copy_step(history));
     steps.extend(state_steps(history));
     steps.extend(left_out_steps(row, &data.outcomes));
-    steps.extend(delivery_steps(history, &data.outcomes.left_out));
+    steps.extend(delivery_steps(history, &data.outcomes));
     let unsubscribed = "The recipient used its link to unsubscribe.";
     steps.extend(
         row.unsubscribed_at
@@ -153,14 +153,23 @@ fn second_copy_step(history: &MailHistory) -> Option<TimelineStep> {
 fn left_out_steps(row: &IntentRow, outcomes: &RecipientResults) -> Vec<TimelineStep> {
     let ended_at = sending_ended_at(row);
     let mut steps = Vec::new();
-    for (position, recipient) in outcomes.each().enumerate() {
+    for (position, recipient) in outcomes.recipients.iter().enumerate() {
         if row.status == Status::Sent && recipient.status == Status::Suppressed {
-            let text = if recipient.is_limited {
-                "It was not sent to them, because they had reached the limit for this kind of email."
-            } else {
-                "It was not sent to them, because they were suppressed, the mail server refused them, or this deployment may not write to them."
+            let text = match recipient.cause.as_str() {
+                "recipient_limit" => {
+                    "It was not sent to them, because they had reached the limit for this kind of email."
+                }
+                "recipient_suppressed" => "It was not sent to them, because they were suppressed.",
+                "recipient_not_allowed" => "It was not sent to them, because this deployment may not write to them.",
+                "copies_left_out" => "It was not sent to them, because the provider suppresses one of the recipients.",
+                _ => "It was not sent to them, because the mail server refused them.",
             };
-            steps.push(step(ended_at, "left_out", &about_recipient(position, text), None));
+            steps.push(step(
+                ended_at,
+                "left_out",
+                &about_recipient(position, text),
+                Some(&recipient.cause),
+            ));
         }
     }
     steps
@@ -171,8 +180,8 @@ fn recipients(outcomes: &RecipientResults) -> Vec<RecipientState> {
     if !outcomes.differs_by_recipient() {
         return Vec::new();
     }
-    let entries = outcomes.each().map(|recipient| RecipientState {
-        recipient_hash: recipient.hash.to_owned(),
+    let entries = outcomes.recipients.iter().map(|recipient| RecipientState {
+        recipient_hash: recipient.hash.clone(),
         address: None,
         state: recipient.state(),
         left_out: recipient.is_left_out,
@@ -305,8 +314,7 @@ fn state_text(status: Status, cause: &str) -> Option<&'static str> {
 }
 
 /// The steps for the provider's events. If retention has deleted them, their result comes from the mail's row.
-/// `left_out` has the positions of recipients who were not sent the mail.
-fn delivery_steps(history: &MailHistory, left_out: &[usize]) -> Vec<TimelineStep> {
+fn delivery_steps(history: &MailHistory, outcomes: &RecipientResults) -> Vec<TimelineStep> {
     let row = &history.intent;
     let mut events = history.provider_events.clone();
     if events.is_empty()
@@ -325,12 +333,14 @@ fn delivery_steps(history: &MailHistory, left_out: &[usize]) -> Vec<TimelineStep
     }
     events
         .iter()
-        .filter_map(|event| delivery_step(event, row, left_out))
+        .filter_map(|event| delivery_step(event, row, outcomes))
         .collect()
 }
 
 /// The step for one provider event; `None` for a routine or unknown type of event.
-fn delivery_step(event: &ProviderEventRow, row: &IntentRow, left_out: &[usize]) -> Option<TimelineStep> {
+fn delivery_step(event: &ProviderEventRow, row: &IntentRow, outcomes: &RecipientResults) -> Option<TimelineStep> {
+    let recipient = event.position.and_then(|position| outcomes.recipients.get(position));
+    let is_left_out = recipient.is_some_and(|one| one.is_left_out);
     let (kind, detail) = (EventKind::of(&event.event_type)?, event.detail.as_deref());
     let text = match (kind, detail) {
         (EventKind::Scheduled | EventKind::Sent, _) => return None,
@@ -339,11 +349,11 @@ fn delivery_step(event: &ProviderEventRow, row: &IntentRow, left_out: &[usize]) 
         (EventKind::Opened, _) => "It was opened.",
         (EventKind::Clicked, _) => "A link in it was clicked.",
         (EventKind::Failed, _) => "The provider could not send it after all.",
+        // `left_out_steps` has that step.
+        (EventKind::Suppressed, _) if is_left_out => return None,
         (EventKind::Suppressed, _) => ON_PROVIDERS_LIST,
         (EventKind::Bounced, _) if event.fault == Some(Blame::OnProvidersList) => ON_PROVIDERS_LIST,
-        (EventKind::Bounced, _) if event.position.is_some_and(|position| left_out.contains(&position)) => {
-            "It bounced: the mail server refused this recipient."
-        }
+        (EventKind::Bounced, _) if is_left_out => "It bounced: the mail server refused this recipient.",
         (EventKind::Bounced, Some("permanent")) => "It bounced: the recipient's mail server refused it for good.",
         (EventKind::Bounced, _) if event.fault.is_some_and(Blame::is_set_up) => {
             "It bounced: the recipient's mail server objects to the sender or the content."

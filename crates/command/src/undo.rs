@@ -39,7 +39,6 @@ impl Total for Retries {
             let (id, why) = (text(mail, "id"), text(mail, "why"));
             let advice = match why {
                 "maybe_replaced" => " If none has, use send-again.",
-                "several_recipients" => " Use explain to send it to those who have missed it.",
                 _ => "",
             };
             host.print_status(&printable(&format!("{id} stays ({why}): {}.{advice}", phrase(why))));

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 
 use super::mail_states::{self, MailState};
-use crate::db::provider_events::events::{match_early_events, record_smtp_bounces};
+use crate::db::provider_events::events::{match_early_events, record_left_out, record_smtp_bounces};
 use crate::db::query::json;
 use crate::db::transaction::{Handle, TransactionBuilder};
 use crate::mail::attempt::{DiscardReason, Outcome, Refusals};
@@ -86,6 +86,9 @@ pub struct Change {
     /// out, and the second is refused as malformed. Both sent the same bytes, so the mail was certainly not sent.
     #[serde(skip)]
     pub proves_unsent: bool,
+    /// Whether the request leaves out any recipient.
+    #[serde(skip)]
+    pub leaves_out: bool,
 }
 
 /// A mail server's refusal of one recipient.
@@ -194,6 +197,9 @@ pub(in crate::db) fn add(
 
     let ids: Vec<&str> = changes.iter().map(|change| change.id.as_str()).collect();
     let states = transaction.fetch(mail_states::of(&ids, token, now));
+    if let Some(partial) = matching(|change| change.outcome == Outcome::Accepted && change.leaves_out) {
+        transaction.add(record_left_out(&partial, now));
+    }
     if let Some(accepted) = &accepted {
         // The provider may have reported a delivery or bounce before the message id was stored.
         transaction.add_all(match_early_events(accepted, now));

@@ -4,9 +4,9 @@
   o.cause IN ('unsubscribed', 'recipient_not_allowed', 'recipient_limit')
   -- Quiet hours would have lasted until its deadline, or it was replayed after that.
   OR o.status = 'expired' AND (o.not_after > o.settled_at OR o.replay_batch IS NOT NULL AND o.not_after <= o.created_at)
-  OR o.cause = 'recipient_suppressed' AND NOT EXISTS (
+  OR o.cause IN ('recipient_suppressed', 'recipient_left_out') AND NOT EXISTS (
     SELECT 1 FROM suppressions
-    WHERE recipient_hash = o.recipient_hash AND family IN ('*', 'with-unsubscribe', o.family)
+    WHERE recipient_hash = {blocked_person} AND family IN ('*', 'with-unsubscribe', o.family)
       AND reason IN ('bounced', 'complained')
   )
 )

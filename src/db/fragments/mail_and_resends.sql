@@ -31,9 +31,11 @@ mail (id) AS (
       )
     )
   UNION
-  -- The copy of a bounced mail has an id of its own, which the app may not know.
+  -- The copy of a bounced mail, or for somebody in `cc`, has an id of its own, which the app may not know.
   SELECT copy.id
   FROM mail
-  CROSS JOIN unreached_mails original ON original.id = mail.id
+  CROSS JOIN outbox original ON original.id = mail.id
   CROSS JOIN outbox copy ON copy.copy_of = mail.id
+  WHERE original.status IN ('failed', 'suppressed', 'expired') OR original.delivery IN ('failed', 'suppressed', 'bounced')
+    OR :cause = 'canceled_by_producer' AND original.status IN ('dead_letter', 'canceled')
 )

@@ -21,9 +21,7 @@
       ),
       0
     )
-    FROM outbox sent
-    CROSS JOIN outbox_recipients included ON included.outbox_id = sent.id
-    -- `left_out` lists the positions of the recipients who were excluded from the mail.
-    WHERE sent.id = r.outbox_id AND included.position NOT IN (SELECT value FROM json_each(sent.left_out))
+    FROM outbox_recipients included
+    WHERE included.outbox_id = r.outbox_id AND included.cause IS NULL
   )
 )

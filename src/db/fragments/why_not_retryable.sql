@@ -2,10 +2,7 @@
 -- mail that waits for an operator), has failed, or was canceled in bulk ('purged').
 --
 -- A unary plus keeps SQLite from using an index on that column.
-coalesce({why_not_owed}, CASE
-  -- That rule speaks for the first recipient, and a retry would also go to the others.
-  WHEN EXISTS (SELECT 1 FROM ({recipients_with_copy}) WHERE recipient_hash <> o.recipient_hash)
-    THEN 'already_sent_again'
+coalesce({why_not_owed_to_all}, CASE
   WHEN o.status = 'dead_letter' THEN NULL
   WHEN o.status <> 'failed' AND o.cause <> 'purged' THEN 'not_dead'
   -- Its content, in `letters`, has been deleted.

@@ -148,6 +148,8 @@ pub struct EndedMail {
     pub seq: i64,
     /// Set if the mail must not be retried.
     pub why_not_retryable: Option<Skip>,
+    /// For the scope `bounced`: the hashes of those who are to get it.
+    pub recipients: Vec<String>,
 }
 
 /// Reads whether these mails may be retried.

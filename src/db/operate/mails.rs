@@ -56,8 +56,6 @@ pub struct RecentMail {
     pub id: String,
     /// Its family.
     pub family: String,
-    /// The reason code for its state.
-    pub cause: String,
     /// When it was recorded (Unix ms).
     pub created_at: i64,
     /// The mail's outcome for each of its recipients.

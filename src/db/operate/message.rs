@@ -8,7 +8,6 @@ use crate::db::row::{derive_with, row};
 use crate::db::stored_mail::StoredMail;
 use crate::db::transaction::{Handle, Results, TransactionBuilder};
 use crate::mail::blame::Blame;
-use crate::mail::owed::Skip;
 use crate::mail::recipient_results::RecipientResults;
 use crate::mail::status::Status;
 use crate::ports::database::{Database, DatabaseError, Statement};
@@ -35,10 +34,6 @@ pub struct Original {
     pub not_after: Option<i64>,
     /// The size of its content and attachments together.
     pub content_bytes: usize,
-    /// Set if it is no longer owed.
-    pub not_owed: Option<Skip>,
-    /// Whether the app sees it as sent, which may be a copy's state.
-    pub has_gone_out: bool,
 }
 
 /// A new mail that was created when an operator sent the original again.
@@ -58,8 +53,6 @@ pub struct CopyRow {
     pub created_at: i64,
     /// The copy's number of recipients minus one; `None` if the original has a single recipient.
     pub further_recipients: Option<i64>,
-    /// Whether it has ended without going out, and has no copy of its own.
-    pub has_ended_unsent: bool,
 }
 
 /// A file of a mail. It has no `Debug`, because it is personal data.

@@ -26,6 +26,16 @@ pub const ONE_COPY_EACH: Guard = Guard("one_copy_each");
 /// Aborts the copy of one of many bounced mails if that is no longer owed.
 pub const FIRST_COPY: Guard = Guard("first_copy");
 
+/// In place of a recipient's hash: the copy stands for none of them.
+pub const NOBODY: &str = "";
+
+impl Original {
+    /// Whether a copy for this recipient, or for all, can take the mail's place.
+    pub fn is_replaced_by_copy_for(&self, recipient: Option<&str>) -> bool {
+        recipient.is_none_or(|hash| hash == self.recipient_hash)
+    }
+}
+
 /// Why a copy is made.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Occasion {
@@ -54,19 +64,20 @@ pub async fn original(database: &impl Database, id: &str) -> Result<Option<Sourc
 
 /// Records `new` as a copy of the mail `id`, with the same attachments, and writes that to the operator log.
 ///
-/// `status` is the state in which the original was read. A dead letter is canceled in the same transaction, so that
-/// only its copy can go out.
+/// `original` is that mail as it was read. `stands_for` is the hash of its recipient whom the copy is for, '' if it is
+/// for nobody, or `None` if for all. A dead letter is canceled by a copy for its first recipient, which takes its place.
 ///
 /// # Errors
 /// [`DatabaseError`], also where one of the guards above refuses.
 pub async fn record_copy(
     database: &impl Database,
-    id: &str,
-    status: Status,
+    original: &Original,
     new: &NewIntent,
+    stands_for: Option<&str>,
     occasion: Occasion,
     by: &Attribution<'_>,
 ) -> Result<Vec<RecordedIntent>, DatabaseError> {
+    let (id, status) = (original.stored.id.as_str(), original.status);
     let options = Options {
         // These counters are metrics about apps' requests, such as the number of duplicates. A copy is no such request.
         skips_counters: true,
@@ -88,22 +99,27 @@ pub async fn record_copy(
         ),
     );
     if occasion == Occasion::Bounce {
-        transaction.guard(FIRST_COPY, query!("operate/refuse_second_copy", id));
+        transaction.guard(
+            FIRST_COPY,
+            query!("operate/refuse_second_copy", id, recipient_hash = stands_for),
+        );
     }
     recording.insert(&mut transaction);
     let new_id = &new.id;
     // Store the copy's `recorded` event, whose sequence number shows whether the copy was made before or after other
     // mails' events. Then point the copy to the original.
     transaction.add(query!("operate/store_first_event", new_id));
-    transaction.add(query!("operate/link_copy", id, new_id));
-    if status == Status::DeadLetter {
+    transaction.add(query!("operate/link_copy", id, new_id, stands_for));
+    if status == Status::DeadLetter && original.is_replaced_by_copy_for(stands_for) {
         transaction.add(query!("operate/replace_dead", id, now = by.now));
     }
     // Link the copy to the original's one-time codes, so that a later corrected version of the mail repeats the same
     // codes.
     transaction.add(query!("operate/link_copy_to_secrets", id, new_id));
     // This guard reads the copy's recipients from its rows, so it cannot run before the insert like the others.
-    transaction.guard(ONE_COPY_EACH, query!("operate/one_copy_each", id, new_id));
+    if stands_for != Some(NOBODY) {
+        transaction.guard(ONE_COPY_EACH, query!("operate/one_copy_each", id, new_id));
+    }
     transaction.add(query!("provider_events/copy_attachments", id, new_id));
     let result = match occasion {
         Occasion::OtherAddress => "other_address",

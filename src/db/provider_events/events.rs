@@ -215,6 +215,11 @@ pub(in crate::db) fn record_smtp_bounces(changes: &Value, now: Millis) -> Vec<St
     with_delivery_effects(vec![query!("provider_events/record_bounces", changes, now)], &[], now)
 }
 
+/// The statement that reports whom the accepted mails of `changes` have left out. [`match_early_events`] processes that.
+pub(in crate::db) fn record_left_out(changes: &Value, now: Millis) -> Statement {
+    query!("provider_events/record_left_out", changes, now)
+}
+
 /// The statements with which the relay matches and processes the recent events that still have no mail.
 pub(in crate::db) fn match_late_events(with_link: &[&str], now: Millis) -> Vec<Statement> {
     let mut statements = vec![query!(
@@ -239,6 +244,7 @@ fn apply_all_effects(with_link: &[&str], now: Millis) -> Vec<Statement> {
         query!("provider_events/match_to_proved_mails"),
         // A mail that was sent twice has not failed just because one copy was dropped.
         query!("provider_events/ignore_dropped_copy"),
+        record_left_out(&Value::Null, now),
     ];
     with_delivery_effects(statements, with_link, now)
 }

@@ -90,6 +90,8 @@ codes! {
         409 => AlreadySentAgain = "already_sent_again";
         /// The recipient is suppressed. Send the email to a corrected address, or lift the suppression.
         409 => RecipientSuppressed = "recipient_suppressed";
+        /// Say in `whose` for which recipient the new address is, or `nobody`.
+        422 => WhoseRequired = "whose_required";
         /// The app has to send a new email: this one is past its deadline, its one-time codes go to no other address, or it no longer fits its family.
         409 =>
             WindowClosed = "window_closed",

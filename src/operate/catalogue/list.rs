@@ -150,6 +150,7 @@ operations! {
         [
             MAIL_ID,
             optional("to", Text, "A corrected address; the email then goes to it alone"),
+            optional("whose", Text, "For a new address in to: the recipient whose it is, as an address, hash or number, or else nobody"),
             optional("recipientHash", Text, "In place of to: the one of its recipients who alone gets it"),
             NOTE,
         ]),

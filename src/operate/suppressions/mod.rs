@@ -293,7 +293,7 @@ fn describe_mail(mail: RecentMail, hash: &str) -> RecipientMail {
         id: mail.id,
         family: mail.family,
         status: outcome.status,
-        cause: outcome.cause(&mail.cause).to_owned(),
+        cause: outcome.cause,
         delivery: outcome.delivery.map(EventKind::as_str),
         created_at: time(mail.created_at),
     }

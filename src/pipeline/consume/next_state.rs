@@ -238,6 +238,7 @@ fn to_change(claimed: &ClaimedMail, decision: &Decision, history: &History, timi
             _ => Vec::new(),
         },
         unreached_recipients: Vec::new(),
+        leaves_out: false,
         bounces: Vec::new(),
         proves_unsent: decision.proves_unsent,
     };

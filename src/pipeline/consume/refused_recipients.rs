@@ -21,6 +21,7 @@ pub(super) fn with_refused(
     refused: &[RefusedRecipient],
     secret: &Secret,
 ) -> Change {
+    change.leaves_out = !claimed.left_out.is_empty();
     // A retry addresses all recipients again. Suppressing a `to` address now could block the mail for the others.
     if refused.is_empty() || change.status == Status::Retry {
         return change;

@@ -29,6 +29,8 @@ FROM (
     -- {is_for_app} keeps the events that apps are notified of: provider events, unsubscriptions, and outcomes such as
     -- 'sent' or 'failed'.
     AND {is_for_app}
+    -- A copy for nobody is no business of the app's.
+    AND o.copy_for IS NOT ''
     -- When an isolated app is renamed, its earlier mails keep the old name. Rule 2 would miss them, and their private
     -- events would reach the common webhook. {is_of_renamed_isolated_app} is true for those mails.
     AND NOT {is_of_renamed_isolated_app}

@@ -17,6 +17,8 @@ found AS MATERIALIZED (
     -- {is_for_app} keeps the events that apps are notified of: provider events, unsubscriptions, and outcomes such as
     -- 'sent' or 'failed'.
     AND {is_for_app}
+    -- A copy for nobody is no business of the app's.
+    AND o.copy_for IS NOT ''
     -- An *isolated* app is configured to keep its mails apart from those of other apps.
     --
     -- - An ordinary caller (:isolated_caller is JSON null) gets the events of all apps but the :isolated_apps.

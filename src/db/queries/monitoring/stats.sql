@@ -47,7 +47,7 @@ FROM
       SELECT {fault} AS fault
       FROM (SELECT seq FROM unreached_mails WHERE settled_at > :now - 86400000 LIMIT :rows_max) recent
       CROSS JOIN outbox o ON o.seq = recent.seq
-      WHERE {is_missed}
+      WHERE {is_owed}
       UNION ALL
       SELECT {fault} FROM ({put_off_mails}) o WHERE updated_at > :now - 86400000
     )

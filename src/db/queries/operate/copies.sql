@@ -5,10 +5,7 @@ SELECT
   CASE
     WHEN EXISTS (SELECT 1 FROM outbox_recipients WHERE outbox_id = :id AND position > 0)
       THEN (SELECT count(*) FROM outbox_recipients WHERE outbox_id = outbox.id AND position > 0)
-  END AS further_recipients,
-  status IN ('failed', 'suppressed', 'expired', 'canceled')
-    AND NOT EXISTS (SELECT 1 FROM outbox own WHERE own.copy_of = outbox.id)
-    AND NOT EXISTS (SELECT 1 FROM outbox own WHERE own.resend_of = outbox.id) AS has_ended_unsent
+  END AS further_recipients
 FROM outbox
 WHERE copy_of = :id OR resend_of = :id
 ORDER BY seq

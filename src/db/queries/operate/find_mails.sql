@@ -7,8 +7,6 @@
 -- named `event`.
 WITH RECURSIVE event (provider) AS (SELECT value FROM json_each(:providers)), {accounts}
 -- {found_mail} is the columns of a search result: the ids, kind, times and state of the mail `o`.
--- {recipient_outcomes} is the columns with the mail's recipients, those who were excluded, and the provider's events
--- for each.
 SELECT {found_mail}, {recipient_outcomes}
 FROM outbox o
 WHERE

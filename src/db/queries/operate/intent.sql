@@ -19,8 +19,7 @@ SELECT
   max(1, (SELECT count(*) FROM outbox_recipients r WHERE r.outbox_id = o.id)) AS recipients,
   -- `left_out` lists the recipients who are excluded from the mail.
   coalesce(json_array_length(left_out), 0) AS recipients_left_out,
-  -- {limited_people} lists the recipients whom the limit `max_per_recipient` excluded.
-  coalesce(json_array_length({limited_people}), 0) AS recipients_limited,
+  (SELECT count(*) FROM outbox_recipients WHERE outbox_id = :id AND cause = 'recipient_limit') AS recipients_limited,
   -- If an operator has sent another mail in place of this one, the app still knows only this id, and so is told the
   -- other mail's state. {reported_mail_seq} picks the mail whose state is reported. `state_of` is that mail's id, or
   -- NULL if it is this mail itself.

@@ -1,9 +1,7 @@
 -- Lists the latest mails to one recipient, with the outcome for each person. `outbox` has a mail's first recipient, and
 -- `outbox_recipients` all recipients of a mail with several.
 --
--- - {found_mail} is the columns of a search result: the ids, kind, times and state of the mail `o`.
--- - {recipient_outcomes} is the columns with the mail's recipients, those who were excluded, and the provider's events
---   for each.
+-- {found_mail} is the columns of a search result: the ids, kind, times and state of the mail `o`.
 SELECT {found_mail}, {recipient_outcomes}
 FROM outbox o
 WHERE seq IN (

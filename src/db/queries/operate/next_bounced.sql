@@ -1,20 +1,23 @@
 -- Selects the next mails when an operator sends again what has bounced for a fault of the set-up, or by a server's
--- mistake. The newest come first, so that a run never meets its own copies if they bounce too. :after_seq is the
--- previous page's last mail.
+-- mistake, and what has gone without somebody. The newest come first, so that a run never meets its own copies if they
+-- bounce too. :after_seq is the previous page's last mail.
 --
--- `why_not_retryable` is NULL if the mail can be sent again.
+-- `recipients` lists the hashes of those who are to get it. Without any, `why_not_retryable` says why.
 WITH in_scope AS NOT MATERIALIZED (
-  SELECT *
-  FROM unreached_mails o
-  WHERE +pruned_at IS NULL
-    AND settled_at >= :ended_from
-    AND (:family IS NULL OR +family = :family)
-    AND {is_of_app}
-    AND +created_at BETWEEN :recorded_from AND :recorded_until
+  SELECT o.*, mail.settled_at AS ended_at, mail.seq AS mail_seq, mail.id AS mail_id
+  FROM unreached_mails mail
+  CROSS JOIN outbox_people o ON o.seq = mail.seq
+  WHERE +mail.pruned_at IS NULL
+    AND mail.settled_at >= :ended_from
+    AND (:family IS NULL OR +mail.family = :family)
+    AND (SELECT {is_of_app} FROM outbox WHERE seq = mail.seq)
+    AND +mail.created_at BETWEEN :recorded_from AND :recorded_until
     AND CASE
-      WHEN delivery = 'bounced' AND fault GLOB 'set_up*' THEN true
+      WHEN o.delivery = 'bounced' AND o.fault GLOB 'set_up*' THEN true
+      -- The provider has refused somebody in `cc` or `bcc`, so it went without them all.
+      WHEN o.cause = 'copies_left_out' THEN true
       -- The provider's own list has dropped it, on which such a bounce may have put the person.
-      WHEN delivery = 'suppressed' OR fault = 'unclear.suppressed' OR cause = 'suppressed_by_provider'
+      WHEN o.delivery = 'suppressed' OR o.fault = 'unclear.suppressed' OR o.cause = 'suppressed_by_provider'
         THEN EXISTS (
           SELECT 1
           FROM (
@@ -24,18 +27,20 @@ WITH in_scope AS NOT MATERIALIZED (
         )
         OR EXISTS (SELECT 1 FROM ({lifted_bounces}) WHERE bounced_at <= o.settled_at)
       -- It has caused a block that is lifted now, or was stopped by one.
-      WHEN delivery_detail = 'permanent' OR cause = 'recipient_unknown'
+      WHEN o.delivery_detail = 'permanent' OR o.cause = 'recipient_unknown'
         THEN EXISTS (SELECT 1 FROM ({lifted_bounces}) WHERE lifted_at >= o.settled_at)
-      WHEN cause = 'recipient_suppressed'
+      WHEN o.cause IN ('recipient_suppressed', 'recipient_left_out')
         THEN EXISTS (SELECT 1 FROM ({lifted_bounces}) WHERE o.settled_at BETWEEN bounced_at AND lifted_at)
+      -- Another recipient has a copy, so the mail itself cannot be retried.
+      WHEN mail.status IN ('failed', 'canceled')
+        THEN EXISTS (SELECT 1 FROM outbox WHERE copy_of = o.id AND copy_for NOT IN ('', o.person))
     END
 ),
 judged AS NOT MATERIALIZED (
-  SELECT id, seq, settled_at, copy_of, recipient_hash, coalesce({why_not_owed}, CASE
-      -- Another recipient, or the other of two copies, may have arrived.
-      WHEN o.status = 'sent' AND EXISTS (SELECT 1 FROM outbox_recipients WHERE outbox_id = o.id)
-        THEN 'several_recipients'
-      WHEN o.first_copy_provider IS NOT NULL OR o.resend_of IS NOT NULL THEN 'was_unknown'
+  SELECT mail_id AS id, mail_seq AS seq, ended_at, copy_of, recipient_hash, coalesce({why_not_owed}, CASE
+      -- The other of two copies may have arrived.
+      WHEN o.first_copy_provider IS NOT NULL OR o.resend_of IS NOT NULL OR o.cause = 'verdict_not_sent'
+        THEN 'was_unknown'
       WHEN {may_be_replaced} THEN 'maybe_replaced'
       -- A person who has asked for another link or code needs only the newest.
       WHEN {is_urgent} AND EXISTS (
@@ -45,20 +50,21 @@ judged AS NOT MATERIALIZED (
             newer.status NOT IN ('failed', 'suppressed', 'expired', 'canceled') OR newer.cause = 'recipient_suppressed'
           )
       ) THEN 'maybe_replaced'
-    END) AS why_not_retryable
+    END) AS why
   FROM in_scope o
 )
-SELECT id, seq, why_not_retryable
-FROM judged mail
-WHERE (settled_at, seq) < (
+SELECT id, seq, iif(count(why) = count(*), max(why), NULL) AS why_not_retryable,
+  json_group_array(DISTINCT recipient_hash) FILTER (WHERE why IS NULL) AS recipients
+FROM judged person
+WHERE (ended_at, seq) < (
     iif(:after_seq = 0, :ended_until, (SELECT settled_at FROM outbox WHERE seq = :after_seq)),
     iif(:after_seq = 0, 9223372036854775807, :after_seq)
   )
-  -- A copy that was dropped or stopped is left to its original, if this run is going to send that to the same person.
+  -- A copy that was dropped or stopped is left to its original, if this run is going to send that to the same address.
   AND NOT EXISTS (
     SELECT 1 FROM judged original
-    WHERE original.id = mail.copy_of AND +original.recipient_hash = mail.recipient_hash
-      AND original.why_not_retryable IS NULL
+    WHERE original.id = person.copy_of AND +original.recipient_hash = person.recipient_hash AND original.why IS NULL
   )
-ORDER BY settled_at DESC, seq DESC
+GROUP BY ended_at, seq
+ORDER BY ended_at DESC, seq DESC
 LIMIT :rows_max

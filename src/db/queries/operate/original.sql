@@ -5,9 +5,7 @@
 -- - {stored_mail} is the columns needed to display the mail `o`, such as its id and template.
 SELECT
   {stored_mail}, o.status, o.cause, o.app, o.recipient_hash, o.not_before, o.not_after,
-  o.letter_bytes AS content_bytes, l.body AS content, {why_not_owed} AS not_owed,
-  coalesce((SELECT id_status FROM outbox WHERE id = o.first_id), o.status) IN ('sent', 'external', 'shadowed')
-    AS has_gone_out
+  o.letter_bytes AS content_bytes, l.body AS content
 FROM outbox o
 LEFT JOIN letters l ON l.outbox_id = o.id
 WHERE o.id = :id

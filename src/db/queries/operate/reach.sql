@@ -1,6 +1,8 @@
--- Reads what is needed to show an operator the result of the mail :id for each recipient, for example "delivered to the
--- first, bounced for the second".
---
--- {recipient_outcomes} is the columns with the mail's recipients, those who were excluded, and the provider's events
--- for each.
-SELECT o.status, o.delivery, {recipient_outcomes} FROM outbox o WHERE o.id = :id
+-- Reads the result of the mail :id for each recipient, and by position why each is no longer owed it, or else ''.
+SELECT o.status, o.cause, o.delivery, {recipient_outcomes},
+  (
+    SELECT json_group_array(why)
+    FROM (SELECT coalesce({why_not_owed}, '') AS why FROM {its_people} ORDER BY o.position)
+  ) AS not_owed
+FROM outbox o
+WHERE o.id = :id

@@ -5,9 +5,8 @@
 -- - {stored_mail} is the columns needed to display the mail `o`, such as its id and template.
 -- - {content_size} is the uncompressed size of the content `l` in bytes.
 -- - {listed_content} is the content `l` without HTML, text and oversized template data.
--- - {recipient_outcomes} is the columns from which each recipient's state is derived.
 SELECT {stored_mail}, {content_size} > :data_bytes_max AS is_cut, {listed_content} AS content,
-  o.status, o.delivery, {recipient_outcomes},
+  o.status, o.cause, o.delivery, {recipient_outcomes},
   (
     -- The recipients who are suppressed for good after a bounce or a complaint, each as [hash, reason].
     SELECT json_group_array(json_array(s.recipient_hash, s.reason))

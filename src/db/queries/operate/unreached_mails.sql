@@ -9,7 +9,7 @@ WHERE (settled_at, seq) < (:after, :after_seq)
   AND settled_at BETWEEN :from AND :until
   AND {passes_list_filter}
   AND (:fault IS NULL OR {fault} = :fault)
-  AND {is_missed}
+  AND {is_owed}
 UNION ALL
 SELECT id, seq, family, status, cause, delivery, created_at, next_attempt_at, settled_at, created_at, {bounce_type}
 FROM ({put_off_mails}) o

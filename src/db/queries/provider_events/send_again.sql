@@ -4,7 +4,7 @@
 INSERT INTO outbox (
   id, family, template, revision, resend, resend_of, fingerprint, fingerprint_version, fingerprint_secret_id,
   recipient_hash, idempotency_key, status, cause, publish_count, relay_at, not_before, not_after, letter_bytes,
-  created_at, updated_at, priority, bulk, domain_hash, app, app_tokens, first_id, hidden_from
+  created_at, updated_at, priority, bulk, domain_hash, app, app_tokens, first_id, copy_for, hidden_from
 )
 SELECT
   :new_id, family, template, revision, resend + 1, id, fingerprint, fingerprint_version, fingerprint_secret_id,
@@ -21,6 +21,7 @@ SELECT
   bulk = 0,
   iif(bulk = 0, :relay_at, max(:now, coalesce(not_before, 0))),
   not_before, not_after, letter_bytes, :now, :now, priority, bulk, domain_hash, app, app_tokens, first_id,
+  copy_for,
   -- The content stays hidden as it was.
   {hidden_from}
 FROM outbox o

@@ -32,7 +32,7 @@ WHERE seq IN (
     -- back and forth every minute.
     AND o.updated_at <= :given_up_until
     -- A copy may have taken its place. The resend of an unknown mail is judged by its claim instead.
-    AND (o.resend_of IS NOT NULL OR NOT EXISTS ({recipients_with_copy}))
+    AND (o.resend_of IS NOT NULL OR {why_not_owed_to_all} IS NOT 'already_sent_again')
   LIMIT :rows_max
 )
 RETURNING id

@@ -9,5 +9,5 @@ WHERE outbox_id > (SELECT counts_after FROM relay_health WHERE id = 1 AND change
     -- A mail that waits in the letterbox will be counted at the time when its app wrote it.
     coalesce((SELECT created_at FROM letterbox WHERE closed_at IS NULL AND seq > 0 ORDER BY seq LIMIT 1), :now)
   )
-  -- In a mail to several people, such a row says who is left out, and why.
+  -- In a mail to several people, such a row keeps that person out of a retry.
   AND (stopped_at IS NULL OR NOT EXISTS (SELECT 1 FROM outbox_recipients WHERE outbox_id = counted.outbox_id))

@@ -1,5 +1,5 @@
 -- Lists the mails of the newest bounces since :day_ago that blame the set-up, as `Accepted`.
-SELECT {accepted_columns}, {why_not_owed} IS NULL AS is_owed
+SELECT {accepted_columns}, {is_owed} AS is_owed
 FROM (
   SELECT DISTINCT outbox_id FROM (
     SELECT outbox_id FROM receipts INDEXED BY receipts_for_set_up

@@ -30,7 +30,9 @@ CROSS JOIN (
       SELECT * FROM (
         SELECT seq FROM outbox INDEXED BY outbox_sent WHERE status = 'sent' AND settled_at >= :began_at LIMIT 10000
       )
-      UNION ALL SELECT * FROM (SELECT seq FROM unreached_mails WHERE settled_at >= :began_at LIMIT 10000)
+      UNION ALL SELECT * FROM (
+        SELECT seq FROM unreached_mails WHERE settled_at >= :began_at AND status <> 'canceled' LIMIT 10000
+      )
       UNION ALL SELECT * FROM (SELECT seq FROM outbox INDEXED BY outbox_due WHERE relay_at > 0 LIMIT 1000)
       UNION ALL SELECT * FROM (
         SELECT seq FROM outbox WHERE status = 'unknown' AND resolved_at IS NULL AND seq > 0

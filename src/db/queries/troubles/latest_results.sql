@@ -166,7 +166,7 @@ CROSS JOIN outbox o ON o.seq IN (
 )
 WHERE (is_watched OR json_array_length(s.missed) >= :missing_min)
   -- A copy counts in place of its original.
-  AND CASE WHEN {counts_as_arrived} THEN true ELSE {why_not_owed} IS NULL END
+  AND CASE WHEN {counts_as_arrived} THEN true ELSE {is_owed} END
 UNION ALL
 SELECT NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL,
 CASE WHEN EXISTS (SELECT 1 FROM watched) THEN max(
