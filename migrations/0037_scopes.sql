@@ -37,35 +37,6 @@ ALTER TABLE relay_health ADD COLUMN next_tick_by INTEGER;
 ALTER TABLE relay_health ADD COLUMN missed_at INTEGER;
 ALTER TABLE relay_health ADD COLUMN missed_ticks INTEGER;
 
--- An import of unsubscribers without a family has stored a row for each family that had an unsubscribe link. Its line
--- in the log lists them. With several it has certainly named none, so its people get the row that covers later families
--- too. With one family it may have named that one.
-INSERT INTO suppressions (recipient_hash, family, reason, until, created_at, fact_at, grounds)
-SELECT
-  s.recipient_hash, 'with-unsubscribe', 'unsubscribed', iif(count(s.until) = count(*), max(s.until), NULL),
-  min(s.created_at), min(s.created_at),
-  -- The same command takes it back. No block has preceded it.
-  nullif(json_remove(min(s.grounds), '$.before'), '{}')
-FROM operator_log logged
-CROSS JOIN suppressions s INDEXED BY outbox_suppressions_by_age ON s.created_at = logged.at
-WHERE logged.subject = 'unsubscribed' AND logged.action = 'suppressions_imported'
-  AND iif(json_valid(logged.selection), json_array_length(logged.selection, '$.families'), 2) > 1
-  AND s.reason = 'unsubscribed' AND s.outbox_id IS NULL AND instr(logged.selection, json_quote(s.family)) > 0
-GROUP BY s.recipient_hash;
-
--- It takes the place of the rows that rest on nothing but those imports. A lifted one stays, and frees its family.
-DELETE FROM suppressions
-WHERE (recipient_hash, family) IN (
-  SELECT s.recipient_hash, s.family
-  FROM operator_log logged
-  CROSS JOIN suppressions s INDEXED BY outbox_suppressions_by_age ON s.created_at = logged.at
-  CROSS JOIN suppressions wide ON wide.recipient_hash = s.recipient_hash AND wide.family = 'with-unsubscribe'
-  WHERE logged.subject = 'unsubscribed' AND logged.action = 'suppressions_imported'
-    AND json_array_length(iif(json_valid(logged.selection), logged.selection, '{}'), '$.families') > 1
-    AND s.reason = 'unsubscribed' AND s.outbox_id IS NULL AND instr(logged.selection, json_quote(s.family)) > 0
-    AND s.lifted_at IS NULL AND s.grounds IS wide.grounds
-);
-
 -- Each recipient's own result, in the words of the mail's columns.
 ALTER TABLE outbox_recipients ADD COLUMN delivery TEXT;
 ALTER TABLE outbox_recipients ADD COLUMN delivery_at INTEGER;
@@ -270,3 +241,32 @@ WITH RECURSIVE copy (id, person) AS (
   FROM copy CROSS JOIN outbox made ON made.copy_of = copy.id OR made.resend_of = copy.id
 )
 UPDATE outbox SET copy_for = copy.person FROM copy WHERE outbox.id = copy.id AND copy.person IS NOT NULL;
+
+-- An import of unsubscribers without a family has stored a row for each family that had an unsubscribe link. Its line
+-- in the log lists them. With several it has certainly named none, so its people get the row that covers later families
+-- too. With one family it may have named that one.
+INSERT INTO suppressions (recipient_hash, family, reason, until, created_at, fact_at, grounds)
+SELECT
+  s.recipient_hash, 'with-unsubscribe', 'unsubscribed', iif(count(s.until) = count(*), max(s.until), NULL),
+  min(s.created_at), min(s.created_at),
+  -- The same command takes it back. No block has preceded it.
+  nullif(json_remove(min(s.grounds), '$.before'), '{}')
+FROM operator_log logged
+CROSS JOIN suppressions s INDEXED BY outbox_suppressions_by_age ON s.created_at = logged.at
+WHERE logged.subject = 'unsubscribed' AND logged.action = 'suppressions_imported'
+  AND iif(json_valid(logged.selection), json_array_length(logged.selection, '$.families'), 2) > 1
+  AND s.reason = 'unsubscribed' AND s.outbox_id IS NULL AND instr(logged.selection, json_quote(s.family)) > 0
+GROUP BY s.recipient_hash;
+
+-- It takes the place of the rows that rest on nothing but those imports. A lifted one stays, and frees its family.
+DELETE FROM suppressions
+WHERE (recipient_hash, family) IN (
+  SELECT s.recipient_hash, s.family
+  FROM operator_log logged
+  CROSS JOIN suppressions s INDEXED BY outbox_suppressions_by_age ON s.created_at = logged.at
+  CROSS JOIN suppressions wide ON wide.recipient_hash = s.recipient_hash AND wide.family = 'with-unsubscribe'
+  WHERE logged.subject = 'unsubscribed' AND logged.action = 'suppressions_imported'
+    AND json_array_length(iif(json_valid(logged.selection), logged.selection, '{}'), '$.families') > 1
+    AND s.reason = 'unsubscribed' AND s.outbox_id IS NULL AND instr(logged.selection, json_quote(s.family)) > 0
+    AND s.lifted_at IS NULL AND s.grounds IS wide.grounds
+);

@@ -103,6 +103,8 @@ pub(super) const ACTIONS: [OperationPage; 35] = [
     page("retry_dead", "mails", "Retry refused emails", BEFORE_RETRY_OF_FAILED)
         .when("scope", "failed").form(&[required("endedFrom", "Refused from", Input::Time), FAMILY]),
     page("retry_dead", "mails", "Send bounced emails again", BEFORE_RETRY_OF_BOUNCED)
+        .when("bouncedFrom", "*"),
+    page("retry_dead", "mails", "Send bounced emails again", BEFORE_RETRY_OF_BOUNCED)
         .when("scope", "bounced").form(&[required("endedFrom", "Sent from", Input::Time), FAMILY]),
     page("retry_dead", "dead_letters", "Retry the email",
         "Its attempts start over. Fix its cause first, or it ends as a dead letter again.")

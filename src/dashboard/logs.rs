@@ -39,8 +39,16 @@ pub(super) fn audit(visit: &Visit<'_>, items: &[LogEntry]) -> Markup {
     }
 }
 
-/// A purge has a line for each mail. The first on this page gets the button that undoes it all.
+/// A purge has a line for each mail. The first on this page gets the button that undoes it all. A lift of bounces
+/// gets its next step.
 fn undo_button(visit: &Visit<'_>, entry: &LogEntry, page: &[LogEntry]) -> Markup {
+    let selection: Value = serde_json::from_str(or_empty(&entry.selection)).unwrap_or_default();
+    let selected = |name| selection.get(name).and_then(Value::as_str).unwrap_or_default();
+    // A line with `oneDomain` does not say which.
+    if entry.action == "bounces_lifted" && selection.get("oneDomain").is_none() {
+        let span = ["bouncedFrom", "bouncedUntil", "domain"].map(selected);
+        return visit.button(&undo::retry_url(span), "Send their emails again");
+    }
     let is_same_purge =
         |other: &&LogEntry| other.action == "purged" && other.at.0 == entry.at.0 && other.selection == entry.selection;
     if page
@@ -50,9 +58,7 @@ fn undo_button(visit: &Visit<'_>, entry: &LogEntry, page: &[LogEntry]) -> Markup
     {
         return html! {};
     }
-    let selection: Value = serde_json::from_str(or_empty(&entry.selection)).unwrap_or_default();
-    let [family, app] = ["family", "app"].map(|name| selection.get(name).and_then(Value::as_str).unwrap_or_default());
-    undo::button(visit, entry.at, family, app)
+    undo::button(visit, entry.at, selected("family"), selected("app"))
 }
 
 /// Returns the description of a logged action, and a link to or label for its target.

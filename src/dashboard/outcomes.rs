@@ -8,6 +8,7 @@ use super::fields::url;
 use super::format::{counted, grouped, or_empty};
 use super::frame::Visit;
 use super::parts::{link, mail_url, recipient_link, untrusted};
+use super::undo;
 use crate::db::operate::forget::Removed;
 use crate::http::responses::{OrNull, Time};
 use crate::operate::catalogue::OperationResponse;
@@ -92,9 +93,9 @@ pub(super) fn describe(visit: &Visit<'_>, response: &OperationResponse, tense: T
             OperationResponse::LiftBounces(done) => {
                 (count_sentence(done.lifted.saturating_as(), "suppression", "lifted"))
                 @if done.kept > 0 { " Kept for an operator or an import: " (done.kept) "." }
-                @if tense == Tense::Past && done.next.is_none() {
-                    @let selection = [("scope", "bounced"), ("endedFrom", &*done.ended_from.0.to_string())];
-                    " " (link(&url("retry_dead", &selection), "Send their emails again"))
+                @if done.next.is_none() && (tense == Tense::Past || done.lifted == 0) {
+                    @let (from, until) = (done.bounced_from.0.to_string(), done.bounced_until.0.to_string());
+                    " " (link(&undo::retry_url([&from, &until, or_empty(&done.domain)]), "Send their emails again"))
                 }
             }
             OperationResponse::Forget(done) => {

@@ -1,4 +1,4 @@
-//! The button that undoes a purge, and what the dashboard says about the mails that it leaves as they are.
+//! The steps that undo a purge or an incident's bounces, and what the dashboard says about the mails that it leaves as they are.
 
 use maud::{Markup, html};
 
@@ -22,6 +22,19 @@ pub(super) fn button(visit: &Visit<'_>, Time(at): Time, family: &str, app: &str)
         ("endedUntil", at),
     ];
     visit.button(&url("retry_dead", &selection), "Undo this step")
+}
+
+/// The page that sends what the people have missed whose blocks of this span and domain were lifted.
+pub(super) fn retry_url([from, until, domain]: [&str; 3]) -> String {
+    url(
+        "retry_dead",
+        &[
+            ("scope", "bounced"),
+            ("bouncedFrom", from),
+            ("bouncedUntil", until),
+            ("domain", domain),
+        ],
+    )
 }
 
 /// Counts the mails that cannot be brought back, by reason. Each count links to the first of its mails.

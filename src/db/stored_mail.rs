@@ -30,7 +30,7 @@ type StoredResult<'a> = (&'a str, &'a str, &'a str, Option<&'a str>, Option<&'a 
 
 impl Column for Vec<RecipientResult> {
     fn read(value: &libsql::Value) -> Option<Self> {
-        let stored: Vec<StoredResult<'_>> = serde_json::from_str(text_of(value)?).ok()?;
+        let stored: Vec<StoredResult<'_>> = serde_json::from_str(text_of(value).unwrap_or("[]")).ok()?;
         let results = stored.into_iter().map(|result| {
             let (hash, status, cause, delivery, bounce_type, is_left_out, is_unclear) = result;
             Some(RecipientResult {

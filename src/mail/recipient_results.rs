@@ -17,7 +17,7 @@ pub struct RecipientResults {
     pub delivery: Option<EventKind>,
     /// The mail's bounce type, if the query has loaded it.
     pub bounce_type: Option<BounceType>,
-    /// By position.
+    /// By position, if the query has loaded them.
     pub recipients: Vec<RecipientResult>,
     /// By position, if the query has loaded it: the code for why that person is no longer owed the mail, or ''.
     pub not_owed: Vec<String>,

@@ -7,6 +7,7 @@
 pub(crate) mod alarms;
 mod audience;
 pub(crate) mod audit;
+mod bounce_span;
 pub(crate) mod cancel;
 pub mod catalogue;
 pub(crate) mod causes;

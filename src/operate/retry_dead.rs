@@ -10,9 +10,12 @@
 //! This module parses the request and selects a page of mails; `dead_letters.rs` retries them in one write. After a
 //! crash either all of them are retried or none, and a repeated request selects only mails that have not been retried.
 
+use core::time::Duration;
+
 use serde::Deserialize;
 use serde_json::json;
 
+use super::bounce_span;
 use super::dead_letters::{STAYS_ENDED, retry};
 use super::handler::{Context, Done, Failure, are_mail_ids, optional_time};
 use super::retry_bounced::{COPIES_MAX, copy_all, fitting};
@@ -27,6 +30,8 @@ use crate::ports::World;
 
 /// The most rows that one operation retries.
 const RETRIES_MAX: usize = 100;
+/// A mail that has set a block went out at most this long before.
+const BOUNCES_WITHIN: Duration = Duration::from_secs(7 * 86_400);
 /// The result for an id or a number that no mail has.
 const NOT_FOUND: RetriedMail = RetriedMail {
     id: None,
@@ -54,10 +59,18 @@ struct RetryArguments {
     recorded_until: Option<String>,
     ended_from: Option<String>,
     ended_until: Option<String>,
+    bounced_from: Option<String>,
+    bounced_until: Option<String>,
+    domain: Option<String>,
     note: Option<String>,
 }
 
 impl RetryArguments {
+    fn bounce_span(&self) -> Option<[Option<&str>; 3]> {
+        let span = [&self.bounced_from, &self.bounced_until, &self.domain].map(Option::as_deref);
+        span.iter().any(Option::is_some).then_some(span)
+    }
+
     /// Whether it has a filter that the scope `dead` does not accept.
     fn has_app_or_time(&self) -> bool {
         [
@@ -77,9 +90,12 @@ pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Done<Ret
     let arguments: RetryArguments = context.request.json_body()?;
     let attribution = context.attribution(arguments.note.as_deref())?;
     match arguments.scope.as_deref() {
+        Some("bounced") => retry_ended(&context, Status::Sent, &arguments, attribution).await,
+        _ if arguments.bounce_span().is_some() => Err(Failure::invalid_selection(
+            "Send bouncedFrom, bouncedUntil and domain only with the scope bounced.",
+        )),
         Some("purged") => retry_ended(&context, Status::Canceled, &arguments, attribution).await,
         Some("failed") => retry_ended(&context, Status::Failed, &arguments, attribution).await,
-        Some("bounced") => retry_ended(&context, Status::Sent, &arguments, attribution).await,
         None | Some("dead") if !arguments.has_app_or_time() => {
             Ok(retry_dead_letters(&context, &arguments, attribution).await?.into())
         }
@@ -211,13 +227,19 @@ async fn retry_ended(
     };
     // An app's mails are stored under its name or the id of one of its tokens.
     let app_names = app.map(|app| config.app_tokens.names_of(app));
+    let bounces = arguments
+        .bounce_span()
+        .map(|span| bounce_span::read(span, config, attribution.now))
+        .transpose()?;
+    let earliest = bounces.as_ref().map(|span| span.from.minus(BOUNCES_WITHIN));
     let filter = Ended {
+        bounces: bounces.as_ref(),
         status,
         family,
         app: app_names.as_deref(),
         recorded_from: optional_time(arguments.recorded_from.as_deref(), invalid)?,
         recorded_until: optional_time(arguments.recorded_until.as_deref(), invalid)?,
-        ended_from: optional_time(arguments.ended_from.as_deref(), invalid)?,
+        ended_from: optional_time(arguments.ended_from.as_deref(), invalid)?.or(earliest),
         ended_until: optional_time(arguments.ended_until.as_deref(), invalid)?,
         urgent_families: config.policy.urgent_names(),
     };
@@ -235,6 +257,9 @@ async fn retry_ended(
         "scope": arguments.scope, "family": family, "app": app,
         "recordedFrom": filter.recorded_from.map(Time), "recordedUntil": filter.recorded_until.map(Time),
         "endedFrom": filter.ended_from.map(Time), "endedUntil": filter.ended_until.map(Time),
+        "bouncedFrom": filter.bounces.map(|span| Time(span.from)),
+        "bouncedUntil": filter.bounces.map(|span| Time(span.until)),
+        "domain": filter.bounces.map(|span| &span.domain),
     }));
     let attribution = attribution.with_selection(&logged_filter);
     let retryable = Vec::from_iter(candidates.iter().filter(|mail| mail.why_not_retryable.is_none()));

@@ -20,7 +20,7 @@ use sealpost_testkit::{
 
 /// Returns the arguments that send the copy to `name` only.
 fn only_to(name: &str) -> Json {
-    json!({ "to": format!("{name}@example.com") })
+    json!({ "to": format!("{name}@example.com"), "whose": "1" })
 }
 
 fn same_recipients() -> Json {

@@ -2,11 +2,12 @@
 
 use sealpost::mail::time::Millis;
 use sealpost_testkit::{
-    DAY, HOUR, MINUTE, TestWorld, list_items, message_ids, ok, operator_post, post_provider_event, status_and_code,
+    DAY, HOUR, MINUTE, TestWorld, event, list_items, message_ids, ok, operator_post, post_event, post_provider_event,
+    status_and_code,
 };
 use serde_json::{Value as Json, json};
 
-use crate::arrival::{DEAD, FULL, report, send, send_and_report};
+use crate::arrival::{DEAD, DMARC, FULL, report, send, send_and_report};
 use crate::retry_bounced::retry_bounced;
 use crate::silence::world_with;
 
@@ -245,4 +246,45 @@ async fn a_complaint_after_the_bounce_does_not_hide_it() {
     assert_eq!(retry_bounced(&world, false).await, ["sent_again"]);
     assert!(gets_mail(&world, ADA).await);
     assert_eq!(list_items(&world, "/v1/suppressions").await[0]["reason"], "complained");
+}
+
+#[tokio::test]
+async fn a_bounce_from_before_the_lift_blocks_nobody_again() {
+    let world = world_with(|_| {}).await;
+    let (_, slow) = send(&world, ADA).await;
+    send_and_report(&world, ADA, DEAD).await;
+    world.clock.advance(MINUTE);
+    let bounce = json!({ "bounce": { "type": "Permanent", "diagnosticCode": [DEAD] } });
+    let late = event(&world, &slow.unwrap(), "email.bounced", &bounce);
+    assert_eq!(lift(&world, json!({})).await, (1, 0));
+    ok(post_event(&world, "late", &late).await);
+    assert!(gets_mail(&world, ADA).await);
+}
+
+#[tokio::test]
+async fn the_retry_for_a_span_and_a_domain_takes_only_its_people_also_in_cc() {
+    let world = world_with(|_| {}).await;
+    send_and_report(&world, "before@gmail.com", DEAD).await;
+    world.clock.advance(HOUR);
+    let mut span = json!({ "bouncedFrom": world.clock.now().to_string(), "domain": "gmail.com" });
+    for (to, reply) in [(ADA, DEAD), ("bob@example.com", DEAD), ("eve@gmail.com", DMARC)] {
+        send_and_report(&world, to, reply).await;
+    }
+    send(&world, json!(["kim@example.com", ADA, "bob@example.com"])).await;
+    let from = world.clock.now().minus(DAY).to_string();
+    assert_eq!(lift(&world, json!({ "bouncedFrom": from })).await, (3, 0));
+
+    // The operator log has the span, and the domain as its hash.
+    let domain = ok(operator_post(&world, LIFT, &span).await)["domain"].take();
+    span["scope"] = json!("bounced");
+    for domain in [domain, json!("gmail.com")] {
+        span["domain"] = domain;
+        ok(operator_post(&world, "/v1/queues/main/retry-dead", &span).await);
+        world.consume_all_once().await;
+        let copies = world.mailer.accepted_json().split_off(5);
+        assert_eq!(
+            Vec::from_iter(copies.iter().map(|mail| &mail["to"])),
+            [&json!([ADA]); 2]
+        );
+    }
 }

@@ -142,7 +142,7 @@ async fn a_copy_to_a_corrected_address_reports_under_the_original_id_and_both_ar
     let id = world.record_notice().await;
     world.mailer.fault_once("refuse");
     world.consume_all_once().await;
-    send_copy_and_deliver(&world, &id, json!({ "to": "right@example.com" })).await;
+    send_copy_and_deliver(&world, &id, json!({ "to": "right@example.com", "whose": "1" })).await;
     assert_eq!(
         event_types(&world, &id).await,
         ["email.failed", "email.delivery_delayed", "email.sent"]

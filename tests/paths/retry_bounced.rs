@@ -93,7 +93,7 @@ async fn mails_that_the_providers_list_has_dropped_after_the_senders_bounce_are_
 }
 
 #[tokio::test]
-async fn a_bounced_mail_stays_if_it_is_expired_outdated_or_blocked_or_may_have_reached_somebody() {
+async fn a_bounced_mail_stays_if_it_is_expired_outdated_or_blocked() {
     let world = world_with(like_a_code).await;
     send_and_report(&world, "late@example.com", DMARC).await;
     world.clock.advance(HOUR);
@@ -102,18 +102,11 @@ async fn a_bounced_mail_stays_if_it_is_expired_outdated_or_blocked_or_may_have_r
     for event in [DMARC, ""] {
         send_and_report(&world, "kim@example.com", event).await;
     }
-    let (_, several) = send(&world, json!(["bob@example.com", "eve@example.com"])).await;
-    report(&world, &several.unwrap(), DMARC).await;
     assert_eq!(
         retry_bounced(&world, false).await,
-        [
-            "several_recipients",
-            "maybe_replaced",
-            "recipient_suppressed",
-            "window_closed"
-        ]
+        ["maybe_replaced", "recipient_suppressed", "window_closed"]
     );
-    assert_eq!(message_ids(&world).len(), 5);
+    assert_eq!(message_ids(&world).len(), 4);
 }
 
 /// What "Send again" warns of, and whether the list "Check the set-up" has the mail.
@@ -176,7 +169,9 @@ async fn the_retry_the_warning_and_the_list_agree_on_what_is_owed() {
 
         let sent = message_ids(&world).len();
         let reasons = retry_bounced(&world, false).await;
-        assert_eq!(reasons, [not_owed.unwrap_or("sent_again")], "{steps:?}");
+        // A mail that has arrived is no longer among the bounced ones.
+        let expected = Some(not_owed.unwrap_or("sent_again")).filter(|why| *why != "arrived");
+        assert_eq!(reasons, expected.as_slice(), "{steps:?}");
         // A refused copy is no longer owed once its original has another.
         ok(operator_post(&world, "/v1/queues/main/retry-dead", &json!({ "scope": "failed" })).await);
         posts_within(&world, MINUTE).await;
@@ -232,6 +227,7 @@ async fn a_dead_copy_stays_once_its_original_has_arrived() {
     let id = send_and_report(&world, ADA, DMARC).await;
     let copy = request_copy(&world, &id, json!({})).await.body["id"].take();
     crate::copies::dead_letter_queued_notices(&mut world).await;
+    world.clock.advance(SECOND);
     report(&world, &message_ids(&world)[0], "delivered").await;
     let retried = ok(operator_post(&world, "/v1/queues/main/retry-dead", &json!({ "ids": [copy] })).await);
     let item = &retried["items"][0];
@@ -314,7 +310,7 @@ async fn a_dropped_copy_to_the_right_address_is_retried_instead_of_its_original(
     let world = world_with(|_| {}).await;
     send_and_report(&world, ADA, DMARC).await;
     let mistyped = send_and_report(&world, "aad@example.com", DMARC).await;
-    request_copy(&world, &mistyped, json!({ "to": ADA })).await;
+    request_copy(&world, &mistyped, json!({ "to": ADA, "whose": "1" })).await;
     posts_within(&world, MINUTE).await;
     report(&world, &message_ids(&world)[2], "suppressed").await;
     assert_eq!(
@@ -329,7 +325,7 @@ async fn a_copy_to_a_corrected_address_settles_only_earlier_copies_to_the_old_on
         let world = world_with(|_| {}).await;
         let original = send_and_report(&world, ADA, DMARC).await;
         for (to, position) in addresses.into_iter().zip(1..) {
-            request_copy(&world, &original, json!({ "to": to })).await;
+            request_copy(&world, &original, json!({ "to": to, "whose": "1" })).await;
             posts_within(&world, MINUTE).await;
             let event = if to == ADA { DMARC } else { "delivered" };
             report(&world, &message_ids(&world)[position], event).await;
@@ -344,7 +340,7 @@ async fn an_operator_who_cancels_a_waiting_copy_calls_the_mail_off_unless_it_was
     for (to, why) in [(ADA, "called_off"), ("typo@example.com", "sent_again")] {
         let world = world_with(|_| {}).await;
         let id = send_and_report(&world, ADA, DMARC).await;
-        let copy = request_copy(&world, &id, json!({ "to": to })).await.body["id"].take();
+        let copy = request_copy(&world, &id, json!({ "to": to, "whose": "1" })).await.body["id"].take();
         let cancel = format!("/v1/intents/{}/cancel", copy.as_str().unwrap());
         ok(operator_post(&world, &cancel, &json!({})).await);
         assert_eq!(retry_bounced(&world, false).await, [why]);

@@ -88,7 +88,7 @@ async fn a_copy_goes_only_to_the_corrected_address_and_its_files_outlast_the_ori
     let id = send(&world, intent).await;
     // A pause holds the copy while the original's data is erased and the seven-day retention passes.
     world.pause("report", 9 * DAY).await;
-    let new = send_copy_and_deliver(&world, &id, json!({ "to": "ada@example.org" })).await;
+    let new = send_copy_and_deliver(&world, &id, json!({ "to": "ada@example.org", "whose": "1" })).await;
     let forget = async |address: &str| forget_address(&world, address).await;
     assert_eq!(forget("ada@example.com").await.body["removed"]["attachments"], 2);
     world.clock.advance(8 * DAY);
@@ -111,14 +111,18 @@ async fn no_copy_goes_to_a_suppressed_or_disallowed_address() {
     for address in ["n0@example.com", "eve@example.com"] {
         world.suppress(address).await;
     }
-    for arguments in [json!({}), json!({ "to": "Eve@example.com" }), json!({ "dryRun": true })] {
+    for arguments in [
+        json!({}),
+        json!({ "to": "Eve@example.com", "whose": "1" }),
+        json!({ "dryRun": true }),
+    ] {
         assert_eq!(
             status_and_code(&request_copy(&world, &id, arguments).await),
             (409, "recipient_suppressed")
         );
     }
     world.config = config_with(&[("ALLOWED_RECIPIENTS", "team@example.com")]);
-    let new = send_copy_and_deliver(&world, &id, json!({ "to": "stranger@example.com" })).await;
+    let new = send_copy_and_deliver(&world, &id, json!({ "to": "stranger@example.com", "whose": "1" })).await;
     assert_eq!(world.cause(&new).await, "recipient_not_allowed");
     assert_eq!(world.mailer.accepted_count(), 1);
 }
@@ -132,7 +136,7 @@ async fn a_one_time_link_goes_to_no_other_address_and_no_mail_after_its_window()
         options,
         json!({ "possible": true, "toAnotherAddress": false, "why": null })
     );
-    let elsewhere = request_copy(&world, &id, json!({ "to": "eve@example.com" })).await;
+    let elsewhere = request_copy(&world, &id, json!({ "to": "eve@example.com", "whose": "1" })).await;
     assert_eq!(status_and_code(&elsewhere), (409, "secret_for_other_recipient"));
     send_copy_and_deliver(&world, &id, json!({ "to": "ada@example.com" })).await;
     world.tick().await;
@@ -256,7 +260,7 @@ async fn the_copy_of_a_dead_letter_takes_its_place() {
         run_half_an_hour(&world).await;
     }
     assert_eq!(sent_mails_contain(&world, "n0@example.com"), [true]);
-    send_copy_and_deliver(&world, &id, json!({ "to": "eve@example.com" })).await;
+    send_copy_and_deliver(&world, &id, json!({ "to": "eve@example.com", "whose": "1" })).await;
     assert_eq!(sent_mails_contain(&world, "n0@example.com"), [true, false]);
 }
 
@@ -355,10 +359,10 @@ async fn a_dead_letter_stays_sent_when_further_copies_fail_or_wait() {
     let id = pipeline_dead_letters(&mut world, 1).await.remove(0);
     send_copy_and_deliver(&world, &id, json!({})).await;
     world.mailer.fault_once("refuse");
-    let second_copy = send_copy_and_deliver(&world, &id, json!({ "to": "eve@example.com" })).await;
+    let second_copy = send_copy_and_deliver(&world, &id, json!({ "to": "eve@example.com", "whose": "1" })).await;
     assert_eq!(world.status(&second_copy).await, "failed");
     assert_eq!(
-        request_copy(&world, &id, json!({ "to": "bob@example.com" }))
+        request_copy(&world, &id, json!({ "to": "bob@example.com", "whose": "1" }))
             .await
             .status,
         202

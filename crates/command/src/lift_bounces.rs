@@ -1,7 +1,6 @@
 //! `sealpost lift-suppression --bounced-from`: lifts all blocks that bounces have set in a span of time.
 
 use clap::{ArgMatches, Command};
-use jiff::Timestamp;
 use serde_json::{Value, json};
 
 use super::command_line::arg;
@@ -40,7 +39,8 @@ pub(super) fn requested(operation: &Operation, matches: &ArgMatches) -> Option<&
 pub(super) struct Lifts {
     lifted: usize,
     kept: usize,
-    ended_from: Option<Timestamp>,
+    /// The flags with which `retry-dead` takes the same blocks.
+    span: String,
 }
 
 impl Total for Lifts {
@@ -54,7 +54,12 @@ impl Total for Lifts {
         };
         self.lifted += count("lifted").unwrap_or_default();
         self.kept += count("kept").unwrap_or_default();
-        self.ended_from = self.ended_from.into_iter().chain(text(page, "endedFrom").parse()).min();
+        let (from, until) = (text(page, "bouncedFrom"), text(page, "bouncedUntil"));
+        self.span = format!("--bounced-from {from} --bounced-until {until}");
+        let domain = text(page, "domain");
+        if !domain.is_empty() {
+            self.span = format!("{} --domain {domain}", self.span);
+        }
     }
 
     fn counts(&self) -> (usize, usize) {
@@ -63,10 +68,11 @@ impl Total for Lifts {
 
     fn into_body(self, invocation: &Invocation<'_, impl Host>, is_dry_run: bool) -> Value {
         let target = &invocation.settings.flag;
-        let ended_from = self.ended_from.filter(|_| self.lifted > 0 && !is_dry_run);
-        let next_step = ended_from.map(|at| {
+        let span = self.span;
+        // An interrupted run may have lifted them all.
+        let next_step = (!is_dry_run).then(|| {
             format!(
-                "Remove these addresses from your provider's own suppression list too, and then send the emails again: npx sealpost retry-dead --scope bounced --ended-from {at:.0}{target}"
+                "Remove these addresses from your provider's own suppression list too, and then send the emails again: npx sealpost retry-dead --scope bounced {span}{target}"
             )
         });
         let note = (self.kept > 0).then_some("The kept ones were also suppressed by an operator or an import.");

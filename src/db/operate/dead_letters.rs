@@ -3,6 +3,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::lift_bounces::BounceSpan;
 use super::operator_log::Attribution;
 use crate::db::monitoring::figures::COUNT_MAX;
 use crate::db::query::json;
@@ -135,6 +136,8 @@ pub struct Ended<'a> {
     pub ended_from: Option<Millis>,
     /// Only mails that ended at or before this time.
     pub ended_until: Option<Millis>,
+    /// For the scope `bounced`: only the people whose blocks of this span were lifted.
+    pub bounces: Option<&'a BounceSpan>,
     /// The names of the urgent families, as JSON.
     pub urgent_families: &'a str,
 }
@@ -171,7 +174,9 @@ pub async fn next_ended(
         [filter.recorded_until, filter.ended_until].map(|time| time.map_or(i64::MAX, Millis::get));
     #[rustfmt::skip]
     let next = if filter.status == Status::Sent {
-        query!("operate/next_bounced", urgent_families = filter.urgent_families, family, app, recorded_from, recorded_until, ended_from, ended_until, after_seq, rows_max)
+        let (bounced_from, bounced_until) = filter.bounces.map(|span| (span.from.get(), span.until.get())).unzip();
+        let domain = filter.bounces.and_then(|span| span.domain.as_deref());
+        query!("operate/next_bounced", bounced_from, bounced_until, domain, urgent_families = filter.urgent_families, family, app, recorded_from, recorded_until, ended_from, ended_until, after_seq, rows_max)
     } else {
         let status = filter.status.as_str();
         query!("operate/next_ended", status, family, app, recorded_from, recorded_until, ended_from, ended_until, after_seq, rows_max)

@@ -14,14 +14,22 @@ pub const PAGE_BLOCKS: usize = 500;
 /// What lifting one block takes, with its history.
 const LIFTED: RowCount = RowCount::new(4, 60);
 
+/// Names the blocks that bounces have set.
+pub struct BounceSpan {
+    /// Only those that were set at or after this time.
+    pub from: Millis,
+    /// Only those that were set at or before this time.
+    pub until: Millis,
+    /// Only recipients at the domain with this hash.
+    pub domain: Option<String>,
+}
+
 /// Selects a page of blocks, the newest first.
 pub struct BouncePage<'a> {
-    /// Only blocks that were set at or after this time.
-    pub from: Millis,
+    /// Which blocks are meant.
+    pub span: &'a BounceSpan,
     /// The time and the recipient's hash after which the page begins.
     pub after: (i64, &'a str),
-    /// Only recipients at the domain with this hash.
-    pub domain: Option<&'a str>,
 }
 
 /// A block that a bounce has set.
@@ -48,8 +56,8 @@ pub async fn lift_bounces(
     macro_rules! for_page {
         ($file:literal $($more:tt)*) => {
             query!(
-                $file, now = by.now, from = page.from, after_at = page.after.0, after_hash = page.after.1,
-                domain = page.domain, rows_max = PAGE_BLOCKS $($more)*
+                $file, now = by.now, from = page.span.from, after_at = page.after.0, after_hash = page.after.1,
+                domain = page.span.domain.as_deref(), rows_max = PAGE_BLOCKS $($more)*
             )
         };
     }

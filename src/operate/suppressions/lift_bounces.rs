@@ -7,10 +7,8 @@ use serde_json::json;
 use crate::db::operate::lift_bounces::{self, BouncePage, PAGE_BLOCKS};
 use crate::http::lists::{is_sha256, selection};
 use crate::http::responses::{Time, responses};
-use crate::mail::message::address;
-use crate::mail::proof::keys::domain_hash;
-use crate::mail::time::Millis;
-use crate::operate::handler::{Context, Failure, optional_time, time};
+use crate::operate::bounce_span;
+use crate::operate::handler::{Context, Failure, time};
 use crate::ports::World;
 
 #[derive(Deserialize)]
@@ -27,27 +25,13 @@ struct Arguments {
 pub(crate) async fn lift_bounces(context: Context<'_, impl World>) -> Result<LiftedBounces, Failure> {
     let arguments: Arguments = context.request.json_body()?;
     let attribution = context.attribution(arguments.note.as_deref())?;
-    let invalid_span = || {
-        Failure::invalid_selection(
-            "Send bouncedFrom as an RFC 3339 time with an offset that has passed, and any bouncedUntil as a later one.",
-        )
-    };
-    let from = Millis::parse_rfc3339(&arguments.bounced_from).map_err(|_| invalid_span())?;
-    let asked_until = optional_time(arguments.bounced_until.as_deref(), invalid_span)?;
-    // A request that reaches the database late must not lift a block that was set meanwhile.
-    let until = asked_until.map_or(attribution.now, |at| at.min(attribution.now));
-    if until < from {
-        return Err(invalid_span());
-    }
-    let domain = match &arguments.domain {
-        Some(name) => {
-            let address = address::parse(&format!("a@{}", name.strip_prefix('@').unwrap_or(name))).map_err(|_| {
-                Failure::invalid_selection("Send domain as one name such as gmail.com, or leave it out.")
-            })?;
-            Some(domain_hash(&context.config.recipient_secret, &address))
-        }
-        None => None,
-    };
+    let span = [
+        Some(&*arguments.bounced_from),
+        arguments.bounced_until.as_deref(),
+        arguments.domain.as_deref(),
+    ];
+    let span = bounce_span::read(span, context.config, attribution.now)?;
+    let (from, until) = (span.from, span.until);
     let after = match &arguments.after {
         Some(cursor) => parse_cursor(cursor).ok_or_else(|| {
             Failure::invalid_selection("Send after as the previous response's next, or leave it out.")
@@ -55,13 +39,12 @@ pub(crate) async fn lift_bounces(context: Context<'_, impl World>) -> Result<Lif
         None => (i64::MAX, ""),
     };
     let page = BouncePage {
-        from,
+        span: &span,
         after: after.min((until.get().saturating_add(1), "")),
-        domain: domain.as_deref(),
     };
-    // A domain can be a person's name, so the log does not get it.
+    // A domain can be a person's name, so the log gets its hash.
     let logged = selection(json!({
-        "bouncedFrom": Time(from), "bouncedUntil": Time(until), "oneDomain": domain.is_some(),
+        "bouncedFrom": Time(from), "bouncedUntil": Time(until), "domain": span.domain,
     }));
     let by = attribution.with_selection(&logged);
     let blocks = lift_bounces::lift_bounces(context.world.database(), &page, &by, context.is_dry_run).await?;
@@ -72,6 +55,9 @@ pub(crate) async fn lift_bounces(context: Context<'_, impl World>) -> Result<Lif
     Ok(LiftedBounces {
         lifted: lifted.len(),
         kept: blocks.len() - lifted.len(),
+        bounced_from: Time(from),
+        bounced_until: Time(until),
+        domain: span.domain,
         ended_from: time(sent_at.fold(from.get(), i64::min)),
         next: last_of_full_page.map(|last| format!("{}.{}", last.created_at, last.recipient_hash)),
     })
@@ -90,6 +76,11 @@ responses! {
         lifted: usize,
         /// How many stay blocked, because an operator or an import has blocked them too.
         kept: usize,
+        /// With this time, `bouncedUntil` and `domain`, `retry-dead` sends exactly what these people have missed.
+        bounced_from: Time,
+        bounced_until: Time,
+        /// The domain's hash.
+        domain: Option<String>,
         /// With this `endedFrom`, `retry-dead` also finds the emails that have caused these blocks.
         ended_from: Time,
         /// Send it as `after` to go on. Null on the last page.

@@ -12,6 +12,15 @@ WITH in_scope AS NOT MATERIALIZED (
     AND (:family IS NULL OR +mail.family = :family)
     AND (SELECT {is_of_app} FROM outbox WHERE seq = mail.seq)
     AND +mail.created_at BETWEEN :recorded_from AND :recorded_until
+    -- The undo of an incident takes only the people whose blocks of that span and domain were lifted.
+    AND (:bounced_from IS NULL OR (
+      EXISTS (
+        SELECT 1 FROM suppressions
+        WHERE recipient_hash = {blocked_person} AND family = '*' AND +created_at BETWEEN :bounced_from AND :bounced_until
+      )
+      AND EXISTS (SELECT 1 FROM ({lifted_bounces}) WHERE lifted_at >= :bounced_from)
+      AND (:domain IS NULL OR :domain = iif(o.cause = 'recipient_left_out', mail.domain_hash, o.domain_hash))
+    ))
     AND CASE
       WHEN o.delivery = 'bounced' AND o.fault GLOB 'set_up*' THEN true
       -- The provider has refused somebody in `cc` or `bcc`, so it went without them all.

@@ -28,6 +28,12 @@ WITH reports AS (
   ) AS is_dead
   FROM ({blocking_events}) AS report
   WHERE recipient_hash IS NOT NULL
+    -- An operator's lift also holds for the earlier bounces that are reported after it.
+    AND (is_complaint OR NOT EXISTS (
+      SELECT 1 FROM suppression_history lift
+      WHERE lift.recipient_hash = report.recipient_hash AND lift.family = '*' AND lift.change = 'lifted'
+        AND lift.reason = 'bounced' AND lift.at > report.at
+    ))
 ),
 new_blocks AS (
   SELECT

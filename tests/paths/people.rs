@@ -1,0 +1,287 @@
+//! Tests that each recipient of a mail has a result of their own, and is owed the mail until a copy stands for them.
+
+use sealpost_testkit::{
+    APP, DAY, MINUTE, SECOND, TestWorld, config_with, list_items, message_ids, notice_to, ok, operator_get,
+    operator_post, post_provider_event, status_and_code,
+};
+use serde_json::{Value as Json, json};
+
+use crate::arrival::{DEAD, DMARC, FULL, send, send_and_report};
+use crate::copies::dead_letter_queued_notices;
+use crate::lift_bounces::lift;
+use crate::migrations::run_part_again;
+use crate::retry_bounced::retry_bounced;
+use crate::send_again::{request_copy, send_copy_and_deliver};
+use crate::silence::{posts_within, world_with};
+
+const ADA: &str = "ada@example.com";
+const ALAN: &str = "alan@example.net";
+const GRACE: &str = "grace@example.com";
+
+async fn record(world: &TestWorld, to: Json, cc: Json) -> String {
+    world.clock.advance(SECOND);
+    let mut intent = notice_to(&world.clock.now().get().to_string(), to);
+    intent["cc"] = cc;
+    world.record_one(intent).await
+}
+
+/// Reports an event of the newest mail that names `to`. An `event` that begins with a digit is a bounce's reply.
+async fn report(world: &TestWorld, to: &str, event: &str) {
+    world.clock.advance(SECOND);
+    let mut data = json!({ "to": [to] });
+    let is_bounce = event.starts_with(char::is_numeric);
+    if is_bounce {
+        data["bounce"] = json!({ "type": "Permanent", "diagnosticCode": [event] });
+    }
+    let kind = format!("email.{}", if is_bounce { "bounced" } else { event });
+    let event_id = world.clock.now().get().to_string();
+    post_provider_event(world, &event_id, &message_ids(world).pop().unwrap(), &kind, data).await;
+}
+
+async fn states(world: &TestWorld, id: &str) -> Vec<String> {
+    let timeline = ok(operator_get(world, &format!("/v1/intents/{id}/timeline")).await);
+    let recipients = timeline["recipients"].as_array().unwrap().iter();
+    Vec::from_iter(recipients.map(|one| one["state"].as_str().unwrap().to_owned()))
+}
+
+/// The ids of the mails that have not arrived, the newest first.
+async fn listed(world: &TestWorld) -> Vec<String> {
+    let mails = list_items(world, "/v1/mails?which=unreached").await;
+    Vec::from_iter(mails.iter().map(|mail| mail["id"].as_str().unwrap().to_owned()))
+}
+
+/// `to` and `cc` of each mail that went out, after the first `skipped`.
+fn sent_after(world: &TestWorld, skipped: usize) -> Json {
+    let mails = world.mailer.accepted_json().into_iter().skip(skipped);
+    json!(Vec::from_iter(mails.map(|mail| json!([mail["to"], mail["cc"]]))))
+}
+
+async fn not_owed(world: &TestWorld, id: &str, mut arguments: Json) -> Json {
+    arguments["dryRun"] = json!(true);
+    let mut preview = request_copy(world, id, arguments).await;
+    assert!(preview.status < 300, "{}", preview.body);
+    preview.body["notOwed"].take()
+}
+
+async fn app_events(world: &TestWorld) -> Vec<Json> {
+    let mut feed = ok(world.get("/v1/events", APP).await);
+    core::mem::take(feed["items"].as_array_mut().unwrap())
+}
+
+#[tokio::test]
+async fn a_blocked_colleague_is_listed_posted_and_gets_her_mails_alone_after_the_lift() {
+    let world = world_with(|_| {}).await;
+    send_and_report(&world, ALAN, DEAD).await;
+    app_events(&world).await;
+    let mut leads = Vec::new();
+    for _ in 0..12 {
+        leads.push(record(&world, json!([ADA]), json!([ALAN])).await);
+        world.consume_all_once().await;
+        report(&world, ADA, "delivered").await;
+    }
+    assert_eq!(states(&world, &leads[0]).await, ["delivered", "suppressed"]);
+    assert_eq!(world.mail_details(&leads[0]).await["delivery"], "suppressed");
+    assert_eq!(listed(&world).await.len(), 13);
+    let events = app_events(&world).await;
+    let left_out = Vec::from_iter(events.iter().filter(|event| event["type"] == "email.suppressed"));
+    assert_eq!(
+        Vec::from_iter(left_out.iter().map(|event| &event["data"]["to"])),
+        [&json!([ALAN]); 12]
+    );
+    assert!(!posts_within(&world, 15 * MINUTE).await.is_empty());
+
+    lift(&world, json!({})).await;
+    for _ in 0..2 {
+        retry_bounced(&world, false).await;
+        assert_eq!(sent_after(&world, 13), json!(vec![json!([[ALAN], []]); 13]));
+    }
+    assert_eq!(listed(&world).await, [""; 0]);
+}
+
+#[tokio::test]
+async fn whoever_is_left_out_on_purpose_is_not_owed() {
+    for is_staging in [false, true] {
+        let allowed = [("ALLOWED_RECIPIENTS", ADA)];
+        let world = TestWorld::with(config_with(if is_staging { &allowed } else { &[] })).await;
+        if !is_staging {
+            world.suppress(ALAN).await;
+        }
+        let id = record(&world, json!([ADA]), json!([ALAN])).await;
+        record(&world, json!([ALAN]), json!([ADA])).await;
+        send(&world, ALAN).await;
+        report(&world, ADA, "delivered").await;
+        assert_eq!(states(&world, &id).await, ["delivered", "suppressed"]);
+        assert_eq!(world.mail_details(&id).await["delivery"], "delivered");
+        assert_eq!(listed(&world).await, [""; 0]);
+    }
+}
+
+#[tokio::test]
+async fn a_mail_that_a_block_has_stopped_goes_to_everybody_after_the_lift() {
+    let world = world_with(|_| {}).await;
+    send_and_report(&world, ADA, DEAD).await;
+    let id = record(&world, json!([ADA]), json!([ALAN, GRACE])).await;
+    world.consume_all_once().await;
+    assert_eq!(listed(&world).await[0], id);
+    lift(&world, json!({})).await;
+    retry_bounced(&world, false).await;
+    assert_eq!(sent_after(&world, 1), json!([[[ADA], [ALAN, GRACE]], [[ADA], []]]));
+}
+
+#[tokio::test]
+async fn a_bounce_stays_its_persons_after_the_retention_and_leaves_the_list_with_her_copy() {
+    let world = world_with(|_| {}).await;
+    let (id, _) = send(&world, json!([ADA, ALAN, GRACE])).await;
+    for (to, event) in [(ALAN, DMARC), (GRACE, FULL), (ADA, "delivered"), (ADA, "complained")] {
+        report(&world, to, event).await;
+    }
+    assert_eq!(world.mail_details(&id).await["delivery"], "bounced");
+    assert_eq!(retry_bounced(&world, false).await, ["sent_again"]);
+    assert_eq!(sent_after(&world, 1), json!([[[ALAN], []]]));
+    assert_eq!(listed(&world).await, [&*id]);
+    assert_eq!(not_owed(&world, &id, json!({ "to": ALAN })).await, "already_sent_again");
+    let corrected = json!({ "to": "grace@example.org", "whose": GRACE });
+    assert_eq!(not_owed(&world, &id, corrected.clone()).await, Json::Null);
+    send_copy_and_deliver(&world, &id, corrected).await;
+    assert_eq!(listed(&world).await, [""; 0]);
+
+    world.clock.advance(30 * DAY);
+    world.tick().await;
+    assert_eq!(states(&world, &id).await, ["complained", "bounced", "bounced"]);
+}
+
+#[tokio::test]
+async fn an_event_that_leaves_unclear_who_is_meant_counts_for_nobody() {
+    let world = world_with(|_| {}).await;
+    let id = record(&world, json!([ADA]), json!([ALAN])).await;
+    world.consume_all_once().await;
+    // Resend names `to`, whoever is affected.
+    for event in [DMARC, "delivered", "clicked"] {
+        report(&world, ADA, event).await;
+    }
+    assert_eq!(states(&world, &id).await, ["sent", "sent"]);
+    assert_eq!(retry_bounced(&world, false).await, [""; 0]);
+    assert_eq!(listed(&world).await, [&*id]);
+    send_copy_and_deliver(&world, &id, json!({ "to": ALAN })).await;
+    assert_eq!(listed(&world).await, [""; 0]);
+}
+
+#[tokio::test]
+async fn only_a_persons_own_later_delivery_or_click_outranks_her_bounce() {
+    for (events, expected) in [
+        ([(ADA, DMARC), (ADA, "clicked")], "delivered"),
+        ([(ADA, FULL), (ADA, "delivered")], "delivered"),
+        ([(ADA, "clicked"), (ADA, DMARC)], "bounced"),
+        ([(ADA, DMARC), (ADA, "opened")], "bounced"),
+        ([(ADA, DMARC), (ALAN, "clicked")], "bounced"),
+    ] {
+        let world = world_with(|_| {}).await;
+        let (id, _) = send(&world, json!([ADA, ALAN])).await;
+        for (to, event) in events {
+            report(&world, to, event).await;
+        }
+        assert_eq!(states(&world, &id).await[0], expected, "{events:?}");
+        assert_eq!(world.mail_details(&id).await["delivery"], expected, "{events:?}");
+        retry_bounced(&world, false).await;
+        assert_eq!(
+            message_ids(&world).len(),
+            1 + usize::from(expected == "bounced"),
+            "{events:?}"
+        );
+    }
+}
+
+#[tokio::test]
+async fn a_second_correction_settles_the_first_and_keeps_the_name() {
+    let world = world_with(|_| {}).await;
+    let id = send_and_report(&world, "Ada Lovelace <aad@example.com>", DEAD).await;
+    let correction = |to| json!({ "to": to, "whose": "1" });
+    let first = send_copy_and_deliver(&world, &id, correction("daa@example.com")).await;
+    report(&world, "daa@example.com", DEAD).await;
+    assert_eq!(listed(&world).await, [&*first]);
+    send_copy_and_deliver(&world, &id, correction(ADA)).await;
+    assert_eq!(listed(&world).await, [""; 0]);
+    assert_eq!(not_owed(&world, &first, correction(GRACE)).await, "already_sent_again");
+    assert_eq!(sent_after(&world, 2)[0][0][0], "\"Ada Lovelace\" <ada@example.com>");
+}
+
+#[tokio::test]
+async fn a_dead_letters_copy_leaves_the_other_recipients_owed() {
+    for (whose, status, other) in [("1", "sent", ALAN), (ALAN, "dead_letter", ADA)] {
+        let mut world = world_with(|_| {}).await;
+        let id = record(&world, json!([ADA]), json!([ALAN])).await;
+        dead_letter_queued_notices(&mut world).await;
+        send_copy_and_deliver(&world, &id, json!({ "to": GRACE, "whose": whose })).await;
+        let for_app = ok(world.get(&format!("/v1/intents?ids={id}"), APP).await);
+        assert_eq!(for_app["intents"][0]["status"], status);
+        assert_eq!(not_owed(&world, &id, json!({ "to": other })).await, Json::Null);
+        assert_eq!(listed(&world).await.len(), usize::from(status == "sent"));
+
+        ok(operator_post(&world, "/v1/queues/main/retry-dead", &json!({ "ids": [id] })).await);
+        retry_bounced(&world, false).await;
+        if status == "dead_letter" {
+            send_copy_and_deliver(&world, &id, json!({ "to": ADA })).await;
+        }
+        assert_eq!(sent_after(&world, 0), json!([[[GRACE], []], [[other], []]]));
+        assert_eq!(listed(&world).await, [""; 0]);
+    }
+}
+
+#[tokio::test]
+async fn a_new_address_needs_its_owner_and_a_copy_for_nobody_changes_nothing() {
+    let world = world_with(|_| {}).await;
+    send_and_report(&world, ADA, DEAD).await;
+    let (id, _) = send(&world, ADA).await;
+    let told = app_events(&world).await;
+    for whose in [Json::Null, json!("2"), json!(GRACE), json!("")] {
+        let refused = request_copy(&world, &id, json!({ "to": ALAN, "whose": whose })).await;
+        assert_eq!(status_and_code(&refused), (422, "whose_required"), "{whose}");
+    }
+    send_copy_and_deliver(&world, &id, json!({ "to": ALAN, "whose": "nobody" })).await;
+    report(&world, ALAN, "delivered").await;
+    let for_app = ok(world.get(&format!("/v1/intents?ids={id}"), APP).await);
+    assert_eq!(for_app["intents"][0]["status"], "suppressed");
+    assert_eq!(app_events(&world).await, told);
+    assert_eq!(listed(&world).await[0], id);
+}
+
+#[tokio::test]
+async fn the_migration_finds_the_results_and_the_copies_that_are_stored_today() {
+    let world = world_with(|_| {}).await;
+    world.suppress("left@example.com").await;
+    let (id, _) = send(&world, json!([ADA, ALAN, GRACE, "left@example.com"])).await;
+    for (to, event) in [(ADA, FULL), (ADA, "delivered"), (ALAN, "delivered"), (GRACE, DEAD)] {
+        report(&world, to, event).await;
+    }
+    let copy = send_copy_and_deliver(&world, &id, json!({ "to": "g@example.org", "whose": "3" })).await;
+    send_copy_and_deliver(&world, &copy, json!({ "to": "g@example.net", "whose": "1" })).await;
+    send_copy_and_deliver(&world, &id, json!({ "to": ALAN })).await;
+    record(&world, json!([ADA]), json!([ALAN])).await;
+    world.consume_all_once().await;
+    report(&world, ADA, DMARC).await;
+    send(&world, "late@example.com").await;
+    report(&world, "late@example.com", FULL).await;
+    let bounced_at = world.clock.now().get();
+    report(&world, "late@example.com", "delivered").await;
+
+    let people =
+        "SELECT json_array(id, person, status, cause, delivery, delivery_at, delivery_detail, fault, is_unclear)
+        FROM outbox_people ORDER BY seq, position";
+    let stored = format!("{:?}", world.sql(people, vec![]).await);
+    for as_before in [
+        "UPDATE outbox_recipients SET delivery = NULL, delivery_at = NULL, delivery_detail = NULL, fault = NULL,
+            cause = NULL, is_unclear = 0",
+        "UPDATE outbox SET copy_for = NULL",
+        format!("UPDATE outbox SET delivery = 'bounced', delivery_at = {bounced_at} WHERE seq = 6").leak(),
+    ] {
+        world.sql(as_before, vec![]).await;
+    }
+    run_part_again(
+        &world,
+        37,
+        "-- A later delivery or click",
+        "-- An import of unsubscribers",
+    )
+    .await;
+    assert_eq!(format!("{:?}", world.sql(people, vec![]).await), stored);
+}
