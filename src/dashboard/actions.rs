@@ -60,11 +60,11 @@ const CANCEL_WAITING: FormField = optional(
 );
 const ERASE_ELSEWHERE: FormField = optional(
     "eraseElsewhere",
-    "Also erase other people's emails that have their address",
+    "Also erase other people's emails that mention their address",
     Input::Checkbox,
 );
 
-const FORGET: &str = "This erases their emails' content, and what they entered in forms. It cannot be undone. The states of the emails and any suppression stay, without the address. Sealpost cannot reach rows in an app's own table sealpost_outbox.";
+const FORGET: &str = "This erases their emails' content and what they entered in forms, and takes them out of cc and bcc in other people's emails. It cannot be undone. The states of the emails and any suppression stay, without the address. Sealpost cannot reach rows in an app's own table sealpost_outbox.";
 const PURGE: &str = "A canceled email is not sent, unless an admin brings it back. Emails that are being sent, or that may have gone out, are left alone.";
 const SUPPRESS: &str = "Sealpost stops every email to a suppressed recipient, including those that are waiting.";
 

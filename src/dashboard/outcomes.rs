@@ -103,18 +103,20 @@ pub(super) fn describe(visit: &Visit<'_>, response: &OperationResponse, tense: T
                 @if done.canceled > 0 {
                     (count_sentence(done.canceled.saturating_as(), "waiting email", "canceled")) " "
                 }
-                "Of the data about "
+                "For "
                 @match params.get("address") {
                     "" => "this person",
                     address => b { (untrusted(address)) },
                 }
                 ", "
                 @if kinds.is_empty() {
-                    "nothing can be erased"
+                    "no email's text or other record can be erased"
                 } @else {
                     "the following " (was) " erased: " (kinds.join(", "))
                 }
-                ". " (or_empty(&done.warning))
+                ". "
+                (words::erased_for_others(tense, done.taken_out.saturating_as(), done.others_lose.saturating_as()))
+                " " (or_empty(&done.warning))
             }
             // The quarantine holds input that Sealpost could not read, until an operator replays or discards it.
             OperationResponse::ReplayQuarantined(_) => { "This version understands the input. It " (was) " processed." }
@@ -192,7 +194,7 @@ pub(super) fn has_warning(response: &OperationResponse) -> bool {
     matches!(response, OperationResponse::Purge(done) if done.warning.is_some())
         || matches!(response, OperationResponse::SendAgain(copy) if copy.recipients.iter().flatten().any(|addressee| addressee.left_out))
         || matches!(response, OperationResponse::SendAgain(copy) if copy.warning.is_some())
-        || matches!(response, OperationResponse::Forget(done) if done.warning.is_some())
+        || matches!(response, OperationResponse::Forget(done) if done.warning.is_some() || done.others_lose > 0)
 }
 
 /// Whether the operator's decision about a mail with an unknown outcome had already been recorded.

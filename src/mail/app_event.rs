@@ -145,7 +145,8 @@ pub struct EventData {
     pub from: String,
     /// The one recipient that the provider names, or else everybody in `to` who was not left out.
     ///
-    /// If a mail server refused everybody in `to`, this lists the people in `cc` and `bcc` who got the mail.
+    /// If a mail server refused everybody in `to`, this lists the people in `cc` and `bcc` who got the mail. It is
+    /// empty if the event is about somebody whom an erasure has taken out.
     pub to: Vec<String>,
     /// The subject, without the values of `secret`.
     pub subject: String,

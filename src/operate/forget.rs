@@ -91,6 +91,8 @@ pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Forgotte
     Ok(Forgotten {
         recipient_hash: hash,
         removed: erasure.removed,
+        taken_out: erasure.taken_out,
+        others_lose: erasure.lost_by_others,
         canceled: erasure
             .stopped
             .iter()
@@ -172,13 +174,17 @@ responses! {
     struct Forgotten {
         recipient_hash: String,
         removed: Removed,
+        /// Other people's finished mails that had the person in `cc` or `bcc`. They stay, without that recipient.
+        taken_out: usize,
+        /// Those of the removed mails and letterbox rows that were for other people too, who lose them.
+        others_lose: usize,
         /// Waiting mails that were canceled.
         canceled: usize,
         /// Mails whose data had to stay: they are unsent or unresolved, or share a batch with unsent mails.
         open: i64,
         /// Unfinished mails to others, and waiting letterbox rows, that name the person. They stay too.
         mentions: usize,
-        /// Other people's mails that have the address. They stay without `eraseElsewhere`.
+        /// Other people's mails that mention the address, as in their text. They stay without `eraseElsewhere`.
         elsewhere: usize,
         warning: Option<String>,
         /// What no erasure covers.

@@ -9,7 +9,7 @@ use crate::http::responses::{Items, responses};
 use crate::mail::codes::RefusalCode;
 use crate::mail::delivery::BounceType;
 use crate::mail::recipient_results::RecipientResults;
-use crate::pipeline::view::{MailView, mailbox};
+use crate::pipeline::view::{ERASED_MAILBOX, MailView, mailbox};
 use crate::ports::World;
 
 #[derive(Deserialize)]
@@ -81,7 +81,7 @@ pub(crate) async fn list(context: Context<'_, impl World>) -> Result<Items<Revea
 /// Returns each recipient's state, or nothing if one state is true of them all.
 fn differing_states(view: &MailView<'_>, outcomes: &RecipientResults) -> Vec<MailboxState> {
     let results = view.specified_recipients().zip(&outcomes.recipients);
-    let states = Vec::from_iter(results.map(|((_, address), result)| MailboxState {
+    let mut states = Vec::from_iter(results.map(|((_, address), result)| MailboxState {
         mailbox: mailbox(address),
         state: result.state(),
         bounce_type: result.bounce_type.map(BounceType::as_str),
@@ -91,12 +91,14 @@ fn differing_states(view: &MailView<'_>, outcomes: &RecipientResults) -> Vec<Mai
     let differ = states
         .iter()
         .any(|one| one.unclear || Some((one.state, one.bounce_type)) != first);
+    // An erased person's state still counts above, because the mail's state may be theirs alone.
+    states.retain(|one| one.mailbox != ERASED_MAILBOX);
     if differ { states } else { Vec::new() }
 }
 
 /// Names the recipients whose hashes have an entry, `[hash, reason]`, in `stored`.
 fn suppressions(view: &MailView<'_>, outcomes: &RecipientResults, stored: &[Vec<String>]) -> Vec<SuppressedMailbox> {
-    let recipients = view.specified_recipients().zip(&outcomes.recipients);
+    let recipients = view.specified_recipients().zip(&outcomes.recipients).filter(|(_, result)| !result.is_erased);
     Vec::from_iter(recipients.filter_map(|((_, address), result)| {
         let entry = stored.iter().find(|entry| entry.first() == Some(&result.hash))?;
         Some(SuppressedMailbox {

@@ -41,8 +41,8 @@ pub(super) fn has_secrets(config: &Config, mail: &Original, content: &MailConten
     MailView::of_content(&mail.stored, content, config).has_secrets()
 }
 
-/// Checks that a mail can be sent again, and returns its family's settings and its content. Suppressions are not
-/// checked here.
+/// Checks that a mail can be sent again, and returns its family's settings and the content for a copy. Suppressions
+/// are not checked here.
 pub(super) fn check_sendable<'a>(
     world: &impl World,
     config: &'a Config,
@@ -55,8 +55,9 @@ pub(super) fn check_sendable<'a>(
     if source_mail.status == Status::Unknown {
         return Err(OUTCOME_UNKNOWN);
     }
-    let content =
+    let mut content =
         MailContent::from_json(source_mail.stored.content.as_deref().ok_or(CONTENT_GONE)?).map_err(|_| UNREADABLE)?;
+    content.recipients.drop_erased();
     if source_mail.not_after.is_some_and(|end| end <= now.get()) {
         return Err(TOO_LATE);
     }

@@ -116,6 +116,7 @@ const STEPS = [
   ['retry-dead --class pipeline --family campaign -y', 0, /\w/],
   ['purge --family campaign --note test --yes', 0, /^ Purged +0$/m],
   ['try-now --family campaign --yes', 0, /^There is no email to be queued for a retry\./],
+  ['forget --address command-cc@example.org --dry-run', 0, /^The person will be taken out of cc and bcc in 1 email to other people.*^ Taken out +1$/ms],
   ['forget --address nobody@example.org --note test --yes', 0, /^ Removed: Letters +0$/m],
   ['suppress --address command@example.org --family campaign --until 3d --yes', 0, /\w/],
   ['suppressions', 0, /campaign/],
@@ -159,8 +160,10 @@ describe('the command', () => {
     await stack.provider.faults([{ kind: 'accept_then_drop', match: { to: 'command-doubtful' } }]);
     const [sent, doubtful, waiting] = await record([...notices('command-sent', 1), ...notices('command-doubtful', 1), ...notices('command-waiting', 1, SCHEDULED)]);
     const [withFile] = await record(notices('command-file', 1, { ...SCHEDULED, family: 'report_test', attachments: [{ filename: 'a.bin', content: 'AID/' }] }));
+    const [withCc] = await record(notices('command-to', 1, { cc: 'command-cc@example.org' }));
     await stack.knock('send', [{ type: 'json', body: { this: 'is not an envelope' } }]);
     const stands = async (id, status) => (await stack.intent(id)).status === status;
+    await until(() => stands(withCc, 'sent'), { what: 'the mail with a cc is sent' });
     await until(async () => (await stands(sent, 'sent')) && (await stands(doubtful, 'retry')), { what: 'one mail is sent, and one may have been' });
     const parked = await until(async () => (await call('GET /v1/parking')).body.items.find((entry) => entry.source === 'queue')?.hash);
     ids = { sent, doubtful, waiting, withFile, parked, database: stack.settings.databaseUrl, host: new URL(stack.settings.databaseUrl).host };

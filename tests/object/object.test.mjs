@@ -113,6 +113,29 @@ describe('the object', async () => {
     assert.deepEqual(await stack.sql('SELECT id FROM object_pieces'), []);
   });
 
+  test('takes a person out of cc and bcc in a compressed and a split content', async () => {
+    const noise = () => randomBytes(900_000).toString('hex');
+    const contents = [
+      { subject: 'Small', html: mailHtml(1) },
+      { subject: 'Large', html: noise(), text: noise() },
+    ];
+    const recipients = { cc: ['Erika <erika@example.org>', 'alan@example.org'], bcc: 'erika@example.org' };
+    const mails = notices('invoice', 2).map((mail, index) => ({ ...mail, ...recipients, content: contents[index] }));
+    const ids = await record(stack, mails);
+    for (const id of ids) await waitUntilSent(id);
+    assert.notDeepEqual(await stack.sql('SELECT id FROM object_pieces'), []);
+    const { body } = await asOperator('/v1/recipients/forget', { address: 'erika@example.org' });
+    assert.deepEqual([body.takenOut, body.removed.letters, body.elsewhere], [2, 0, 0]);
+    assert.deepEqual(await stack.sql("SELECT outbox_id FROM letters WHERE body LIKE '%erika%'"), []);
+    for (const [index, id] of ids.entries()) {
+      await waitUntilSent((await asOperator(`/v1/intents/${id}/send-again`, {})).body.id);
+      const copy = await stack.content((await stack.accepted()).at(-1));
+      assert.ok(copy.html === contents[index].html);
+      assert.deepEqual([copy.cc, copy.bcc], [['alan@example.org'], null]);
+    }
+    for (const { to } of mails) await asOperator('/v1/recipients/forget', { address: to });
+  });
+
   test('sends and shows a compressed content, and finds an address in it', async () => {
     const content = {
       subject: 'compressed',

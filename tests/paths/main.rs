@@ -44,6 +44,7 @@ mod doubt;
 mod drain;
 mod edge_cases;
 mod emails;
+mod erasure;
 mod fallback;
 mod feed;
 mod file_store;

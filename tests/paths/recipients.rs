@@ -315,7 +315,7 @@ async fn the_search_for_a_person_and_forget_see_a_blind_copy() {
     let world = TestWorld::new().await;
     let id = world.record_one(mail_to_four_recipients("1")).await;
     let person = json!({ "address": "D@three.example.com" });
-    // The mail is still waiting (`open`). Its content (`letters`) can be erased only after it is sent.
+    // The mail is still waiting (`open`). The person can be taken out only after it is sent.
     assert_eq!(
         operator_post(&world, "/v1/recipients/forget", &person).await.body["open"],
         1
@@ -336,7 +336,7 @@ async fn the_search_for_a_person_and_forget_see_a_blind_copy() {
         )
     );
     assert_eq!(
-        operator_post(&world, "/v1/recipients/forget", &person).await.body["removed"]["letters"],
+        operator_post(&world, "/v1/recipients/forget", &person).await.body["takenOut"],
         1
     );
 }

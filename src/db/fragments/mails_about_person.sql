@@ -1,15 +1,5 @@
--- Subquery for erasing a person's data. It returns the ids of:
+-- Subquery: the ids of the mails that lose their content when a person's data is erased. These have the person in `to`,
+-- or are among the :mentioning_ids, which went to others but mention the person.
 --
--- - the mails addressed to the person (`addressed`), which {mails_to_recipient} finds by :recipient_hash;
--- - the originals and operators' resends of those mails (`related`), such as a copy to a corrected address, which all
---   share a `first_id`;
--- - the mails :mentioning_ids, which went to others but mention the person.
-(
-  SELECT coalesce(related.id, addressed.id)
-  FROM outbox addressed
-  LEFT JOIN outbox related ON related.first_id = addressed.first_id
-  WHERE addressed.id IN {mails_to_recipient}
-  UNION
-  SELECT value
-  FROM json_each(:mentioning_ids)
-)
+-- {places_of_person} lists the mails that have the person as a recipient, also under a mistyped address.
+(SELECT id FROM {places_of_person} WHERE is_to UNION SELECT value FROM json_each(:mentioning_ids))

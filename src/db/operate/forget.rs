@@ -8,8 +8,14 @@
 //! 2. `search_other_mails` searches the mails to other people.
 //! 3. One transaction deletes the person's data and those mentions. Unfinished mails keep their data, and are counted
 //!    in the result.
+//!
+//! A mail that has the person only in `cc` or `bcc` is somebody else's. It keeps its content, and the person is *taken
+//! out* of it. That needs only hashes, so it is part of the same transaction, and a crash leaves nothing half done.
+
+use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
+use serde_json::Value;
 
 use super::cancel::BY_OPERATOR;
 use super::message::LISTED_DATA_BYTES_MAX;
@@ -18,10 +24,12 @@ use crate::config::policy::Policy;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::stored_mail::StoredMail;
-use crate::db::transaction::{TransactionBuilder, read_all, read_first};
+use crate::db::transaction::{Handle, TransactionBuilder, read_all, read_first};
 use crate::mail::family::HiddenFrom;
+use crate::mail::json::read as read_json;
 use crate::mail::message::address::Address;
 use crate::mail::message::content::MailContent;
+use crate::mail::sorting::Gather;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Statement};
@@ -78,6 +86,16 @@ impl ErasureRequest<'_> {
             _ => self.address.is_in(body),
         }
     }
+
+    /// Whether an app's request for a mail has another recipient. If it is not JSON, any other address may be one.
+    fn is_for_others(&self, request: &str) -> bool {
+        let recipients = read_json(request.as_bytes()).map_or_else(
+            |_| request.to_owned(),
+            |json| Value::from_iter(["to", "cc", "bcc"].map(|name| json.get(name).cloned())).to_string(),
+        );
+        let is_other = |other: &Address| !other.email.eq_ignore_ascii_case(&self.address.email);
+        Address::all_in(&recipients).iter().any(is_other)
+    }
 }
 
 // The fields count rows. `leads` (demo requests), `applications` (to a programme) and `pledges` come from web forms. A
@@ -125,6 +143,8 @@ struct Mentions {
     quarantined: Vec<String>,
     /// Invalid letterbox rows, as (id, edit count). The count detects a row that changed after the search.
     invalid_letterbox_rows: Vec<(String, i64)>,
+    /// How many of those rows are for other people too.
+    invalid_rows_for_others: usize,
     /// How many letterbox rows have yet to be processed.
     waiting_letterbox_rows: usize,
     /// The ids of the mails to others that are to be erased.
@@ -148,6 +168,10 @@ pub struct Stopped {
 pub struct Erasure {
     /// What was removed.
     pub removed: Removed,
+    /// How many mails of other people the person was taken out of.
+    pub taken_out: usize,
+    /// How many of the removed mails and letterbox rows were for other people too.
+    pub lost_by_others: usize,
     /// The waiting mails that were stopped.
     pub stopped: Vec<Stopped>,
     /// What had to stay.
@@ -240,11 +264,17 @@ async fn erase(
         mentioning_ids,
         now
     ));
-    transaction.add(query!("operate/forget_search_texts", recipient_hash, mentioning_ids));
+    let lost_by_others = transaction.fetch(query!("operate/count_lost_by_others", recipient_hash, mentioning_ids));
     let attachments = transaction.fetch(query!("operate/forget_attachments", recipient_hash, mentioning_ids));
     transaction.add(query!("operate/forget_secrets", recipient_hash, mentioning_ids));
-    let shared_calls = transaction.fetch(query!("operate/forget_in_requests", recipient_hash, mentioning_ids));
     let contents = transaction.fetch(query!("operate/forget_contents", recipient_hash, mentioning_ids));
+
+    // Take the person out of the mails that are left, which have them only in `cc` or `bcc`.
+    let taken_out = take_out(&mut transaction, request, now);
+
+    // Both kinds of mail lose their search text, and their part of a batch request that is never sent again.
+    transaction.add(query!("operate/forget_search_texts", recipient_hash, mentioning_ids));
+    let shared_calls = transaction.fetch(query!("operate/forget_in_requests", recipient_hash, mentioning_ids));
 
     // Erase the input that never became a mail.
     let quarantined = transaction.fetch(query!(
@@ -280,6 +310,8 @@ async fn erase(
     let results = transaction.run(database).await?;
 
     let attachments: Vec<String> = results.all(&attachments)?;
+    // A mail can have the person twice.
+    let taken_out: BTreeSet<String> = results.all(&taken_out)?.into_iter().gather();
     let mut retained: Retained = results.one(&retained)?;
     let erased_rows = results.count(&letterbox)?;
     // An invalid letterbox row that was edited or processed since the search has not been erased. It is reported as
@@ -301,6 +333,8 @@ async fn erase(
             refused_mails: Some(results.count(&refused_mails)?).filter(|count| *count > 0),
             shared_calls: Some(results.count(&shared_calls)?).filter(|count| *count > 0),
         },
+        taken_out: taken_out.len(),
+        lost_by_others: results.one::<usize>(&lost_by_others)? + found.invalid_rows_for_others.min(erased_rows),
         stopped: results.all_or_empty(stopped)?,
         retained,
         elsewhere: found.mails_kept,
@@ -310,7 +344,28 @@ async fn erase(
     })
 }
 
-/// The newest stored mail to the recipient with this hash.
+/// Adds the statements that take the person out of finished mails. The handle has a mail's id for each of their entries.
+fn take_out(transaction: &mut TransactionBuilder, request: ErasureRequest<'_>, now: Millis) -> Handle<String> {
+    let (recipient_hash, urgent_families) = (request.recipient_hash, request.policy.urgent_names());
+    let taken_out = transaction.fetch(query!(
+        "operate/forget_recipients",
+        recipient_hash,
+        urgent_families,
+        now
+    ));
+    transaction.add(query!("operate/forget_in_replies", recipient_hash));
+    transaction.add(query!("operate/forget_in_details", recipient_hash));
+    transaction.add(query!("operate/forget_in_contents", recipient_hash));
+    transaction.add(query!(
+        "operate/forget_unused_requests",
+        recipient_hash,
+        urgent_families,
+        now
+    ));
+    taken_out
+}
+
+/// The newest stored mail that has the address with this hash.
 pub async fn newest_content(
     database: &impl Database,
     recipient_hash: &str,
@@ -359,7 +414,10 @@ async fn search_inputs(database: &impl Database, request: ErasureRequest<'_>) ->
             if request.address.is_in(&candidate.text) {
                 match kind.as_str() {
                     "parked" => found.quarantined.push(id.clone()),
-                    "refused" => found.invalid_letterbox_rows.push((id.clone(), candidate.edits)),
+                    "refused" => {
+                        found.invalid_letterbox_rows.push((id.clone(), candidate.edits));
+                        found.invalid_rows_for_others += usize::from(request.is_for_others(&candidate.text));
+                    }
                     "waiting" => found.waiting_letterbox_rows += 1,
                     // The remaining kind is a form notification.
                     _ => found.mails_to_erase.push(id.clone()),

@@ -94,12 +94,17 @@ impl Recipients {
             .map(|(_, address)| address)
     }
 
+    /// Drops the places of those whom an erasure has taken out, which changes the positions.
+    pub fn drop_erased(&mut self) {
+        self.others.retain(|(_, address)| !address.is_erased());
+    }
+
     /// Returns the recipients who get the mail, and the positions of the omitted ones; `None` if nobody is left in
     /// `to`.
     ///
     /// Each recipient is one of these cases:
     ///
-    /// - Its position is in `suppressed`: it is omitted.
+    /// - Its position is in `suppressed`, or it is erased: it is omitted.
     /// - The allow list rejects it: it is omitted. If the list has a redirect address, such as a tester's inbox, that
     ///   address takes its place. The position still counts as omitted, because this person gets nothing.
     /// - Otherwise it gets the mail.
@@ -107,7 +112,7 @@ impl Recipients {
         let (mut selected, mut left_out) = (Vec::<(Role, Address)>::new(), Vec::new());
         let redirect_to = allowed.and_then(|allowed| allowed.redirect_to.as_ref());
         for (position, (role, mut address)) in self.iter().enumerate() {
-            if suppressed.contains(&position) {
+            if suppressed.contains(&position) || address.is_erased() {
                 left_out.push(position);
                 continue;
             }

@@ -229,7 +229,7 @@ operations! {
             optional("address", Text, "The person's address, or else recipientHash"),
             optional("recipientHash", Text, "The person's hash, while an email to them is stored"),
             optional("cancelWaiting", Flag, "Emails that wait for this person alone are canceled, and erased too"),
-            optional("eraseElsewhere", Flag, "Other people's finished emails that have the address are erased too"),
+            optional("eraseElsewhere", Flag, "Other people's finished emails that mention the address are erased too"),
             optional("keepPledges", Flag, "Their pledges stay, with the forms that they came by"),
             NOTE,
         ]),

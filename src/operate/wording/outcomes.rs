@@ -53,6 +53,29 @@ impl Tense {
     }
 }
 
+/// What an erasure means for other people: the mails that the person is `taken_out` of, and those that they lose.
+pub fn erased_for_others(tense: Tense, taken_out: i64, others_lose: i64) -> String {
+    let mut sentences = Vec::new();
+    if taken_out > 0 {
+        sentences.push(format!(
+            "The person {} taken out of cc and bcc in {} to other people, who keep the text and files.",
+            tense.was(),
+            counted(taken_out, "email")
+        ));
+    }
+    if others_lose > 0 {
+        let lose = match tense {
+            Tense::Future => "will lose",
+            Tense::Past => "have lost",
+        };
+        sentences.push(format!(
+            "Other people {lose} {} too, which nobody can read or send again afterwards.",
+            counted(others_lose, "email")
+        ));
+    }
+    sentences.join(" ")
+}
+
 /// A pause or suppression covers all mails, or one family. A pause may also cover a provider.
 pub fn scope_text(scope: &str) -> String {
     match scope.strip_prefix(PAUSE_PREFIX) {

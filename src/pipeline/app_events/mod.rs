@@ -74,6 +74,9 @@ fn data_from_content(view: &MailView<'_>, row: &EventRow, config: &Config) -> Ev
     });
     if let Some(recipient) = event_recipient {
         to = vec![recipient];
+    } else if row.recipient_hash.is_some() && view.specified_recipients().any(|(_, address)| address.is_erased()) {
+        // It names somebody whom an erasure has taken out. The app must not take their bounce for somebody else's.
+        to.clear();
     } else if to.iter().any(|(role, _)| *role == Role::To) {
         // Like a `To` header, the event omits `cc` and `bcc` recipients.
         to.retain(|(role, _)| *role == Role::To);

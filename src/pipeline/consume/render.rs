@@ -188,7 +188,11 @@ fn restrict_recipients(content: &mut MailContent, excluded: &[usize], config: &C
     if let Some(allowed) = &config.allowed_recipients {
         let headers = &mut content.head.headers;
         if allowed.redirect_to.is_some() {
-            let redirected = Vec::from_iter(left_out.iter().copied().filter(|at| !excluded.contains(at)));
+            let (_, omitted) = content
+                .recipients
+                .select(excluded, None)
+                .ok_or(Cause::RecipientSuppressed)?;
+            let redirected = Vec::from_iter(left_out.iter().copied().filter(|at| !omitted.contains(at)));
             headers.extend(redirect::headers(&content.recipients, &redirected, &recipients));
         }
         headers.retain(|name, value| allowed.admits_header(name, value));

@@ -34,6 +34,9 @@ use crate::render::{Context, Parts};
 /// A mail with more secrets is withheld as a whole, because each costs a pass over every text.
 const SECRETS_MAX: usize = 64;
 
+/// Stands for a recipient whom an erasure has taken out, where recipients are listed by position.
+pub(crate) const ERASED_MAILBOX: &str = "(erased)";
+
 /// A mail whose content is still stored. It has no `Debug`, because it holds personal data.
 pub(crate) struct MailView<'a> {
     mail: &'a StoredMail,
@@ -169,14 +172,14 @@ impl<'a> MailView<'a> {
         sender.message_id.then(|| message_id(id, &sender.environment, &from))
     }
 
-    /// All recipients that the app specified, in order, including those that were left out later.
+    /// All recipients that the app specified, in order, including those that were left out or erased later.
     pub(crate) fn specified_recipients(&self) -> impl Iterator<Item = (Role, &Address)> {
         self.content.recipients.iter()
     }
 
     /// The recipients to whom the mail actually goes. Each one that the app specified is:
     ///
-    /// - Kept, if it was not left out when the mail was sent.
+    /// - Kept, if it is not erased, and was not left out when the mail was sent.
     /// - Replaced by `REDIRECT_TO`, if that is set and `ALLOWED_RECIPIENTS` excludes it, as on a staging system. That
     ///   address is listed once, however many it replaces.
     /// - Dropped otherwise.
@@ -189,6 +192,9 @@ impl<'a> MailView<'a> {
             |address: &Address| redirect_to.is_some_and(|to| to.email.eq_ignore_ascii_case(&address.email));
         let mut recipients = Vec::new();
         for (position, (role, mut address)) in self.specified_recipients().enumerate() {
+            if address.is_erased() {
+                continue;
+            }
             if self.mail.left_out.contains(&position) {
                 let is_excluded = allowed.is_some_and(|allowed| !allowed.admits(&address.email));
                 match redirect_to {
@@ -219,7 +225,8 @@ impl<'a> MailView<'a> {
             .mail
             .left_out
             .iter()
-            .filter_map(|at| self.specified_recipients().nth(*at));
+            .filter_map(|at| self.specified_recipients().nth(*at))
+            .filter(|(_, address)| !address.is_erased());
         addresses.map(|(_, address)| mailbox(address)).collect()
     }
 
@@ -345,5 +352,8 @@ impl<'a> MailView<'a> {
 
 /// An address as people write it.
 pub(crate) fn mailbox(address: &Address) -> String {
+    if address.is_erased() {
+        return ERASED_MAILBOX.to_owned();
+    }
     without_needless_quotes(address.mailbox())
 }

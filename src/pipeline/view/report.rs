@@ -16,7 +16,8 @@ impl MailView<'_> {
     /// - Otherwise only its secrets, the values derived from them, and its unsubscribe token are hidden.
     pub(crate) fn hide_in_report(&self, text: &str) -> String {
         let hidden = if self.is_withheld() {
-            let recipients = Vec::from_iter(self.specified_recipients().map(|(_, address)| address.email.as_str()));
+            let present = self.specified_recipients().filter(|(_, address)| !address.is_erased());
+            let recipients = Vec::from_iter(present.map(|(_, address)| address.email.as_str()));
             without_quotes(text, self.full_text().as_deref(), &recipients)
         } else {
             self.quoted_secrets(text).hide(text)

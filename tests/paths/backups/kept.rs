@@ -11,6 +11,8 @@ use serde_json::{Value, json};
 use super::{
     close, intent_for, lift_pause_and_run, pause, run_step, send_and_get_status, snapshot, with_urgent_notices,
 };
+use crate::erasure::{ERIKA, assert_erika_is_gone, olafs_mail};
+use crate::message::message;
 
 const ADA: &str = "ada@example.com";
 
@@ -339,6 +341,18 @@ async fn an_erasure_is_repeated_with_its_options() {
         assert_eq!(rows_with_ada(&world).await, left);
         assert_eq!(count(&world, "SELECT count(*) FROM pledges").await, pledges);
     }
+}
+
+#[tokio::test]
+async fn a_person_is_taken_out_of_another_persons_mail_again() {
+    let world = TestWorld::new().await;
+    let id = world.record_one(olafs_mail("olaf")).await;
+    let backup = snapshot(&world).await;
+    world.consume_all_once().await;
+    ok(forget_address(&world, ERIKA).await);
+    restore(&world, &backup).await;
+    assert_erika_is_gone(&world).await;
+    assert_eq!(message(&world, &id).await["text"], "Good news.");
 }
 
 #[tokio::test]

@@ -697,6 +697,12 @@ impl Tour {
             .await;
         self.operator_post("/v1/recipients/forget", json!({ "address": "eve@example.com" }))
             .await;
+        // Another mail has her in `cc` and `bcc`, where an erasure reads addresses and names.
+        let mut mail = notice_with_key("with-eve");
+        mail["cc"] = json!("Eve <eve@example.com>");
+        mail["bcc"] = json!("Eve <eve@example.com>");
+        self.world.record_one(mail).await;
+        self.collect_statements().await;
     }
 
     /// Sends the statement that a restore puts together. The database refuses it, because no restore has begun.

@@ -17,11 +17,7 @@ use sealpost::pipeline::advice::aim_commands;
 
 /// `None` for a change that has no words here.
 pub(super) async fn describe(invocation: &Invocation<'_, impl Host>, body: &Value, answer: &mut Answer) -> Option<()> {
-    let tense = if is_set(body, DRY_RUN) {
-        Tense::Future
-    } else {
-        Tense::Past
-    };
+    let tense = tense_of(body);
     let check = Step::new("See whether it is over", "causes", &[]);
     let next = match invocation.operation.name {
         "send_again" => {
@@ -97,6 +93,20 @@ pub(super) async fn describe(invocation: &Invocation<'_, impl Host>, body: &Valu
         answer.say("This was a dry run, so nothing was changed.");
     }
     Some(())
+}
+
+/// `None` if an erasure leaves other people's mails as they are.
+pub(super) fn erased_for_others(body: &Value, answer: &mut Answer) -> Option<()> {
+    let text = words::erased_for_others(tense_of(body), number(body, "takenOut"), number(body, "othersLose"));
+    (!text.is_empty()).then(|| answer.say(&text))
+}
+
+fn tense_of(body: &Value) -> Tense {
+    if is_set(body, DRY_RUN) {
+        Tense::Future
+    } else {
+        Tense::Past
+    }
 }
 
 async fn copied(invocation: &Invocation<'_, impl Host>, body: &Value, tense: Tense, answer: &mut Answer) {

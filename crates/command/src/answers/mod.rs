@@ -19,6 +19,7 @@ use serde_json::Value;
 
 use super::host::{Host, Stream};
 use super::invocation::Invocation;
+use super::show;
 use answer::Answer;
 
 /// The answer as it is shown on `stream`; `None` if the subcommand has none, or the response is not understood.
@@ -32,6 +33,12 @@ pub(super) async fn text(invocation: &Invocation<'_, impl Host>, body: &Value, s
         "causes" => troubles::causes(invocation, body, &mut answer).await,
         "alarms" => troubles::alarms(invocation, body, &mut answer).await,
         "rates" => rates::rates(body, &mut answer),
+        // The counts are shown as fields, below what they mean for other people.
+        "forget" => {
+            changes::erased_for_others(body, &mut answer)?;
+            let fields = show::text(body, invocation.host.columns(stream));
+            return Some(format!("{}\n\n{fields}", answer.into_text()));
+        }
         _ => changes::describe(invocation, body, &mut answer).await?,
     }
     Some(answer.into_text())

@@ -4,7 +4,7 @@
 --
 -- An index for this search would cost every mail a written row, so the table is scanned, one page in each call. A page
 -- is :rows_max rows downwards from the rowid :first. Its matches are returned until their sizes reach :bytes_max.
-SELECT hit.place, hit.bytes, o.id, o.family, {hidden_from} AS hidden_from, l.body
+SELECT hit.place, hit.bytes, o.id, o.family, {hidden_from} AS hidden_from, {content_without_person} AS body
 FROM (
   -- `bytes_before` is the total size of the earlier matches, so the first match is returned however large it is.
   SELECT place, bytes, sum(bytes) OVER (ORDER BY place DESC) - bytes AS bytes_before
@@ -14,8 +14,10 @@ FROM (
     FROM letters l
     WHERE rowid IN (SELECT rowid FROM letters WHERE rowid <= :first ORDER BY rowid DESC LIMIT :rows_max)
       AND instr(lower(body), :literal)
-      -- {mails_to_recipient} lists the ids of the mails that have the person (:recipient_hash) as a recipient.
-      AND outbox_id NOT IN {mails_to_recipient}
+      -- The person's entry in `cc` or `bcc` is no mention, because it is taken out.
+      AND iif(outbox_id IN {mails_to_recipient}, instr(lower({content_without_person}), :literal), 1)
+      -- A mail that has them in `to` is erased anyway.
+      AND outbox_id NOT IN (SELECT id FROM {places_of_person} WHERE is_to)
     ORDER BY rowid DESC
     LIMIT :rows_max
   ) AS sized

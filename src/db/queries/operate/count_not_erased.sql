@@ -8,12 +8,22 @@ SELECT
   count(*) FILTER (WHERE is_finished AND is_stored) AS shared
 FROM (
   SELECT
-    -- The mail has a final state, or its outcome is unknown and forget_requests.sql has marked it.
-    o.settled_at IS NOT NULL OR o.letter_gone = 1 AS is_finished,
-    -- {mails_to_recipient} lists the ids of the mails that have the person (:recipient_hash) as a recipient.
+    -- The mail has a final state, or its outcome is unknown and forget_requests.sql has marked it, or the person is
+    -- taken out of it.
+    o.settled_at IS NOT NULL OR o.letter_gone = 1 OR is_out AS is_finished,
     -- {is_in_stored_request} is true if a stored provider request still contains the mail's recipients and text.
-    o.id IN {mails_to_recipient} AS is_to_person, {is_in_stored_request} AS is_stored
-  FROM outbox o
-  -- {mails_about_person} lists the mails to the person, their copies, and the mails that mention the person.
-  WHERE o.id IN {mails_about_person}
+    is_to_person, {is_in_stored_request} AS is_stored
+  FROM (
+    SELECT id, max(is_to_person) AS is_to_person, min(is_erased) AS is_out
+    FROM (
+      -- {places_of_person} lists the mails that have the person as a recipient, also under a mistyped address.
+      SELECT id, NOT is_erased AS is_to_person, is_erased FROM {places_of_person}
+      UNION ALL
+      SELECT value, 0, 0 FROM json_each(:mentioning_ids)
+    )
+    GROUP BY id
+  ) AS named
+  CROSS JOIN outbox o ON o.id = named.id
+  -- A mail that is retried after they were taken out gets a request without them.
+  WHERE NOT is_out OR o.settled_at IS NOT NULL OR o.status = 'unknown'
 ) AS mail

@@ -2,5 +2,5 @@
 -- data.
 --
 -- - `letters` holds each mail's content.
--- - {mails_to_forget} lists the ids of the finished mails that went to the person or mention them.
+-- - {mails_to_forget} lists the ids of the finished mails that have the person in `to` or mention them.
 DELETE FROM letters WHERE outbox_id IN {mails_to_forget} RETURNING 1

@@ -3,9 +3,9 @@
 --
 -- Setting `letter_gone` ("content deleted") fires a trigger that deletes the request, unless other mails still need it.
 --
--- {mails_about_person} lists the ids of the mails that went to the person or mention them.
+-- {mails_about_person} lists the ids of the mails that have the person in `to` or mention them.
 UPDATE outbox AS o
 SET letter_gone = 1
 WHERE id IN {mails_about_person}
   AND +letter_gone = 0
-  AND (resolved_at IS NOT NULL OR (status = 'unknown' AND not_after <= :now AND {is_urgent}))
+  AND {is_given_up_unknown}

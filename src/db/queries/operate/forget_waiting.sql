@@ -8,7 +8,7 @@ WITH mail (id) AS (
     AND NOT EXISTS (
       SELECT 1
       FROM outbox_recipients r
-      WHERE r.outbox_id = outbox.id AND r.recipient_hash <> :recipient_hash
+      WHERE r.outbox_id = outbox.id AND r.recipient_hash <> :recipient_hash AND NOT r.is_erased
     )
 -- {cancel} is the UPDATE that cancels the unsent mails in `mail`. One that the provider may have accepted becomes
 -- `unknown` instead. It skips a mail that is being sent, or whose batch may have been accepted.

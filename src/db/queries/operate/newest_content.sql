@@ -10,6 +10,9 @@ FROM (
   FROM {mails_to_recipient} mail
   CROSS JOIN outbox o ON o.id = mail.id
   WHERE EXISTS (SELECT 1 FROM letters WHERE outbox_id = o.id)
+    AND NOT EXISTS (
+      SELECT 1 FROM outbox_recipients WHERE outbox_id = o.id AND +recipient_hash = :recipient_hash AND is_erased
+    )
 ) AS newest
 CROSS JOIN outbox o ON o.seq = newest.seq
 CROSS JOIN letters l ON l.outbox_id = o.id

@@ -43,6 +43,11 @@ pub struct Address {
 }
 
 impl Address {
+    /// Whether this only keeps the place of somebody whom an erasure has taken out of `cc` or `bcc`.
+    pub const fn is_erased(&self) -> bool {
+        self.email.is_empty()
+    }
+
     /// The address in lower case, which identifies a recipient. A tag (`a+b@`) stays part of it.
     pub fn lowercase(&self) -> String {
         self.email.to_ascii_lowercase()
