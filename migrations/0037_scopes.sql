@@ -1,3 +1,6 @@
+-- 1: an erasure has taken this person out of `cc` or `bcc`. The content has an empty address in their place.
+ALTER TABLE outbox_recipients ADD COLUMN is_erased INTEGER NOT NULL DEFAULT 0;
+
 -- For a row of an app's outbox or a replacement: its place among the requests of its key.
 ALTER TABLE outbox ADD COLUMN committed_at INTEGER;
 ALTER TABLE outbox ADD COLUMN committed_seq INTEGER;
@@ -68,6 +71,7 @@ CREATE VIEW outbox_people AS
     coalesce(r.domain_hash, o.domain_hash) AS domain_hash,
     o.left_out IS NOT NULL AND (r.position IS NULL OR r.cause IS NOT NULL) AS is_left_out,
     coalesce(r.is_unclear AND r.delivery IS NULL AND r.cause IS NULL, 0) AS is_unclear,
+    coalesce(r.is_erased, 0) AS is_erased,
     iif(o.left_out IS NOT NULL AND iif(r.position IS NULL, true, r.cause IS NOT NULL AND r.delivery IS NOT 'bounced'),
       'suppressed', o.status) AS status,
     CASE

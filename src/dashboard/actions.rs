@@ -76,7 +76,7 @@ const SUPPRESS: &str = "Sealpost stops every email to a suppressed recipient, in
 ///   match wins, so an operation's entry without `when` comes last.
 /// - `form` lists the fields that the operator fills in.
 #[rustfmt::skip]
-pub(super) const ACTIONS: [OperationPage; 35] = [
+pub(super) const ACTIONS: [OperationPage; 36] = [
     page("send_again", "mails", "Send the email to another address",
         "Sealpost records a new email with the same content. It goes to this address only.")
         .when("elsewhere", "*").form(&[MAIL, required("to", "Corrected email address", Input::Text)]),

@@ -4,7 +4,6 @@
 use az::SaturatingAs;
 use maud::{Markup, html};
 
-use super::fields::url;
 use super::format::{counted, grouped, or_empty};
 use super::frame::Visit;
 use super::parts::{link, mail_url, recipient_link, untrusted};

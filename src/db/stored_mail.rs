@@ -26,13 +26,13 @@ row!(RecipientResults {
 json_lists!(String, Vec<String>);
 
 /// An item of `recipient_outcomes.sql`.
-type StoredResult<'a> = (&'a str, &'a str, &'a str, Option<&'a str>, Option<&'a str>, u8, u8);
+type StoredResult<'a> = (&'a str, &'a str, &'a str, Option<&'a str>, Option<&'a str>, u8, u8, u8);
 
 impl Column for Vec<RecipientResult> {
     fn read(value: &libsql::Value) -> Option<Self> {
         let stored: Vec<StoredResult<'_>> = serde_json::from_str(text_of(value).unwrap_or("[]")).ok()?;
         let results = stored.into_iter().map(|result| {
-            let (hash, status, cause, delivery, bounce_type, is_left_out, is_unclear) = result;
+            let (hash, status, cause, delivery, bounce_type, is_left_out, is_unclear, is_erased) = result;
             Some(RecipientResult {
                 hash: hash.to_owned(),
                 status: Status::of(status)?,
@@ -41,6 +41,7 @@ impl Column for Vec<RecipientResult> {
                 bounce_type: bounce_type.and_then(BounceType::of),
                 is_left_out: is_left_out == 1,
                 is_unclear: is_unclear == 1,
+                is_erased: is_erased == 1,
             })
         });
         results.collect()

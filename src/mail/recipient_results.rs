@@ -40,6 +40,8 @@ pub struct RecipientResult {
     pub is_left_out: bool,
     /// Whether the provider reported a failure for some recipient, who may be this one.
     pub is_unclear: bool,
+    /// Whether an erasure has taken them out of the mail.
+    pub is_erased: bool,
 }
 
 impl RecipientResults {
@@ -56,6 +58,7 @@ impl RecipientResults {
                 bounce_type: self.bounce_type,
                 is_left_out: false,
                 is_unclear: false,
+                is_erased: false,
             },
         }
     }

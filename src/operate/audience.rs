@@ -71,7 +71,11 @@ impl Audience {
 
     /// The copies that reach exactly these recipients of a mail: one if they are all, and otherwise one for each.
     pub(super) fn of_all(hashes: &[String], first: &RecipientResults) -> Vec<Self> {
-        if first.recipients.iter().all(|one| hashes.contains(&one.hash)) {
+        if first
+            .recipients
+            .iter()
+            .all(|one| one.is_erased || hashes.contains(&one.hash))
+        {
             return vec![Self::AllRecipients];
         }
         Vec::from_iter(hashes.iter().map(|hash| Self::OnePerson {
@@ -153,7 +157,7 @@ impl Audience {
     ) -> (Option<Skip>, Option<&'static str>) {
         let people = first.recipients.iter().zip(&first.not_owed).filter(|(one, _)| {
             self.stands_for()
-                .map_or_else(|| !is_left_out(&one.hash), |hash| hash == one.hash)
+                .map_or_else(|| !one.is_erased && !is_left_out(&one.hash), |hash| hash == one.hash)
         });
         let people = Vec::from_iter(people);
         // The codes sort by their weight, as in `why_not_owed.sql`.

@@ -98,7 +98,10 @@ fn differing_states(view: &MailView<'_>, outcomes: &RecipientResults) -> Vec<Mai
 
 /// Names the recipients whose hashes have an entry, `[hash, reason]`, in `stored`.
 fn suppressions(view: &MailView<'_>, outcomes: &RecipientResults, stored: &[Vec<String>]) -> Vec<SuppressedMailbox> {
-    let recipients = view.specified_recipients().zip(&outcomes.recipients).filter(|(_, result)| !result.is_erased);
+    let recipients = view
+        .specified_recipients()
+        .zip(&outcomes.recipients)
+        .filter(|(_, result)| !result.is_erased);
     Vec::from_iter(recipients.filter_map(|((_, address), result)| {
         let entry = stored.iter().find(|entry| entry.first() == Some(&result.hash))?;
         Some(SuppressedMailbox {

@@ -23,6 +23,10 @@ fn only_to(name: &str) -> Json {
     json!({ "to": format!("{name}@example.com"), "whose": "1" })
 }
 
+fn to_somebody_else(name: &str) -> Json {
+    json!({ "to": format!("{name}@example.com"), "whose": "nobody" })
+}
+
 fn same_recipients() -> Json {
     json!({})
 }
@@ -195,7 +199,7 @@ async fn a_mended_dead_copy_goes_out_unless_its_recipient_has_another() {
         world.mailer.fault_once("refuse");
         world.deliver_all_due().await;
         dead_copy(&mut world, &failed, same_recipients()).await;
-        send_copy_and_deliver(&world, &failed, only_to(second_to)).await;
+        send_copy_and_deliver(&world, &failed, to_somebody_else(second_to)).await;
         run_half_an_hour(&world).await;
         assert_eq!(sent_mails_contain(&world, "n0@example.com"), to_first, "{second_to}");
     }
@@ -204,7 +208,7 @@ async fn a_mended_dead_copy_goes_out_unless_its_recipient_has_another() {
 #[tokio::test]
 async fn an_open_original_whose_copy_went_to_somebody_else_still_goes_out() {
     let (world, id) = world_with_dead_letter().await;
-    send_copy_and_deliver(&world, &id, only_to("eve")).await;
+    send_copy_and_deliver(&world, &id, to_somebody_else("eve")).await;
     reopen_as_dead_letter(&world).await;
     end_open_originals(&world).await;
     run_half_an_hour(&world).await;
@@ -258,11 +262,16 @@ async fn a_failed_copy_is_not_retried_once_its_second_recipient_has_another() {
 async fn a_mail_that_went_to_one_of_its_recipients_stays_sent() {
     let (world, id) = world_with_dead_letter_for_two().await;
     send_copy_and_deliver(&world, &id, only_to("ada")).await;
-    failed_copy(&world, &id, only_to("bo")).await;
+    let for_bo = failed_copy(&world, &id, only_to("bo")).await;
     failed_copy(&world, &id, only_to("eve")).await;
+    // Bo's copy has an id of its own.
     assert_eq!(
         later_event_types(&world).await,
-        ["email.delivery_delayed", "email.sent"]
+        ["email.delivery_delayed", "email.sent", "email.failed"]
+    );
+    assert_eq!(
+        [status_for_app(&world, &id).await, status_for_app(&world, &for_bo).await],
+        ["sent", "failed"]
     );
 }
 

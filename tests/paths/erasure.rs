@@ -18,7 +18,7 @@ use crate::send_again::{request_copy, send_copy_and_deliver};
 
 pub const ERIKA: &str = "erika@example.org";
 const NAMED_ERIKA: &str = "Erika Muster <Erika@example.org>";
-const OLAF: &str = "olaf@example.com";
+pub const OLAF: &str = "olaf@example.com";
 
 /// A mail to Olaf, with Erika in `cc`.
 pub fn olafs_mail(key: &str) -> Json {
@@ -207,7 +207,7 @@ async fn a_mail_to_the_team_stays_if_she_is_only_in_its_cc() {
 async fn a_copy_for_her_does_not_take_the_original_with_it() {
     let world = TestWorld::new().await;
     let id = failed_mail(&world).await;
-    send_copy_and_deliver(&world, &id, json!({ "to": ERIKA })).await;
+    send_copy_and_deliver(&world, &id, json!({ "to": ERIKA, "whose": "1" })).await;
     assert_eq!(forget(&world, json!({})).await, json!([1, 1, 0, 0]));
     assert!(has_content(&world, &id).await);
     assert_erika_is_gone(&world).await;
@@ -222,10 +222,10 @@ async fn her_mails_to_mistyped_addresses_go_too() {
             let other = send(&world, notice_to("other", "e@example.og")).await;
             let id = send(&world, notice_to("typo", "Erika Muster <erika@exmaple.org>")).await;
             bounce(&world, "550 erika@exmaple.org").await;
-            let first = send_copy_and_deliver(&world, &id, json!({ "to": "e@example.og" })).await;
+            let first = send_copy_and_deliver(&world, &id, json!({ "to": "e@example.og", "whose": "1" })).await;
             bounce(&world, "550").await;
             let source = if corrects_the_copy { &first } else { &id };
-            send_copy_and_deliver(&world, source, json!({ "to": ERIKA })).await;
+            send_copy_and_deliver(&world, source, json!({ "to": ERIKA, "whose": "1" })).await;
             let done = ok(forget_address(&world, address).await);
             assert_eq!(json!([done["removed"]["letters"], done["othersLose"]]), json!([3, 0]));
             assert_erika_is_gone(&world).await;

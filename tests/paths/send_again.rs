@@ -9,6 +9,7 @@
 use sealpost::http::Response;
 use serde_json::{Value as Json, json};
 
+use crate::erasure::{ERIKA, OLAF, olafs_mail};
 use crate::message::{mail_with_secret_link, message, send};
 use sealpost_testkit::{
     APP, DAY, DatabaseFault, MINUTE, TestWorld, config_with, config_without_family, file, forget_address, message_ids,
@@ -97,7 +98,7 @@ async fn a_copy_goes_only_to_the_corrected_address_and_its_files_outlast_the_ori
     world.consume_all_once().await;
     assert_eq!(world.status(&new).await, "sent");
     let mails = world.mailer.accepted_json();
-    assert_eq!(mails[1]["to"], json!(["ada@example.org"]));
+    assert_eq!(mails[1]["to"], json!(["\"Ada\" <ada@example.org>"]));
     assert_eq!(mails[1]["attachments"].as_array().unwrap().len(), 2);
     assert_eq!(mails[1]["attachments"], mails[0]["attachments"]);
     assert_eq!(sent_mails_contain(&world, "eve@example.com"), [true, false]);
@@ -175,19 +176,24 @@ async fn a_mail_that_is_not_finished_or_whose_text_is_gone_is_refused() {
 
 #[tokio::test]
 async fn a_person_who_is_forgotten_between_the_read_and_the_write_gets_no_copy() {
-    let (world, id, _) = world_with_sent_mail().await;
-    world.transport.reset_round_trips();
-    // Intercept the operation's write, and let it reach the database only after the person's data is erased.
-    world.transport.fault_next(DatabaseFault::Pass);
-    world.transport.fault_next(DatabaseFault::Refuse);
-    request_copy(&world, &id, json!({})).await;
-    let write = world.transport.bodies().pop().unwrap();
-    forget_address(&world, "n0@example.com").await;
-    let before = world.dump_database().await;
-    assert!(write.contains("copy_of = "));
-    world.transport.execute_delayed(&write);
-    assert_eq!(world.dump_database().await, before);
-    assert_eq!(world.sql("SELECT 1 FROM outbox", vec![]).await.len(), 1);
+    for person in [OLAF, ERIKA] {
+        let world = TestWorld::new().await;
+        let id = world.record_one(olafs_mail("invoice")).await;
+        world.consume_all_once().await;
+        world.transport.reset_round_trips();
+        // Intercept the operation's write, and let it reach the database only after the person's data is erased.
+        world.transport.fault_next(DatabaseFault::Pass);
+        world.transport.fault_next(DatabaseFault::Pass);
+        world.transport.fault_next(DatabaseFault::Refuse);
+        request_copy(&world, &id, json!({})).await;
+        let write = world.transport.bodies().pop().unwrap();
+        forget_address(&world, person).await;
+        let before = world.dump_database().await;
+        assert!(write.contains("copy_of = "));
+        world.transport.execute_delayed(&write);
+        assert_eq!(world.dump_database().await, before);
+        assert_eq!(world.sql("SELECT 1 FROM outbox", vec![]).await.len(), 1);
+    }
 }
 
 #[tokio::test]

@@ -1,7 +1,3 @@
--- Expression: the address hash of the original's recipient whom the mail `copy` is meant for, if it is a copy to one
+-- Expression: the address hash of the original's recipient for whom the mail `copy` stands, if it is a copy to one
 -- address, which may be a corrected one. Otherwise it is NULL.
-(
-  SELECT original.recipient_hash
-  FROM outbox original
-  WHERE original.id = copy.copy_of AND NOT EXISTS (SELECT 1 FROM outbox_recipients WHERE outbox_id = original.id)
-)
+(SELECT recipient_hash FROM outbox_people WHERE id = copy.copy_of AND person = copy.copy_for)

@@ -8,15 +8,20 @@
 -- A copy that was dropped counts for nothing, so `o` is then owed again. Each related mail `m` gives a code or NULL,
 -- and max() prefers the codes in the order above.
 (
-  WITH RECURSIVE originals (id, first_id, parent_id, is_earlier_mail) AS (
+  WITH RECURSIVE originals (id, first_id, parent_id, made_at, is_earlier_mail) AS (
     -- `o`, the mail that it repeats, and so on. The copy of a mail that went out and did not come back is meant as a
     -- second mail, so from there on, only the copies that are newer than `o` count.
-    SELECT o.id, o.first_id, coalesce(o.copy_of, o.resend_of), false
+    SELECT o.id, o.first_id, coalesce(o.copy_of, o.resend_of), o.created_at, false
     UNION
-    SELECT parent.id, parent.first_id, coalesce(parent.copy_of, parent.resend_of),
+    SELECT parent.id, parent.first_id, coalesce(parent.copy_of, parent.resend_of), parent.created_at,
       CASE
         WHEN parent.first_id = originals.first_id OR parent.status NOT IN ('sent', 'external', 'shadowed')
           OR parent.delivery IN ('failed', 'suppressed', 'bounced') THEN is_earlier_mail
+        -- It had come back when the copy was made, and has arrived after all.
+        WHEN parent.delivery_at > made_at AND EXISTS (
+          SELECT 1 FROM receipts
+          WHERE outbox_id = parent.id AND +received_at <= made_at AND +news IN ('failed', 'suppressed', 'bounced')
+        ) THEN is_earlier_mail
         ELSE true
       END
     FROM originals
@@ -58,4 +63,6 @@
   FROM related
   CROSS JOIN outbox_people m ON m.id = related.id AND m.person = o.person
   WHERE (NOT is_earlier_mail OR +m.seq > o.seq)
+    -- An earlier copy to another address may have reached a stranger.
+    AND (+m.seq >= o.seq OR m.recipient_hash = o.recipient_hash)
 )

@@ -120,6 +120,9 @@ pub async fn record_copy(
     if stands_for != Some(NOBODY) {
         transaction.guard(ONE_COPY_EACH, query!("operate/one_copy_each", id, new_id));
     }
+    if occasion != Occasion::OtherAddress {
+        transaction.guard(ORIGINAL_UNCHANGED, query!("operate/refuse_copy_to_erased", id, new_id));
+    }
     transaction.add(query!("provider_events/copy_attachments", id, new_id));
     let result = match occasion {
         Occasion::OtherAddress => "other_address",

@@ -59,10 +59,12 @@ pub fn app_event(row: &EventRow, config: &Config) -> Option<AppEvent> {
 fn data_from_content(view: &MailView<'_>, row: &EventRow, config: &Config) -> EventData {
     let mut to = view.recipients();
     let event_recipient = row.recipient_hash.as_ref().and_then(|hash| {
-        // A recipient whom the mail server refused is missing from `to`, so for a bounce all the addresses that the app
-        // specified are searched as well.
+        // Somebody who was left out or refused is missing from `to`, so their event looks among all that the app named.
         let mut candidates = to.clone();
-        if row.word == EventKind::Bounced.as_str() {
+        if matches!(
+            EventKind::of(&row.word),
+            Some(EventKind::Bounced | EventKind::Suppressed)
+        ) {
             candidates.extend(
                 view.specified_recipients()
                     .map(|(role, address)| (role, address.clone())),

@@ -3,7 +3,7 @@
 SELECT
   id, seq, status, recipient_hash, idempotency_key, created_at,
   CASE
-    WHEN EXISTS (SELECT 1 FROM outbox_recipients WHERE outbox_id = :id AND position > 0)
+    WHEN EXISTS (SELECT 1 FROM outbox_recipients WHERE outbox_id = :id AND position > 0 AND NOT is_erased)
       THEN (SELECT count(*) FROM outbox_recipients WHERE outbox_id = outbox.id AND position > 0)
   END AS further_recipients
 FROM outbox

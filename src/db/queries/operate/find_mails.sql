@@ -27,7 +27,7 @@ WHERE
     SELECT o.seq
     FROM outbox_recipients r
     CROSS JOIN outbox o ON o.id = r.outbox_id
-    WHERE r.recipient_hash = :recipient_hash AND r.position > 0
+    WHERE r.recipient_hash = :recipient_hash AND r.position > 0 AND NOT r.is_erased
     UNION ALL
     -- By our id.
     SELECT seq

@@ -11,7 +11,7 @@ WHERE seq IN (
   SELECT o.seq
   FROM outbox_recipients r
   JOIN outbox o ON o.id = r.outbox_id
-  WHERE r.recipient_hash = :recipient_hash
+  WHERE r.recipient_hash = :recipient_hash AND NOT r.is_erased
 )
 ORDER BY seq DESC
 LIMIT :rows_max

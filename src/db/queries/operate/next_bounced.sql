@@ -7,7 +7,7 @@ WITH in_scope AS NOT MATERIALIZED (
   SELECT o.*, mail.settled_at AS ended_at, mail.seq AS mail_seq, mail.id AS mail_id
   FROM unreached_mails mail
   CROSS JOIN outbox_people o ON o.seq = mail.seq
-  WHERE +mail.pruned_at IS NULL
+  WHERE +mail.pruned_at IS NULL AND NOT o.is_erased
     AND mail.settled_at >= :ended_from
     AND (:family IS NULL OR +mail.family = :family)
     AND (SELECT {is_of_app} FROM outbox WHERE seq = mail.seq)

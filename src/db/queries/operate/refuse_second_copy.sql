@@ -2,4 +2,4 @@
 -- row inserted into `guards` violates a constraint.
 INSERT INTO guards (broken)
 SELECT 'copied' FROM outbox_people o WHERE id = :id AND {why_not_owed} IS NOT NULL
-  AND recipient_hash = coalesce(:recipient_hash, recipient_hash)
+  AND recipient_hash = coalesce(:recipient_hash, recipient_hash) AND NOT is_erased

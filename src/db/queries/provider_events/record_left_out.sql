@@ -11,11 +11,11 @@ SELECT
   o.settled_at + 1, :now, o.provider, o.provider_scope, o.provider_message_id, o.id, o.recipient_hash, 1,
   iif(o.cause = 'copies_left_out', 'unclear.suppressed', NULL), o.id,
   (
-    SELECT json_object('message', iif(
+    SELECT iif(
       o.cause = 'copies_left_out',
-      'The provider suppresses one of the recipients, so Sealpost sent the email without cc and bcc.',
-      'Sealpost left this recipient out, because an earlier email has bounced or was reported as spam.'
-    ))
+      json_object('message', 'The provider suppresses one of the recipients, so the email went without cc and bcc.'),
+      json_object('type', 'OnSealpostSuppressionList', 'message', 'The email went without this suppressed recipient.')
+    )
     FROM letters WHERE outbox_id = o.id
   )
 FROM outbox mail
@@ -26,5 +26,5 @@ WHERE mail.id IN (
     SELECT outbox_id FROM receipts WHERE outbox_id IS NOT NULL AND processed_at IS NULL
   )
   AND +mail.status = 'sent' AND o.cause IN ('recipient_suppressed', 'copies_left_out') AND o.delivery_at IS NULL
-  AND NOT {is_stopped_on_purpose}
+  AND NOT o.is_erased AND NOT {is_stopped_on_purpose}
 ON CONFLICT (event_id) DO NOTHING
