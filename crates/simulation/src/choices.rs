@@ -62,6 +62,8 @@ pub enum RandomStream {
     Bystander,
     /// Mails that bounce, and are sent again together.
     Bounces,
+    /// Everything in the scene in which an app replaces and cancels its mails.
+    Changes,
 }
 
 /// The names of the tapes in saved runs (`finds/*.txt`), in the order of `RandomStream`.
@@ -90,10 +92,11 @@ pub const TAPE_NAMES: [&str; STREAMS] = [
     "limits",
     "bystander",
     "bounces",
+    "changes",
 ];
 
 /// How many streams there are.
-pub const STREAMS: usize = 24;
+pub const STREAMS: usize = 25;
 
 /// The tapes of one run.
 pub type Tapes = [Vec<u32>; STREAMS];
@@ -112,7 +115,11 @@ struct Track {
 
 /// The source of all decisions. Clones share their state, so a clone can still return the tapes after a run panics.
 #[derive(Clone)]
-pub struct Choices(Rc<RefCell<Vec<Track>>>);
+pub struct Choices {
+    tracks: Rc<RefCell<Vec<Track>>>,
+    /// If set, this stream stands in for all others.
+    sole_stream: Option<RandomStream>,
+}
 
 impl Choices {
     /// Decisions drawn from a seed.
@@ -132,13 +139,24 @@ impl Choices {
             source: source_of(stream),
             taken: Vec::new(),
         });
-        Self(Rc::new(RefCell::new(tracks.collect())))
+        Self {
+            tracks: Rc::new(RefCell::new(tracks.collect())),
+            sole_stream: None,
+        }
+    }
+
+    /// A clone that draws every decision from `stream`, whichever stream it is asked for.
+    pub fn all_from(&self, stream: RandomStream) -> Self {
+        Self {
+            sole_stream: Some(stream),
+            ..self.clone()
+        }
     }
 
     /// A number below `bound`.
     pub fn below(&self, stream: RandomStream, bound: u32) -> u32 {
         let bound = bound.max(1);
-        let track = &mut self.0.borrow_mut()[stream as usize];
+        let track = &mut self.tracks.borrow_mut()[self.sole_stream.unwrap_or(stream) as usize];
         let drawn = match &track.source {
             Source::Random(random) => u32::try_from(random.number() >> 32).expect("32 bits"),
             Source::Tape(tape) => tape.get(track.taken.len()).copied().unwrap_or(0),
@@ -160,7 +178,7 @@ impl Choices {
 
     /// Returns the decisions made so far.
     pub fn tapes(&self) -> Tapes {
-        let tracks = self.0.borrow();
+        let tracks = self.tracks.borrow();
         std::array::from_fn(|stream| tracks[stream].taken.clone())
     }
 }

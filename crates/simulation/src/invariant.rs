@@ -102,9 +102,12 @@ pub enum Invariant {
     /// No protective limit or pause loses a legitimate mail. An exhausted provider quota raises an alarm and gets few
     /// calls.
     QuotaLosesNothing,
+    /// The mail of a key's last row goes out, an equal one does not go out again, and a mail that was replaced or
+    /// canceled gets no call from a Worker that claims it later.
+    LastRowWins,
 }
 
-pub const INVARIANTS: [Invariant; 41] = [
+pub const INVARIANTS: [Invariant; 42] = [
     Invariant::NothingLost,
     Invariant::OneMailPerFact,
     Invariant::NoFalseFailure,
@@ -146,6 +149,7 @@ pub const INVARIANTS: [Invariant; 41] = [
     Invariant::BouncesPauseOnce,
     Invariant::UrgentBystanderPrompt,
     Invariant::QuotaLosesNothing,
+    Invariant::LastRowWins,
 ];
 
 impl Invariant {
@@ -198,7 +202,8 @@ impl Invariant {
             | Self::NoFalseRecipientLimit
             | Self::DailyLimitKept
             | Self::BouncesPauseOnce
-            | Self::QuotaLosesNothing => Class::Safety,
+            | Self::QuotaLosesNothing
+            | Self::LastRowWins => Class::Safety,
         }
     }
 
@@ -245,6 +250,7 @@ impl Invariant {
             Self::BouncesPauseOnce => ("L5", "its own bounces pause a family, once"),
             Self::UrgentBystanderPrompt => ("B1", "no guard holds a good urgent mail"),
             Self::QuotaLosesNothing => ("B2", "a full account: no loss, an alarm, few calls"),
+            Self::LastRowWins => ("C1", "under one key, the last row wins"),
         }
     }
 }

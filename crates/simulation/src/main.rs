@@ -55,6 +55,7 @@ mod provider_events;
 mod queue;
 mod rate_limited;
 mod recovery;
+mod replacing;
 mod report;
 mod run;
 mod runner;

@@ -110,6 +110,8 @@ pub const REQUIRED_SITUATIONS: &[&str] = &[
     "bystander: a mail went to the others",
     "bystander: a code expired",
     "bystander: an account was at its limit",
+    // An app replaces and cancels its mails.
+    "changes: an equal mail was kept",
 ];
 
 /// Counts of one run or of many.

@@ -3,6 +3,7 @@
 //! 1. In the fault phase, apps and operators use one or more versions of the Worker while faults are injected.
 //! 2. In the quiet phase, faults stop, the last version is deployed, and every mail must reach a final state.
 //! 3. Some runs then play scripted scenarios, or skip ahead past the retention period.
+//! 4. Some runs that have broken nothing end with the scene of `replacing.rs`, in a world of its own.
 //!
 //! Throughout, the *oracle* checks invariants, which are listed in `invariant.rs`. A *row* is a mail's row in `outbox`.
 //! Its `relay_at` is when the relay must next look at it, and is unset once the mail is finished.
@@ -32,6 +33,7 @@ use super::plan::{HELD_FAMILY, RunPlan, WorkerVersion};
 use super::planted::Planted;
 use super::rate_limited;
 use super::recovery;
+use super::replacing;
 use super::report::Report;
 use super::rush;
 use super::scenes;
@@ -80,7 +82,14 @@ pub fn run(choices: Choices, store: &Rc<Store>, planted: &'static Planted, keep_
     }
     let outcome = finish(&sim);
     sim.kernel.end();
-    outcome
+    if !outcome.violations.is_empty() || !replacing::is_drawn(&sim.choices) {
+        return outcome;
+    }
+    // The scene's trace and tapes include those of the run.
+    let mut whole = replacing::play(&sim);
+    whole.report.add(&outcome.report);
+    whole.report.seeds = 1;
+    whole
 }
 
 fn play(sim: &Rc<Sim>) {

@@ -121,6 +121,19 @@ impl Sim {
             let plan = plan.perhaps_deploying(&choices, apps.is_on);
             (plan.perhaps_limited(&choices), apps)
         };
+        let trace = Trace::begin(keep_trace, plan.start_ms);
+        Self::as_planned(choices, plan, apps, store, planted, trace)
+    }
+
+    /// Like `new`, but adds no feature to the plan, and continues a trace.
+    pub fn as_planned(
+        choices: Choices,
+        plan: RunPlan,
+        apps: Apps,
+        store: Rc<Store>,
+        planted: &'static Planted,
+        trace: Trace,
+    ) -> Rc<Self> {
         let kernel = Kernel::starting_at(plan.start_ms);
         let oracle = oracle_for(&plan);
         let instances = (0..plan.instances)
@@ -131,7 +144,7 @@ impl Sim {
             })
             .collect();
         Rc::new(Self {
-            trace: Trace::begin(keep_trace, plan.start_ms),
+            trace,
             send_queue: Queue::new("main", Role::Consumer, plan.max_retries),
             // 100 is the queue's retry limit.
             dead_letter_queue: Queue::new("dead letters", Role::DeadLetters, 100),

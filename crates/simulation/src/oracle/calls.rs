@@ -38,6 +38,8 @@ pub struct Call {
     pub accepted: bool,
     /// The ids of its rows.
     pub rows: Vec<String>,
+    /// The tokens of the claims that its rows had at its start.
+    pub claims: Vec<String>,
     /// Whether the Worker has stopped waiting for the response.
     pub has_ended: bool,
 }
@@ -99,13 +101,15 @@ impl Oracle {
                 _ => "at once: a call to SES or a mail server",
             });
         }
+        let rows = state.rows_for_key(key);
         state.calls.push(Call {
             key: key.to_owned(),
             provider,
             at: now,
             learned: None,
             accepted: false,
-            rows: state.rows_for_key(key).into_iter().map(|row| row.id).collect(),
+            claims: rows.iter().filter_map(|row| row.claim_token.clone()).collect(),
+            rows: rows.into_iter().map(|row| row.id).collect(),
             has_ended: false,
         });
         state.calls.len() - 1

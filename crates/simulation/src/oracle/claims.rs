@@ -7,9 +7,16 @@
 
 use std::collections::BTreeMap;
 
-use super::{Claim, Invocation, Role, State};
+use super::{Claim, Invocation, Oracle, Role, State};
 use crate::invariant::Invariant;
 use crate::store::{AttemptRow, OutboxRow};
+
+impl Oracle {
+    /// Whether a Worker has ever claimed this row.
+    pub fn was_claimed(&self, row_id: &str) -> bool {
+        self.inner.borrow().provider_at_claim.contains_key(row_id)
+    }
+}
 
 impl State {
     /// Checks a row's new claim, if any, and that no invocation changed the row under another's live claim.

@@ -53,7 +53,7 @@ fn source_states(change: &StateChange) -> impl Iterator<Item = &'static str> {
     new.into_iter().chain(change.from.iter().map(|status| status.as_str()))
 }
 
-/// The simulated apps have no outbox of their own, and so none of their mails may begin as canceled.
+/// No simulated app marks a row of its outbox as `canceled`, and so no mail may begin as canceled.
 fn simulated() -> impl Iterator<Item = &'static StateChange> {
     ALL.iter()
         .filter(|change| !(change.from.is_empty() && change.to == Status::Canceled))

@@ -11,6 +11,7 @@ use super::{NO_BUG, Planted, all};
 use crate::choices::Choices;
 use crate::days::first_violation;
 use crate::oracle::Violation;
+use crate::replacing;
 use crate::run;
 use crate::runner::parallel_map;
 use crate::store::Store;
@@ -74,6 +75,7 @@ fn has_feature(bug: &Planted, seed: u64) -> bool {
     let plan = run::draw_plan(&Choices::from_seed(seed));
     match bug.name.split(':').next() {
         Some("bystander") => plan.bystander.is_some(),
+        Some("changes") => replacing::is_drawn(&Choices::from_seed(seed)),
         Some("cloudflare") => plan.profile.provider() == "cloudflare" && plan.full_messages.is_on,
         Some("limits") => !plan.successive_limits.is_empty(),
         Some("quiet hours") => plan.facts.iter().any(races_quiet_hours),

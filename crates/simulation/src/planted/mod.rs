@@ -9,6 +9,7 @@
 
 mod batches;
 mod bystander;
+mod changes;
 mod claims;
 mod copies;
 mod days;
@@ -179,6 +180,7 @@ pub fn all() -> Vec<&'static Planted> {
     all.extend(&limits::PAUSE_ON_BOUNCES);
     all.extend(&bystander::ALL);
     all.extend(&waking::ALL);
+    all.extend(&changes::ALL);
     all
 }
 
