@@ -5,7 +5,7 @@ use std::time::Duration;
 use sealpost::ports::World as _;
 use serde_json::{Value as Json, json};
 
-use sealpost_testkit::{APP, MINUTE, TestWorld, config_without_family, list_items, notice_to, ok};
+use sealpost_testkit::{APP, MINUTE, TestWorld, config_with, config_without_family, list_items, notice_to, ok};
 
 const HOUR: Duration = Duration::from_secs(3_600);
 
@@ -340,4 +340,23 @@ async fn a_request_that_cannot_replace_is_refused_and_ends_nothing() {
     let refusal = app.world.submit(APP, &[tuesday(json!({}))]).await;
     assert_eq!(refusal.body["errors"][0]["code"], "family_unknown");
     assert_eq!(app.waiting().await, ["Monday"]);
+}
+
+#[tokio::test]
+async fn a_repeated_replacement_undoes_no_cancellation_that_was_stored_under_another_secret() {
+    let (old, new) = ("a:AAAAAAAAAAAAAAAAAAAAAAAA", "b:BBBBBBBBBBBBBBBBBBBBBBBB");
+    let with_secrets = |secrets: &[&str]| config_with(&[("KEY_SECRETS", &secrets.join(","))]);
+    let mut app = App::new().await;
+    app.world.config = with_secrets(&[old, new]);
+    let monday = app.commit(replace("a", "Monday"));
+    app.post(&[&monday]).await;
+    let claim = "UPDATE outbox SET status = 'processing', claim_token = 't', claim_expires_at = updated_at + 60000";
+    app.world.sql(claim, vec![]).await;
+    // A Worker from before the rotation still runs.
+    app.world.config = with_secrets(&[old]);
+    app.store(cancel("a")).await;
+    app.world.config = with_secrets(&[new, old]);
+    app.post(&[&monday]).await;
+    app.world.run_without_redelivery_for(10 * MINUTE, MINUTE).await;
+    assert_eq!(app.subjects("o.status = 'canceled'").await, ["Monday"]);
 }
