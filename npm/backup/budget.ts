@@ -24,7 +24,7 @@ const WRITTEN_PER_LATER_ROW = 8;
 /** Deleting reads the most for each written row. */
 const READS_PER_WRITTEN = 6;
 /** Except in a move, the backup is added to the present rows of these tables. */
-const KEPT_TABLES = ['suppressions', 'suppression_history', 'pauses_behind', 'operator_orders'];
+const KEPT_TABLES = ['suppressions', 'suppression_history', 'pauses_behind', 'operator_orders', 'outbox_key_changes'];
 
 /** The entries in a table's indexes, apart from one that is the table itself. */
 function indexEntries(file: BackupFile, table: string): number {

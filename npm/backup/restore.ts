@@ -91,7 +91,7 @@ async function replaceDatabase(worker: Worker, state: State, file: BackupFile, s
     if (cause === 'restore_incomplete') await begin().catch(() => {});
     throw new Failure(`${message}\n${await adviceAfterFailedLoad(worker)}`);
   });
-  sayPart('database', `is open, and has ${countedMails(file)}`);
+  sayPart('database', `is open, and has the backup's ${countedMails(file)}`);
   say(
     isPaused ? `\n${stepsAfterDataLoss(commands)}` : 'Nothing has happened since the backup, so waiting emails go on.',
   );

@@ -3,7 +3,8 @@
 //! - A mail that has ended, was called off or may have gone out keeps its outcome and its keys. One that the backup
 //!   lacks, and that has merely ended unsent, is dropped.
 //! - Erasures are repeated.
-//! - Suppressions and operators' pauses stay beside the backup's, in the tables of `Table::outlasts_restore`.
+//! - Suppressions, operators' pauses and the last change of each key stay beside the backup's, in the tables of
+//!   `Table::outlasts_restore`.
 //!
 //! Mails and erasures wait in tables `outbox_kept_…`, which exist from the restore's beginning until the database opens:
 //!
@@ -85,7 +86,10 @@ pub async fn put_back(database: &impl Database, backup: &str, now: Millis) -> Re
     for (statements, drop_returned) in [
         (mails, query!("backup/drop_returned_mails", rows_max)),
         (
-            vec![query!("backup/return_keys", rows_max)],
+            vec![
+                query!("backup/return_keys", rows_max),
+                query!("backup/reopen_changes", rows_max),
+            ],
             query!("backup/drop_returned_keys", rows_max),
         ),
         (

@@ -220,6 +220,45 @@ async fn a_later_mail_that_has_ended_unsent_can_be_submitted_again() {
 }
 
 #[tokio::test]
+async fn a_replaced_key_sends_each_version_once_when_its_rows_are_repeated_after_a_restore() {
+    let world = TestWorld::new().await;
+    let backup = snapshot(&world).await;
+    let row = |key: &str, flag: &str, subject: &str| {
+        world.clock.advance(MINUTE);
+        let mut intent = notice_to(key, ADA);
+        (intent[flag], intent["content"]["subject"]) = (json!(true), json!(subject));
+        json!({ "committedAt": world.now().get(), "intent": intent.to_string() })
+    };
+    let post = async |row: &Value| ok(world.post("/v1/outbox", APP, &json!({ "rows": [row] })).await);
+    let mut plain = notice_to("moved", ADA);
+    plain["content"]["subject"] = json!("Monday");
+    let late = json!({ "committedAt": world.now().get(), "intent": notice_to("late", ADA).to_string() });
+    let first = [row("moved", "replace", "Monday"), row("back", "replace", "Monday")];
+    for row in &first {
+        post(row).await;
+    }
+    world.consume_all_once().await;
+    let tuesday = row("moved", "replace", "Tuesday");
+    post(&tuesday).await;
+    for (key, flag) in [("back", "replace"), ("back", "cancel"), ("late", "cancel")] {
+        post(&row(key, flag, "Tuesday")).await;
+    }
+    restore(&world, &backup).await;
+
+    assert_eq!(world.submit(APP, &[plain]).await.body["intents"][0]["duplicate"], true);
+    for row in [&first[0], &tuesday, &tuesday, &late, &row("back", "replace", "Monday")] {
+        post(row).await;
+    }
+    lift_pause_and_run(&world).await;
+    let subjects = Vec::from_iter(world.mailer.accepted_json().iter().map(|mail| mail["subject"].clone()));
+    assert_eq!(subjects, ["Monday", "Monday", "Tuesday"]);
+    assert_eq!(
+        count(&world, "SELECT count(*) FROM outbox WHERE status = 'canceled'").await,
+        2
+    );
+}
+
+#[tokio::test]
 async fn the_verdict_not_sent_outlasts_a_restore() {
     let world = TestWorld::new().await;
     let id = unknown_mails(&world, 1).await.remove(0);
