@@ -52,6 +52,7 @@ pub(super) fn refusal(refused: &Response) -> &str {
         Some(RefusalCode::AddressInvalid | RefusalCode::RecipientRequired) => {
             "Enter one email address, such as name@example.com."
         }
+        Some(RefusalCode::WhoseRequired) => "Choose whose address it is.",
         Some(RefusalCode::UntilInvalid) => "Choose an end that is still to come, at most 90 days from now for a pause.",
         Some(RefusalCode::MessageIdInvalid) => "Enter the id that the provider's dashboard shows for this email.",
         Some(RefusalCode::NoteRequired) => "Enter a reason for the operator log.",

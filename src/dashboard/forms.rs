@@ -16,6 +16,7 @@
 use maud::{Markup, html};
 
 use super::controls::address_of;
+use super::copy::{self, WHOSE};
 use super::fields::{Fields, url};
 use super::form_field::{FormField, Input, optional, required};
 use super::format::refusal;
@@ -54,6 +55,8 @@ struct Form<'a> {
     target: Markup,
     /// Lists the recipients of a mail that is sent again.
     recipients: Markup,
+    /// Asks whose a new address is.
+    whose: Option<Markup>,
 }
 
 /// Shows the next page of an action. Only a posted confirmation changes anything.
@@ -68,7 +71,11 @@ pub(super) async fn run(context: &PageContext<'_, impl World>, action: &Operatio
         operation,
         target: html! {},
         recipients: html! {},
+        whose: None,
     };
+    if action.name == "send_again" && params.has("elsewhere") {
+        form.whose = Some(copy::whose_field(context, params.get("id")).await);
+    }
     // An incomplete or refused form is an error only once it has been submitted.
     let refusal_status = if visit.is_posted { 422 } else { 200 };
     if form.lacks_required_field() {
@@ -104,9 +111,9 @@ pub(super) async fn run(context: &PageContext<'_, impl World>, action: &Operatio
     // The mail or person is read after the operation, so that the page shows the new state.
     form.target = form.read_target(context).await;
     if let Step::DryRun(dry_run, _) | Step::Changed(dry_run, _) = &outcome
-        && let OperationResponse::SendAgain(copy) = &dry_run.response
+        && let OperationResponse::SendAgain(new_copy) = &dry_run.response
     {
-        form.recipients = super::copy::recipients(context, copy).await;
+        form.recipients = copy::recipients(context, new_copy).await;
     }
     match outcome {
         // After a temporary failure, offer the same confirmation again. Repeating it is safe, because the operation
@@ -256,10 +263,12 @@ impl Form<'_> {
     /// The form that leads to a dry run.
     fn input_form(&self) -> Markup {
         let visible_fields = self.visible_fields();
-        let names: Vec<&str> = visible_fields.iter().map(|field| field.name).collect();
+        let mut names: Vec<&str> = visible_fields.iter().map(|field| field.name).collect();
+        names.extend(self.whose.is_some().then_some(WHOSE));
         let content = html! {
             (self.hidden_fields(&names))
             @for field in visible_fields { (field.render(self.visit)) }
+            @if let Some(whose) = &self.whose { (whose) }
             p.buttons { button { "Preview" } small { "Nothing is changed before you confirm the preview." } }
         };
         self.visit.form(self.action.name, "stack", &content)

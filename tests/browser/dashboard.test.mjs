@@ -212,6 +212,7 @@ test('support finds a bounced mail by half a name, reads why, and sends it to th
   await look(page, 'dashboard-mail-bounced');
   await page.getByRole('link', { name: 'Send to another address' }).click();
   await page.getByLabel('Corrected email address').fill('byron@corrected.example');
+  await page.getByLabel('Whose address is it?').selectOption('1');
   await page.getByRole('button', { name: 'Preview' }).click();
   await page.getByRole('button', { name: 'Send the email to another address' }).click();
   await page.getByRole('link', { name: 'Open the new email' }).waitFor();

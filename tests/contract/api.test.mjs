@@ -149,7 +149,7 @@ describe('the HTTP surface and its snapshot', () => {
     await done('POST /v1/mails/reveal', { ids: [mail.sent] });
     await done(`GET /v1/intents/${mail.sent}/timeline`);
     await done(`POST /v1/intents/${mail.sent}/message`, { note: NOTE });
-    const again = { to: 'surface-again@example.org', orderId: `surface-${randomUUID()}` };
+    const again = { to: 'surface-again@example.org', whose: 'nobody', orderId: `surface-${randomUUID()}` };
     for (const status of [202, 200]) await done(`POST /v1/intents/${mail.sent}/send-again`, again, status);
     await done('GET /v1/rates');
     await done('GET /v1/mails?family=notice');
@@ -363,6 +363,7 @@ describe('the HTTP surface and its snapshot', () => {
       ['too_late', `POST /v1/intents/${mail.sent}/cancel`, {}],
       ['not_finished', `POST /v1/intents/${held}/send-again`, {}],
       ['recipient_suppressed', `POST /v1/intents/${mail.sent}/send-again`, {}],
+      ['whose_required', `POST /v1/intents/${mail.sent}/send-again`, { to: 'surface-whose@example.org' }],
       ['nothing_to_dismiss', 'POST /v1/alarms/provider_fails/dismiss', order()],
       ['nothing_missing', 'POST /v1/reconciliation/2020-01-01/accept', order()],
       ['not_unknown', ...resolve(mail.sent, 'not_sent')],

@@ -253,8 +253,10 @@ async fn a_bounced_mail_goes_to_a_corrected_address_once() {
     browser.click("Send to another address").await;
     let page = browser.submit("Preview", &[("to", "n0.example.com")]).await;
     assert!(page.contains("Enter one email address"));
+    let page = browser.submit("Preview", &[("to", "right@example.com")]).await;
+    assert!(page.contains("Choose whose address it is") && page.contains(r#"<option value="" selected>"#));
     let preview = browser
-        .submit("Preview", &[("to", "right@example.com")])
+        .submit("Preview", &[("to", "right@example.com"), ("whose", "1")])
         .await
         .to_owned();
     browser.submit("Send the email to another address", &[]).await;

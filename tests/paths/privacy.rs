@@ -205,7 +205,7 @@ async fn inspect_every_mail(world: &TestWorld, outputs: &mut Vec<String>) {
         let id = text(&mail[0]);
         outputs.push(world.mail_details(&id).await.to_string());
         outputs.push(operator_get(world, &format!("/v1/explain/{id}")).await.body.to_string());
-        let again = json!({ "to": "other.needle@example.com" });
+        let again = json!({ "to": "other.needle@example.com", "whose": "1" });
         outputs.push(
             operator_post(world, &format!("/v1/intents/{id}/send-again"), &again)
                 .await

@@ -153,7 +153,7 @@ async fn opening_resends_api_to_operators_opens_only_later_mails() {
     let later = send_email(&world, &mail).await;
     assert_eq!(message(&world, &later).await["text"], "Or otterly");
     assert_eq!(found_ids(&world, "otter").await, [later.as_str()]);
-    send_copy_and_deliver(&world, &later, json!({ "to": "eve@example.com" })).await;
+    send_copy_and_deliver(&world, &later, json!({ "to": "eve@example.com", "whose": "nobody" })).await;
 }
 
 #[tokio::test]

@@ -66,10 +66,15 @@ async fn support_finds_a_mail_by_half_a_name_reads_its_bounce_and_file_and_sends
     assert_eq!(browser.click("<bdi>invoice \u{e4}.html</bdi>").await, "<b>4711</b>");
     browser.open(&format!("/dashboard/mail/{id}")).await;
     browser.click("Send to another address").await;
-    browser.submit("Preview", &[("to", "ada@example.com")]).await;
+    browser
+        .submit("Preview", &[("to", "ada@example.com"), ("whose", "1")])
+        .await;
     browser.submit("Send the email to another address", &[]).await;
     world.run_with_redelivery_for(MINUTE, MINUTE).await;
-    assert_eq!(world.mailer.accepted_json()[1]["to"], json!(["ada@example.com"]));
+    assert_eq!(
+        world.mailer.accepted_json()[1]["to"],
+        json!(["Ada Lovelace <ada@example.com>"])
+    );
     let log = list_items(&world, "/v1/audit").await;
     for action in ["mails_searched", "file_revealed", "mail_sent_again"] {
         assert!(

@@ -211,7 +211,7 @@ export async function appsSend(steps: Steps): Promise<void> {
   const sendAgain = async (stage: string, fields: Json) => ({
     id: (await postAsOperator(`/v1/intents/${mails[stage]?.id}/send-again`, fields)).id,
   });
-  mails.copy = await sendAgain('shop_intent', { to: address('copy'), orderId: 'copy-of-a-sent-mail' });
+  mails.copy = await sendAgain('shop_intent', { to: address('copy'), whose: '1', orderId: 'copy-of-a-sent-mail' });
   mails.copy_of_dead = await sendAgain('dead_recipient_copied', { orderId: 'copy-of-a-dead-letter' });
   const sentStages = [
     'page_pledge',

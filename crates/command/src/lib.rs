@@ -26,6 +26,7 @@ mod tools;
 mod undo;
 mod values;
 mod views;
+mod whose;
 
 use clap::error::Error;
 use clap::{ArgMatches, Command};

@@ -13,7 +13,7 @@ use super::exit::{DONE, NO_EFFECT, NOT_CONFIRMED};
 use super::host::{Host, Stream};
 use super::invocation::{Invocation, Outcome};
 use super::response::{Response, list};
-use super::{audit, command_line, file, lift_bounces, pages, restored, settings, target, undo};
+use super::{audit, command_line, file, lift_bounces, pages, restored, settings, target, undo, whose};
 use sealpost::operate::catalogue::{DRY_RUN, Effect, Operation};
 use sealpost::operate::confirm::confirmed_part;
 
@@ -39,6 +39,7 @@ pub(super) async fn run(host: &impl Host, operation: &Operation, matches: &ArgMa
         "resolve" if matches.get_flag(restored::RESTORED) => restored::resolve(invocation, arguments).await,
         "retry_dead" if undo::is_requested(&arguments) => pages::run::<undo::Retries>(invocation, arguments).await,
         lift_bounces::OPERATION => pages::run::<lift_bounces::Lifts>(invocation, arguments).await,
+        "send_again" => change(invocation, &whose::ask(invocation, arguments).await?).await,
         "file" => file::download(invocation, &operation.call(&arguments)?).await,
         _ if operation.effect == Effect::Changes => change(invocation, &arguments).await,
         _ => read(invocation, &arguments).await,

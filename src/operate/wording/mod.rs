@@ -8,6 +8,7 @@ pub mod lists;
 pub mod mail;
 pub mod outcomes;
 pub mod pause;
+pub mod people;
 mod step;
 pub mod trouble;
 
