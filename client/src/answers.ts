@@ -65,6 +65,8 @@ export interface Standing {
   /** Why; of a refused letter, what is wrong with it. */
   cause: Cause | FieldCode | AnswerCode | null;
   delivery: Delivery | null;
+  /** Only of a mail with several recipients: each one's result, in the order of `to`, `cc` and `bcc`. */
+  recipients?: { status: Status; cause: Cause; delivery: Delivery | null }[];
   /** Of a letter whose mail has one-time codes or links: `reused` where it says those of an earlier mail. */
   secret?: 'stored' | 'reused';
   /** Of a key whose request was merged into another's mail by its `id`. */

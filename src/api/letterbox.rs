@@ -88,6 +88,11 @@ impl<'a> IntentState<'a> {
             status: row.status,
             cause: row.cause.as_deref(),
             delivery: row.delivery.as_deref(),
+            recipients: Vec::from_iter(row.recipients.iter().map(|one| RecipientStanding {
+                status: one.status,
+                cause: &one.cause,
+                delivery: one.delivery.as_deref(),
+            })),
             updated_at: time(row.updated_at),
             secret: row.secret.as_deref(),
             merged: is_merged.then_some(true),
@@ -100,6 +105,13 @@ impl<'a> IntentState<'a> {
 }
 
 responses! {
+    /// What has become of a mail for one of its recipients, or of an operator's copy for them.
+    struct RecipientStanding<'a> {
+        status: Status,
+        cause: &'a str,
+        delivery: Option<&'a str>,
+    }
+
     /// The state of an intent or a letterbox row.
     #[serde(rename = "Standing")]
     struct IntentState<'a> {
@@ -109,6 +121,9 @@ responses! {
         status: Option<Status>,
         cause: Option<&'a str>,
         delivery: Option<&'a str>,
+        /// Only for a mail with several recipients: each one's result, in the order of `to`, `cc` and `bcc`.
+        #[serde(skip_serializing_if = "Vec::is_empty")]
+        recipients: Vec<RecipientStanding<'a>>,
         updated_at: Time,
         /// Only for a mail with secrets.
         #[serde(skip_serializing_if = "Option::is_none")]

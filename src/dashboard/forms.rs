@@ -25,6 +25,7 @@ use super::mails::{MailRow, mail_table};
 use super::operation_page::OperationPage;
 use super::outcomes::{describe, has_effect, has_more, has_warning};
 use super::parts::{alert, hidden, link, mail_url, refusal_alert, search_url};
+use super::people::send_after_lift;
 use super::personal::Revealed;
 use super::search_box::exact_search;
 use super::undo;
@@ -57,6 +58,8 @@ struct Form<'a> {
     recipients: Markup,
     /// Asks whose a new address is.
     whose: Option<Markup>,
+    /// Leads from a lifted suppression to a copy of the mail that it has stopped.
+    send_after_lift: Markup,
 }
 
 /// Shows the next page of an action. Only a posted confirmation changes anything.
@@ -72,6 +75,7 @@ pub(super) async fn run(context: &PageContext<'_, impl World>, action: &Operatio
         target: html! {},
         recipients: html! {},
         whose: None,
+        send_after_lift: html! {},
     };
     if action.name == "send_again" && params.has("elsewhere") {
         form.whose = Some(copy::whose_field(context, params.get("id")).await);
@@ -114,6 +118,11 @@ pub(super) async fn run(context: &PageContext<'_, impl World>, action: &Operatio
         && let OperationResponse::SendAgain(new_copy) = &dry_run.response
     {
         form.recipients = copy::recipients(context, new_copy).await;
+    }
+    if let (Step::Done(done), Some(id)) = (&outcome, form.mail_id())
+        && let OperationResponse::LiftSuppression(entry) = &done.response
+    {
+        form.send_after_lift = send_after_lift(context, id, &entry.recipient_hash).await;
     }
     match outcome {
         // After a temporary failure, offer the same confirmation again. Repeating it is safe, because the operation
@@ -368,10 +377,7 @@ impl Form<'_> {
         html! {
             p.buttons {
                 @if has_more(response) { (self.visit.button(&next.url(self.action.name), "Go on with the rest")) }
-                @if let (OperationResponse::LiftSuppression(entry), Some(id)) = (response, self.mail_id()) {
-                    @let selection = [("id", id), ("recipientHash", &entry.recipient_hash)];
-                    (self.visit.button(&url("send_again", &selection), "Send them the email again"))
-                }
+                (self.send_after_lift)
                 @if let OperationResponse::Purge(done) = response {
                     @if done.undo.is_some() { (undo::button(self.visit, done.at, next.get("family"), next.get("app"))) }
                 }

@@ -16,9 +16,8 @@ use super::fields::{Fields, url};
 use super::format::{or_empty, phrase};
 use super::frame::{PageContext, Visit, redirect};
 use super::images::with_embedded_images;
-use super::parts::{
-    Tone, badge, buttons, facts, link, mail_link, mailboxes, plain, refusal_with_link, search_url, untrusted,
-};
+use super::parts::{buttons, facts, link, mail_link, mailboxes, plain, refusal_with_link, search_url, untrusted};
+use super::people::{people, recipients, suppression_of};
 use super::states::{state_badge, step_tone};
 use super::{message, personal};
 use crate::db::operate::send_again::original;
@@ -31,9 +30,9 @@ use crate::operate::explain::Explained;
 use crate::operate::mail_record::MailRecord;
 use crate::operate::message::ShownMessage;
 use crate::operate::send_again::CanSendAgain;
-use crate::operate::timeline::{RecipientState, Timeline};
-use crate::operate::wording::lists::UNCLEAR;
+use crate::operate::timeline::Timeline;
 use crate::operate::wording::mail::{ROLE_SHOWS_NO_CONTENT, Standing};
+use crate::operate::wording::people::overall_state;
 use crate::ports::World;
 
 /// Shows one mail.
@@ -77,8 +76,10 @@ pub(super) async fn show(context: &PageContext<'_, impl World>) -> Response {
     let can_send_again = can_send_again(context, id).await;
     let standing = standing(explained, record, history);
     let can_copy = !matches!(can_send_again, CanSendAgain::No(_));
+    let can_readdress = can_send_again == CanSendAgain::ToAnybody;
+    let recipient_list = recipients(visit, &standing, can_copy, can_readdress);
     let mut actions = Vec::new();
-    for step in standing.steps(can_copy, can_send_again == CanSendAgain::ToAnybody) {
+    for step in standing.steps(can_copy, can_readdress) {
         // A button that would fail is not offered.
         if step.needs_trial() {
             let (operation, query) = step.page.split_once('?').unwrap_or_default();
@@ -109,7 +110,11 @@ pub(super) async fn show(context: &PageContext<'_, impl World>) -> Response {
     let has_ended_without_replacement = record.settled_at.is_some() && record.state_of.is_none();
     let body = html! {
         div.card {
-            (state_summary(visit, &standing, explained, record, history, message))
+            p.standing { (state_badge(overall_state(&history.state, &standing.people))) " " (standing.sentence()) }
+            // A family with `at_least_once` sends a mail a second time if the first outcome is unknown.
+            @if let Some(copy) = &record.second_copy { p.note.warn { (copy.text) } }
+            (recipient_list)
+            (state_summary(visit, &standing, explained, history, message))
             (buttons(&actions))
             @if has_ended_without_replacement {
                 @if let CanSendAgain::No(why) = can_send_again { p { small { "It cannot be sent again. " (why) } } }
@@ -132,7 +137,7 @@ pub(super) async fn can_send_again(context: &PageContext<'_, impl World>, id: &s
     CanSendAgain::of(context.world, context.visit.config, &mail, context.visit.now)
 }
 
-fn standing<'a>(explained: &'a Explained, record: &'a MailRecord, history: &Timeline) -> Standing<'a> {
+fn standing<'a>(explained: &'a Explained, record: &'a MailRecord, history: &'a Timeline) -> Standing<'a> {
     Standing {
         id: &explained.id,
         status: explained.status,
@@ -154,33 +159,28 @@ fn standing<'a>(explained: &'a Explained, record: &'a MailRecord, history: &Time
         } else {
             ""
         },
-        // The timeline lists the recipients only if there are several.
-        has_several_recipients: !history.recipients.is_empty(),
+        suppression_reason: suppression_of(explained, &explained.recipient_hash).map_or("", |(_, reason)| reason),
+        people: people(explained, history),
     }
 }
 
-/// Renders the mail's state with its reason, the provider's reports and advice. `facts` omits the empty rows.
+/// Renders the reason for the mail's state, the provider's reports and advice. `facts` omits the empty rows.
 fn state_summary(
     visit: &Visit<'_>,
     standing: &Standing<'_>,
     explained: &Explained,
-    record: &MailRecord,
     history: &Timeline,
     message: Option<&ShownMessage>,
 ) -> Markup {
     let (next_attempt_label, next_attempt_text, next_attempt_at) = standing.next_attempt();
-    let message_to_one = message.filter(|message| !standing.has_several_recipients && !message.to.is_empty());
+    let message_to_one = message.filter(|message| standing.people.is_empty() && !message.to.is_empty());
     html! {
-        p.standing { (state_badge(&history.state)) " " (standing.sentence()) }
-        // A family with `at_least_once` sends a mail a second time if the first outcome is unknown.
-        @if let Some(copy) = &record.second_copy { p.note.warn { (copy.text) } }
-        (recipients(visit, &history.recipients))
         (facts(&[
             ("Recipient", html! { @if let Some(message) = message_to_one {
                 (visit.link(&search_url(&explained.recipient_hash), &mailboxes(&message.to)))
             } }),
             ("Reason", plain(&standing.reason())),
-            ("Suppressed", plain(standing.suppression())),
+            ("Suppressed", plain(&standing.suppression())),
             (next_attempt_label, html! {
                 (next_attempt_text)
                 @if let Some(at) = next_attempt_at {
@@ -256,31 +256,4 @@ fn details(visit: &Visit<'_>, explained: &Explained, record: &MailRecord, histor
         ("Not after", visit.when(record.not_after)),
         ("Revision", html! { @if record.revision > 0 { (record.revision) } }),
     ])
-}
-
-/// Lists the state of each recipient. They are numbered, because the timeline refers to them by number.
-fn recipients(visit: &Visit<'_>, recipient_states: &[RecipientState]) -> Markup {
-    html! {
-        @if !recipient_states.is_empty() {
-            ol.recipients {
-                @for (recipient, number) in recipient_states.iter().zip(1..) {
-                    li {
-                        (visit.link(&search_url(&recipient.recipient_hash), &html! {
-                            "Recipient " (number)
-                            @if recipient.address.is_some() { ": " (mailboxes(recipient.address.as_slice())) }
-                        }))
-                        " "
-                        // `left_out` means that the mail was not sent to this recipient.
-                        @if recipient.left_out && recipient.state != "bounced" {
-                            (badge("Left out", Tone::Plain))
-                        } @else {
-                            (state_badge(recipient.state))
-                        }
-                    }
-                }
-            }
-            // `unclear` means that a bounce or similar event did not name the recipient that it concerns.
-            @if recipient_states.iter().any(|recipient| recipient.unclear) { p { small { (UNCLEAR) } } }
-        }
-    }
 }

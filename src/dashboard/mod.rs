@@ -33,6 +33,7 @@ mod operation_page;
 mod outcomes;
 mod overview;
 mod parts;
+mod people;
 mod personal;
 mod rates;
 mod refused;

@@ -16,6 +16,7 @@ pub mod daily;
 pub mod emails;
 pub mod facts;
 pub mod flows;
+pub mod furthest_results;
 pub mod guard;
 pub mod hrana;
 pub mod intake;

@@ -46,7 +46,7 @@ pub fn phrase(code: &str) -> String {
         "recipient_suppressed" => "The recipient is suppressed",
         "recipient_not_allowed" => "The recipient is not in ALLOWED_RECIPIENTS",
         "recipient_limit" => "The recipient had reached the limit for this kind of email",
-        "recipient_left_out" => "This recipient was left out",
+        "recipient_left_out" => "Nobody in “to” could get it, so it did not go to cc or bcc",
         "testing_recipient" => "The provider account may not write to this recipient",
         "canceled_by_producer" => "Canceled by the app",
         "purged" => "Canceled by an operator, with other emails",

@@ -83,6 +83,15 @@ pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Explaine
         explanation.why.text_for(mail.recipients.len())
     };
     let expiry_advice = expiry_advice(&mail, row.created_at, stored.last_wait.as_deref());
+    let in_force = stored.suppressions.into_iter().filter(|one| {
+        let stopping = conditions.suppression_of_one(&one.recipient_hash, &mail, now);
+        stopping.is_some_and(|suppression| suppression.family == one.family)
+    });
+    let suppressions = Vec::from_iter(in_force.map(|one| ExplainedSuppression {
+        recipient_hash: one.recipient_hash,
+        family: one.family,
+        reason: one.reason,
+    }));
     Ok(Explained {
         id: mail.id.clone(),
         family: mail.family.clone(),
@@ -110,6 +119,7 @@ pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Explaine
         suppressed_for: conditions
             .suppression_of(&mail, now)
             .map(|suppression| suppression.family.clone()),
+        suppressions,
         may: explanation.may,
         attempts: stored.attempts.into_iter().map(describe_attempt).collect(),
         errors: invalid_data.into_iter().collect(),
@@ -170,6 +180,15 @@ responses! {
         may_have_gone_out: bool,
     }
 
+    /// A suppression that keeps such a mail from one of its recipients now.
+    struct ExplainedSuppression {
+        recipient_hash: String,
+        /// A family, `with-unsubscribe`, or `*` for all.
+        family: String,
+        /// `bounced`, `complained`, `unsubscribed` or `manual`.
+        reason: String,
+    }
+
     /// A mail's state, what happens next, and the actions that are possible now.
     struct Explained {
         id: String,
@@ -206,6 +225,8 @@ responses! {
         recipient_hash: String,
         // The family for which the recipient is blocked, or `*` for all.
         suppressed_for: Option<String>,
+        #[serde(skip_serializing_if = "Vec::is_empty")]
+        suppressions: Vec<ExplainedSuppression>,
         // The actions that an operator can take.
         may: Vec<Remedy>,
         attempts: Vec<ExplainedAttempt>,

@@ -78,16 +78,24 @@ pub(super) fn wanted_bounce_type(text: Option<&str>) -> Result<Option<&'static s
 
 /// Converts a database row to a list entry.
 pub(crate) fn shown(mail: &ListedMail) -> Mail {
+    let (status, cause, delivery, bounce_type) = match mail.owed.as_slice() {
+        [status, cause, delivery, bounce_type] => (
+            status,
+            cause,
+            Some(delivery).filter(|delivery| !delivery.is_empty()),
+            BounceType::of(bounce_type),
+        ),
+        _ => (&mail.status, &mail.cause, mail.delivery.as_ref(), mail.bounce_type),
+    };
     Mail {
         id: mail.id.clone(),
         seq: mail.seq,
         family: mail.family.clone(),
-        status: mail.status.clone(),
-        cause: mail.cause.clone(),
-        delivery: mail.delivery.clone(),
-        // An SMTP server refuses at once, so a `failed` or waiting mail can have a type too. A mail to several people
-        // has its worst bounce's type, and a search for one address gives that person's.
-        bounce_type: mail.bounce_type.map(BounceType::as_str),
+        status: status.clone(),
+        cause: cause.clone(),
+        delivery: delivery.cloned(),
+        // An SMTP server refuses at once, so a `failed` or waiting mail can have a type too.
+        bounce_type: bounce_type.map(BounceType::as_str),
         created_at: time(mail.created_at),
         waits_until: mail.waits_until.map(time),
         settled_at: mail.settled_at.map(time),
@@ -97,7 +105,7 @@ pub(crate) fn shown(mail: &ListedMail) -> Mail {
 // `cause` is the reason code for the mail's `status`, and `delivery` is the provider's report, such as `bounced`.
 // `settled_at` is when the mail was sent or ended otherwise.
 responses! {
-    /// One mail in a list.
+    /// One mail in a list. An unreached mail has the result of a recipient who is still owed it.
     struct Mail {
         id: String,
         seq: i64,

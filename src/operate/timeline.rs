@@ -13,9 +13,9 @@ use crate::mail::app_event::AppEventType;
 use crate::mail::attempt::Outcome;
 use crate::mail::blame::Blame;
 use crate::mail::codes::Cause;
-use crate::mail::delivery::EventKind;
+use crate::mail::delivery::{BounceType, EventKind};
 use crate::mail::numbers::exact_duration;
-use crate::mail::recipient_results::RecipientResults;
+use crate::mail::recipient_results::{RecipientResults, state_of};
 use crate::mail::sorting::StableSort;
 use crate::mail::status::{Phase, Status};
 use crate::mail::wait::Wait;
@@ -98,7 +98,7 @@ pub(super) fn timeline(data: &TimelineData, config: &Config) -> Timeline {
         state: row.state.clone(),
         resend_of: row.resend_of.clone(),
         sent_again_as: data.copies.iter().map(|copy| copy.id.clone()).collect(),
-        recipients: recipients(&data.outcomes),
+        recipients: recipients(data),
         timeline: steps,
     }
 }
@@ -176,16 +176,30 @@ fn left_out_steps(row: &IntentRow, outcomes: &RecipientResults) -> Vec<TimelineS
 }
 
 /// Lists each recipient's result. The list is empty if it would only repeat the state of the mail.
-fn recipients(outcomes: &RecipientResults) -> Vec<RecipientState> {
+fn recipients(data: &TimelineData) -> Vec<RecipientState> {
+    let outcomes = &data.outcomes;
     if !outcomes.differs_by_recipient() {
         return Vec::new();
     }
-    let entries = outcomes.recipients.iter().map(|recipient| RecipientState {
-        recipient_hash: recipient.hash.clone(),
-        address: None,
-        state: recipient.state(),
-        left_out: recipient.is_left_out,
-        unclear: recipient.is_unclear,
+    let entries = outcomes.recipients.iter().enumerate().map(|(position, recipient)| {
+        let copy = data
+            .furthest
+            .get(position)
+            .filter(|one| one.id != data.history.intent.id);
+        RecipientState {
+            recipient_hash: recipient.hash.clone(),
+            address: None,
+            state: recipient.state(),
+            cause: recipient.cause.clone(),
+            bounce_type: recipient.bounce_type.map(BounceType::as_str),
+            left_out: recipient.is_left_out,
+            unclear: recipient.is_unclear,
+            not_owed: outcomes.not_owed.get(position).filter(|why| !why.is_empty()).cloned(),
+            erased: recipient.is_erased,
+            copy_id: copy.map(|copy| copy.id.clone()),
+            copy_state: copy
+                .map(|copy| state_of(copy.status.as_str(), copy.delivery.as_deref().unwrap_or_default()).to_owned()),
+        }
     });
     entries.collect()
 }
@@ -440,10 +454,26 @@ responses! {
         address: Option<String>,
         /// The mail's state for this recipient.
         state: &'static str,
+        /// The cause of the mail's status, or why it was not sent to them.
+        cause: String,
+        /// Why their side did not take it: `permanent`, `mailbox_full`, `transient` or `undetermined`.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        bounce_type: Option<&'static str>,
         /// Whether it was not sent to them. Their state is `bounced` if the mail server refused them, or else `suppressed`.
         left_out: bool,
         /// Whether a bounce, a complaint or the provider's suppression may be about this recipient or another.
         unclear: bool,
+        /// Whether an erasure has taken them out of the mail.
+        erased: bool,
+        /// Why they need no further copy: `called_off`, `arrived` or `already_sent_again`.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        not_owed: Option<String>,
+        /// The copy that stands for them, unless this mail has got further.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        copy_id: Option<String>,
+        /// That copy's state for them.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        copy_state: Option<String>,
     }
 
     /// What happened to a mail, the oldest step first.

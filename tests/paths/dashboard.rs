@@ -271,7 +271,10 @@ async fn a_bounced_mail_goes_to_a_corrected_address_once() {
     );
     world.consume_all_once().await;
     let sent = world.mailer.accepted_json();
-    assert_eq!((sent.len(), &sent[1]["to"]), (2, &json!(["right@example.com"])));
+    assert_eq!(
+        (sent.len(), &sent[1]["to"]),
+        (2, &json!(["\"Ada\" <right@example.com>"]))
+    );
 }
 
 #[tokio::test]
@@ -347,5 +350,5 @@ async fn the_page_of_a_mail_shows_the_state_of_each_recipient() {
         assert!(item.contains(address) && item.contains(state), "{item}");
     }
     let page = browser.open("/dashboard/mails?q=d%40three.example.com").await;
-    assert!(page.contains("This recipient was left out"));
+    assert!(page.contains(">Suppressed</span>") && page.contains("This recipient is suppressed"));
 }

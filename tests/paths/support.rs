@@ -73,7 +73,7 @@ async fn support_finds_a_mail_by_half_a_name_reads_its_bounce_and_file_and_sends
     world.run_with_redelivery_for(MINUTE, MINUTE).await;
     assert_eq!(
         world.mailer.accepted_json()[1]["to"],
-        json!(["Ada Lovelace <ada@example.com>"])
+        json!(["\"Ada Lovelace\" <ada@example.com>"])
     );
     let log = list_items(&world, "/v1/audit").await;
     for action in ["mails_searched", "file_revealed", "mail_sent_again"] {

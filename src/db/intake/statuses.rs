@@ -1,6 +1,7 @@
 //! Reads the states of many mails at once. An app may also ask by the id of a row that it wrote into the letterbox, the
 //! table from which Sealpost picks up requests.
 
+use crate::db::furthest_results::FurthestResult;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::read_all;
@@ -22,6 +23,8 @@ pub struct KnownStatus {
     pub cause: Option<String>,
     /// The delivery result that the provider reported.
     pub delivery: Option<String>,
+    /// The result for each of several recipients.
+    pub recipients: Vec<FurthestResult>,
     /// For a letterbox row: whether its mail has the row's own one-time code (`stored`) or an earlier one (`reused`).
     pub secret: Option<String>,
     /// When it last changed (Unix ms).

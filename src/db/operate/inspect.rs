@@ -229,6 +229,17 @@ fn attempts_of(id: &str) -> Statement {
     query!("operate/attempts", id, rows_max = HISTORY_ROWS_MAX)
 }
 
+/// Why one of a mail's recipients is or was suppressed.
+#[derive_with(row)]
+pub struct SuppressionReason {
+    /// The hash of their address.
+    pub recipient_hash: String,
+    /// The suppression's family, or `*`.
+    pub family: String,
+    /// Such as `bounced` or `manual`.
+    pub reason: String,
+}
+
 /// The data from which `sealpost explain` shows why a mail has not been sent and what happens next.
 pub struct ExplanationData<'a> {
     /// The mail, in the form that the sending rules use.
@@ -244,6 +255,8 @@ pub struct ExplanationData<'a> {
     pub content: Option<String>,
     /// For an expired mail: the reason code of its last wait.
     pub last_wait: Option<String>,
+    /// The suppressions of its recipients.
+    pub suppressions: Vec<SuppressionReason>,
 }
 
 /// Reads all of that data in one transaction. `settings` holds the Worker's settings. Returns `None` if there is no
@@ -260,6 +273,7 @@ pub async fn explanation_data<'a>(
     let attempts = transaction.fetch(attempts_of(id));
     let row = transaction.fetch(intent_of(id));
     let content = transaction.fetch(query!("operate/dead_letter_text", id));
+    let suppressions = transaction.fetch(query!("operate/suppression_reasons", id));
     let last_wait = transaction.fetch(query!(
         "operate/last_wait",
         id,
@@ -278,5 +292,6 @@ pub async fn explanation_data<'a>(
         attempts: results.all(&attempts)?,
         content: results.first(&content)?,
         last_wait: results.first(&last_wait)?,
+        suppressions: results.all(&suppressions)?,
     }))
 }

@@ -39,6 +39,9 @@ pub struct ListedMail {
     pub delivery: Option<String>,
     /// Why the recipient's side did not take it.
     pub bounce_type: Option<BounceType>,
+    /// For an unreached mail with several recipients: the status, cause, delivery and bounce type of one who is still
+    /// owed it. A missing one is ''.
+    pub owed: Vec<String>,
     /// When it was recorded (Unix ms).
     pub created_at: i64,
     /// Not to be sent before (Unix ms).

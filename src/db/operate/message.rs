@@ -3,6 +3,7 @@
 
 use super::inspect::{HISTORY_ROWS_MAX, HistoryRead, MailHistory};
 use super::operator_log::Attribution;
+use crate::db::furthest_results::{FurthestResult, FurthestResults};
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::stored_mail::StoredMail;
@@ -133,6 +134,8 @@ pub struct TimelineData {
     pub copies: Vec<CopyRow>,
     /// The outcome for each recipient.
     pub outcomes: RecipientResults,
+    /// The same for each of several, counting their copies.
+    pub furthest: Vec<FurthestResult>,
 }
 
 /// The statements of a transaction that read [`TimelineData`].
@@ -141,6 +144,7 @@ struct TimelineRead {
     app_events: Handle<AppEventRow>,
     copies: Handle<CopyRow>,
     outcomes: Handle<RecipientResults>,
+    furthest: Handle<FurthestResults>,
 }
 
 impl TimelineRead {
@@ -150,17 +154,20 @@ impl TimelineRead {
             app_events: transaction.fetch(query!("operate/app_events", id, rows_max = HISTORY_ROWS_MAX)),
             copies: transaction.fetch(query!("operate/copies", id)),
             outcomes: transaction.fetch(query!("operate/reach", id)),
+            furthest: transaction.fetch(query!("operate/furthest_results", id)),
         }
     }
 
     fn read(&self, results: &Results) -> Result<Option<TimelineData>, DatabaseError> {
         let (app_events, copies) = (results.all(&self.app_events)?, results.all(&self.copies)?);
+        let furthest = results.first(&self.furthest)?.map(|row| row.results);
         let mail = self.history.read(results)?.zip(results.first(&self.outcomes)?);
         Ok(mail.map(|(history, outcomes)| TimelineData {
             history,
             app_events,
             copies,
             outcomes,
+            furthest: furthest.unwrap_or_default(),
         }))
     }
 }

@@ -1,6 +1,7 @@
 //! Says where one mail stands, why, and what can be done about it.
 
 use super::Step;
+use super::people::{Person, all_need_a_copy, why_suppressed};
 use crate::mail::explain::{Remedy, Why};
 use crate::mail::pause_end::PauseEnd;
 use crate::mail::phrase::phrase;
@@ -32,8 +33,10 @@ pub struct Standing<'a> {
     pub attempts: usize,
     /// The provider's word for its bounce, if that is its state.
     pub bounce: &'a str,
-    /// Whether its recipients are listed with a state each.
-    pub has_several_recipients: bool,
+    /// The reason of the suppression that `suppressed_for` names.
+    pub suppression_reason: &'a str,
+    /// Its recipients, if each has a state of their own.
+    pub people: Vec<Person<'a>>,
 }
 
 impl<'a> Standing<'a> {
@@ -45,14 +48,20 @@ impl<'a> Standing<'a> {
     ///   such attempts.
     pub fn sentence(&self) -> &'a str {
         let warns_of_possible_acceptance = self.doubts > 0 && self.why.text_if_maybe_accepted().is_some();
+        let has_gone_out = matches!(
+            self.why,
+            Why::Taken | Why::Delivered | Why::Unwanted | Why::NotDelivered
+        );
+        if !self.people.is_empty() && !self.state_of.is_empty() {
+            return "An operator sent it again. This is what is known of each recipient:";
+        }
+        if !self.people.is_empty() && has_gone_out {
+            return "The provider accepted it. This is what is known of each recipient:";
+        }
         if !self.state_of.is_empty() || warns_of_possible_acceptance {
             return self.text;
         }
         match self.why {
-            // `Taken` means accepted by the provider, and `Unwanted` marked as spam.
-            Why::Taken | Why::Delivered | Why::Unwanted | Why::NotDelivered if self.has_several_recipients => {
-                "The provider accepted it. This is what is known of each recipient:"
-            }
             Why::BeingSent => "It is being sent at this moment.",
             Why::ClaimLost => "Its Worker stopped while sending it. Sealpost takes it up again by itself.",
             Why::Stopped => "It must not be sent any more, and will end at its next turn.",
@@ -70,6 +79,7 @@ impl<'a> Standing<'a> {
             Why::RecipientLimit => {
                 "It was not sent, because its recipient had reached the limit for this kind of email. It goes out only if you send it again; the limit does not apply to that."
             }
+            Why::Suppressed if !self.people.is_empty() => "It was not sent, because nobody in “to” may get it.",
             Why::Suppressed => "It was not sent, because its recipient must not get it.",
             Why::Expired => "It was not sent, because its time ran out first.",
             Why::Canceled => "It was canceled before it went out.",
@@ -97,7 +107,7 @@ impl<'a> Standing<'a> {
         // status.
         let code = [self.stop, self.pause_reason].into_iter().find(|code| !code.is_empty());
         let code = code.unwrap_or(self.cause);
-        if !self.bounce.is_empty() && !self.has_several_recipients {
+        if !self.bounce.is_empty() && self.people.is_empty() {
             format!("{} bounce", phrase(self.bounce))
         } else if self.status == Status::Sent || matches!(code, "recorded" | "published" | "claimed") {
             String::new()
@@ -106,12 +116,13 @@ impl<'a> Standing<'a> {
         }
     }
 
-    /// What a suppression of its recipient stops; empty if there is none.
-    pub fn suppression(&self) -> &'static str {
-        match self.suppressed_for {
-            "" => "",
-            _ => "The recipient gets no email of this family now.",
+    /// Says why its only recipient is suppressed; empty if they are not.
+    pub fn suppression(&self) -> String {
+        if self.suppressed_for.is_empty() || !self.people.is_empty() {
+            return String::new();
         }
+        let why = why_suppressed(self.suppression_reason);
+        format!("The recipient gets no email of this family now. {why}")
     }
 
     /// When a waiting mail gets its next attempt: a label, a text, and the time that follows the text. Other mails have
@@ -143,6 +154,12 @@ impl<'a> Standing<'a> {
         (label, text, until)
     }
 
+    /// The actions for one of its `people`. If everybody needs a copy, [`Self::steps`] has one for all instead.
+    pub fn steps_for(&self, person: &Person<'_>, can_copy: bool, can_readdress: bool) -> Vec<Step> {
+        let is_for_all = self.state_of.is_empty() && all_need_a_copy(&self.people);
+        person.steps(self.id, can_copy && !is_for_all, can_readdress)
+    }
+
     /// The actions that its state allows. `can_copy` says whether it can be sent again, and `can_readdress` whether also
     /// to another address.
     pub fn steps(&self, can_copy: bool, can_readdress: bool) -> Vec<Step> {
@@ -153,7 +170,9 @@ impl<'a> Standing<'a> {
         // replacement, or for a recipient whom this deployment may not write to.
         let is_futile =
             self.status == Status::DeadLetter || !self.state_of.is_empty() || self.cause == "recipient_not_allowed";
-        if can_copy && self.suppressed_for.is_empty() && !is_futile {
+        // A copy for all would be a second mail for some, if only the others miss it.
+        let is_for_all = all_need_a_copy(&self.people) || !self.people.iter().any(Person::misses_it);
+        if can_copy && is_for_all && self.suppressed_for.is_empty() && !is_futile {
             add("Send again", "send_again", &[id]);
         }
         if can_readdress {
@@ -171,6 +190,8 @@ impl<'a> Standing<'a> {
                     add("Send again", "resolve", &[id, ("verdict", "send_again")]);
                 }
                 Remedy::LiftPause => add("Lift the pause", "lift_pause", &[("scope", self.paused_for)]),
+                // `steps_for` has that step.
+                Remedy::LiftSuppression if self.people.first().is_some_and(Person::misses_it) => {}
                 Remedy::LiftSuppression => add(
                     "Lift the suppression",
                     "lift_suppression",

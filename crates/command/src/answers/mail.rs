@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::answer::Answer;
-use super::trial::{Trial, must_fail, try_copy};
+use super::trial::{is_copy_harmless, must_fail};
 use crate::host::Host;
 use crate::invocation::Invocation;
 use crate::response::{is_set, list, number, parsed, text, texts, time};
@@ -12,6 +12,7 @@ use sealpost::mail::status::{Phase, Status};
 use sealpost::operate::wording::Step;
 use sealpost::operate::wording::lists::{UNCLEAR, state_name};
 use sealpost::operate::wording::mail::{Standing, report_title};
+use sealpost::operate::wording::people::{Person, is_missed, overall_state, recipient_name};
 
 /// `None` if the timeline cannot be read, or the mail's state is not known here.
 pub(super) async fn explain(invocation: &Invocation<'_, impl Host>, body: &Value, answer: &mut Answer) -> Option<()> {
@@ -41,10 +42,12 @@ pub(super) async fn explain(invocation: &Invocation<'_, impl Host>, body: &Value
         doubts: u32::try_from(number(body, "doubts")).ok()?,
         attempts: list(body, "attempts").count(),
         bounce: bounces.last().map_or("", |step| text(step, "code")),
-        has_several_recipients: list(history, "recipients").next().is_some(),
+        suppression_reason: suppression_of(body, text(body, "recipientHash")).map_or("", |(_, reason)| reason),
+        people: people(body, history),
     };
-    answer.say(&format!("{}: {}", state_name(state), standing.sentence()));
-    recipients(history, answer);
+    let headline = state_name(overall_state(state, &standing.people));
+    answer.say(&format!("{headline}: {}", standing.sentence()));
+    recipients(&standing.people, answer);
     answer.say(text(body.get("secondCopy").unwrap_or_default(), "text"));
     facts(&standing, body, history, answer);
     reports(history, answer);
@@ -57,23 +60,37 @@ pub(super) async fn explain(invocation: &Invocation<'_, impl Host>, body: &Value
     if has_ended && !text(send_again, "why").is_empty() {
         answer.say(&format!("It cannot be sent again. {}", text(send_again, "why")));
     }
-    let steps = next_steps(invocation, &standing, history, answer).await;
+    let steps = next_steps(invocation, &standing, history).await;
     answer.next(&steps);
     Some(())
 }
 
-/// Whether a recipient with this state has not got the mail, although it was meant for them.
-fn is_missed(state: &str) -> bool {
-    matches!(state, "bounced" | "failed" | "suppressed")
+/// The family and the reason of the suppression that keeps the mail from this recipient now.
+fn suppression_of<'a>(body: &'a Value, hash: &str) -> Option<(&'a str, &'a str)> {
+    let found = list(body, "suppressions").find(|one| text(one, "recipientHash") == hash)?;
+    Some((text(found, "family"), text(found, "reason")))
 }
 
-/// Each of several recipients who has missed the mail gets a step, or a sentence in `answer` that says why not.
-async fn next_steps(
-    invocation: &Invocation<'_, impl Host>,
-    standing: &Standing<'_>,
-    history: &Value,
-    answer: &mut Answer,
-) -> Vec<Step> {
+fn people<'a>(body: &'a Value, history: &'a Value) -> Vec<Person<'a>> {
+    Vec::from_iter(list(history, "recipients").zip(1..).map(|(one, number)| Person {
+        number,
+        hash: text(one, "recipientHash"),
+        address: text(one, "address"),
+        state: text(one, "state"),
+        cause: text(one, "cause"),
+        bounce_type: text(one, "bounceType"),
+        is_left_out: is_set(one, "leftOut"),
+        is_unclear: is_set(one, "unclear"),
+        is_erased: is_set(one, "erased"),
+        not_owed: text(one, "notOwed"),
+        copy_id: text(one, "copyId"),
+        copy_state: text(one, "copyState"),
+        suppression: suppression_of(body, text(one, "recipientHash")),
+    }))
+}
+
+/// A copy is offered only for those who miss the mail.
+async fn next_steps(invocation: &Invocation<'_, impl Host>, standing: &Standing<'_>, history: &Value) -> Vec<Step> {
     let (id, send_again) = (standing.id, history.get("sendAgain").unwrap_or_default());
     let mut copies = Vec::from_iter(texts(history, "sentAgainAs"));
     copies.extend(Some(standing.state_of).filter(|id| !id.is_empty() && !copies.contains(id)));
@@ -82,45 +99,26 @@ async fn next_steps(
             .iter()
             .map(|copy| Step::open_mail("See whether its copy has arrived", copy)),
     );
-    let why_suppressed = |who: &str, hash| {
-        Step::new(
-            &format!("See why {who} is suppressed"),
-            "recipient",
-            &[("recipientHash", hash)],
-        )
-    };
     if standing.status == Status::Suppressed && !standing.suppressed_for.is_empty() {
-        steps.push(why_suppressed("the recipient", standing.recipient_hash));
+        let recipient = [("recipientHash", standing.recipient_hash)];
+        steps.push(Step::new(
+            "See why the recipient is suppressed",
+            "recipient",
+            &recipient,
+        ));
     }
-    let missed = list(history, "recipients")
-        .zip(1..)
-        .filter(|(one, _)| is_missed(text(one, "state")));
-    let missed: Vec<(&Value, u32)> = missed.collect();
-    let has_missed = is_missed(text(history, "state")) || !missed.is_empty();
-    // The Worker's warning goes by one mail's results. Those of a copy for several people do not show who has the mail
-    // that it repeats, so these steps neither make such a copy nor start from one.
-    let is_shared_copy = standing.has_several_recipients && !text(history, "resendOf").is_empty();
-    let is_owed = has_missed && is_set(send_again, "possible") && !is_shared_copy;
-    let can_copy = is_owed && !standing.has_several_recipients && try_copy(invocation, id, "").await == Trial::Harmless;
-    for (one, number) in missed.iter().filter(|_| is_owed) {
-        let (hash, who) = (text(one, "recipientHash"), format!("recipient {number}"));
-        let selection = [("id", id), ("recipientHash", hash)];
-        let mut without_step = |why: &str| answer.say(&format!("No copy is offered for {who}. {why}"));
-        match try_copy(invocation, id, hash).await {
-            Trial::Harmless => steps.push(Step::new(
-                &format!("Send again to {who} alone"),
-                "send_again",
-                &selection,
-            )),
-            Trial::Suppressed => steps.push(why_suppressed(&who, hash)),
-            Trial::Warned(warning) => without_step(&warning),
-            Trial::Other => without_step("Its dry run has failed or was refused."),
-        }
+    let somebody_misses_it = standing.people.iter().any(Person::misses_it);
+    let state = text(history, "state");
+    let has_missed = somebody_misses_it || (is_missed(state) && !matches!(state, "expired" | "canceled"));
+    let is_owed = has_missed && is_set(send_again, "possible");
+    let can_copy = is_owed && (somebody_misses_it || is_copy_harmless(invocation, id).await);
+    // A corrected address cannot be tried.
+    let can_readdress =
+        has_missed && (copies.is_empty() || somebody_misses_it) && is_set(send_again, "toAnotherAddress");
+    for person in &standing.people {
+        steps.extend(standing.steps_for(person, can_copy, can_readdress));
     }
-    // A corrected address cannot be tried. With several recipients, one person's copy does not settle the others'.
-    let needs_address =
-        (has_missed || standing.status == Status::DeadLetter) && (copies.is_empty() || !missed.is_empty());
-    for step in standing.steps(can_copy, needs_address && is_set(send_again, "toAnotherAddress")) {
+    for step in standing.steps(can_copy, can_readdress) {
         if !must_fail(invocation, &step).await {
             steps.push(step);
         }
@@ -136,20 +134,16 @@ async fn next_steps(
 }
 
 /// Lists the state of each of several recipients.
-fn recipients(history: &Value, answer: &mut Answer) {
-    for (recipient, number) in list(history, "recipients").zip(1..) {
-        let who = match text(recipient, "address") {
-            "" => format!("Recipient {number}"),
-            address => format!("Recipient {number}, {address}"),
-        };
-        let state = match text(recipient, "state") {
-            _ if is_set(recipient, "unclear") => "Not known",
-            state if is_set(recipient, "leftOut") && state != "bounced" => "Left out",
-            state => state_name(state),
-        };
-        answer.detail(&format!("{who}: {state}"));
+fn recipients(people: &[Person<'_>], answer: &mut Answer) {
+    for one in people {
+        let mut parts = vec![format!("{}: {}.", recipient_name(one.number, one.address), one.label())];
+        parts.extend(Some(one.reason()).filter(|reason| !reason.is_empty()));
+        if !one.copy_id.is_empty() {
+            parts.push(format!("Their copy {}: {}.", one.copy_id, state_name(one.copy_state)));
+        }
+        answer.detail(&parts.join(" "));
     }
-    if list(history, "recipients").any(|recipient| is_set(recipient, "unclear")) {
+    if people.iter().any(|one| one.is_unclear) {
         answer.detail(UNCLEAR);
     }
 }
@@ -163,15 +157,15 @@ fn facts(standing: &Standing<'_>, body: &Value, history: &Value, answer: &mut An
     answer.facts(&[
         (
             "Recipient",
-            if standing.has_several_recipients {
-                String::new()
-            } else {
+            if standing.people.is_empty() {
                 joined("to")
+            } else {
+                String::new()
             },
         ),
         ("Subject", text(history, "subject").to_owned()),
         ("Reason", standing.reason()),
-        ("Suppressed", standing.suppression().to_owned()),
+        ("Suppressed", standing.suppression()),
         (next_label, format!("{next_text}{next_time}")),
         ("Wrong data", Vec::from_iter(errors).join(" ")),
         ("Repeats", text(history, "resendOf").to_owned()),

@@ -10,29 +10,10 @@ use sealpost::operate::catalogue::{DRY_RUN, Operation};
 use sealpost::operate::wording::Step;
 use sealpost::operate::wording::outcomes::RetryCounts;
 
-/// The result of the dry run.
-#[derive(PartialEq, Eq)]
-pub(super) enum Trial {
-    Harmless,
-    /// It is refused, because its recipient is suppressed.
-    Suppressed,
-    /// It has this warning.
-    Warned(String),
-    /// It is refused for another reason, or has failed.
-    Other,
-}
-
-/// Tries a copy for the recipient with this hash, or for all if that is empty.
-pub(super) async fn try_copy(invocation: &Invocation<'_, impl Host>, id: &str, recipient_hash: &str) -> Trial {
-    let step = Step::new("", "send_again", &[("id", id), ("recipientHash", recipient_hash)]);
-    match dry_run(invocation, &step).await {
-        Some(response) if response.has_code("recipient_suppressed") => Trial::Suppressed,
-        Some(response) if !response.is_refused() => match text(&response.body, "warning") {
-            "" => Trial::Harmless,
-            warning => Trial::Warned(warning.to_owned()),
-        },
-        Some(_) | None => Trial::Other,
-    }
+/// Whether a copy of the mail would be made without a warning.
+pub(super) async fn is_copy_harmless(invocation: &Invocation<'_, impl Host>, id: &str) -> bool {
+    let response = dry_run(invocation, &Step::new("", "send_again", &[("id", id)])).await;
+    response.is_some_and(|response| !response.is_refused() && text(&response.body, "warning").is_empty())
 }
 
 /// Whether the mail's state rules this step out. A role that is too low does not, since the step names its role.

@@ -7,7 +7,7 @@ SELECT
   coalesce(reported.cause, l.refused) AS cause,
   -- `l.secret` holds no secret. It is 'stored' if the mail carries the one-time code that came with the row, and
   -- 'reused' if the row repeated or corrected a request and the mail kept the earlier code.
-  reported.delivery, l.secret,
+  reported.delivery, l.secret, {furthest_results} AS recipients,
   coalesce(reported.updated_at, l.closed_at, l.created_at) AS updated_at
 FROM json_each(:ids) j
 LEFT JOIN letterbox l ON l.id = j.value
