@@ -19,7 +19,7 @@ const KEYS_MAX = 200;
  */
 export type KeyStatus = Status | 'in_outbox' | 'refused' | 'absent' | 'not_recorded';
 
-export interface KeyState extends Pick<Standing, 'id' | 'cause' | 'delivery'> {
+export interface KeyState extends Pick<Standing, 'id' | 'cause' | 'delivery' | 'recipients'> {
   status: KeyStatus;
 }
 
@@ -104,8 +104,9 @@ export async function lookUp({ post }: Connection, mails: readonly Key[], option
 
 /** `none` is the status of a key without a mail. */
 export function stateOf({ state, refusal }: KeyAnswer, none: KeyStatus): KeyState {
-  const { id = null, status, cause, delivery = null } = state ?? {};
-  return { id, status: status ?? none, cause: cause ?? refusal?.errors?.[0]?.code ?? null, delivery };
+  const { id = null, status, cause, delivery = null, recipients } = state ?? {};
+  const own = { id, status: status ?? none, cause: cause ?? refusal?.errors?.[0]?.code ?? null, delivery };
+  return recipients ? { ...own, recipients } : own;
 }
 
 /** Makes a `statusByKey`. `many` gets as many keys as fit into a request. */

@@ -99,7 +99,8 @@ const STEPS = [
   ['reveal-mails --ids {sent}', 0, /command-sent-0@example\.org/],
   ['timeline {sent}', 0, /The provider accepted it\./],
   ['message {sent}', 0, /^ To +.*command-sent-0@example\.org/m],
-  ['send-again {sent} --to command-again@example.org --yes', 0, /^A new email was queued for command-again@example\.org\.\n.*explain ntc_/s],
+  ['send-again {sent} --to command-again@example.org --yes', 3, /\(whose_required\)/],
+  ['send-again {sent} --to command-again@example.org --whose nobody --yes', 0, /^A new email was queued for command-again@example\.org\.\n.*explain ntc_/s],
   ['send-again {waiting} --yes', 3, /\(not_finished\)/],
   ['rates --days 2', 0, /^Since .* (were|was) sent: .*\n notice +[1-9]/s],
   ['cancel {waiting}', 4, /--yes/],
@@ -330,7 +331,7 @@ describe('the command', () => {
   test('no next step sends a second email to somebody who has it, or still may get it', async () => {
     const [ann, bo, di, ed] = ['ann', 'bo', 'di', 'ed'].map((name) => `${name}@second.example.org`);
     const [alone, all] = await mailed(notice('cy@second.example.org'), notice([ann, bo, di, ed]));
-    const warning = /^The first email has reached somebody who gets this one, or still may/m;
+    const warning = /^The first email may still reach somebody who gets this one/m;
     assert.doesNotMatch((await sealpost(`explain ${alone.id}`)).out, /send-again/);
     assert.match((await sealpost(`send-again ${alone.id} --dry-run`)).out, warning);
 
@@ -340,37 +341,31 @@ describe('the command', () => {
       assert.equal((await stack.receipt(event, signed(event))).status, 200);
     }
     assert.match((await sealpost(`send-again ${all.id} --dry-run`)).out, warning);
-    const offered = async () => (await sealpost(`explain ${all.id}`)).out.match(/^(Send again|See why).*?(?=: npx)/gm);
-    assert.deepEqual(await offered(), ['Send again to recipient 2 alone', 'Send again to recipient 3 alone', 'See why recipient 4 is suppressed']);
+    const offered = async () => (await sealpost(`explain ${all.id}`)).out.match(/^(Send again|Lift the).*?(?=( \(as an admin\))?: npx)/gm);
+    assert.deepEqual(await offered(), ['Send again to recipient 2 alone', 'Send again to recipient 3 alone', 'Lift the suppression of recipient 4']);
     const toBo = async (more) => (await follow(await sealpost(`explain ${all.id}`), 'Send again to recipient 2 alone', more)).out;
     assert.match(await toBo(' --dry-run'), /Recipient 1 does not get it\. The first email: Sent\.\n.*Recipient 2 gets it\. The first email: Bounced\./);
     assert.doesNotMatch(await toBo(' --yes'), /second one|Another copy/);
     // Bo's copy says nothing about Di's.
-    assert.deepEqual(await offered(), ['Send again to recipient 3 alone', 'See why recipient 4 is suppressed']);
-    assert.match((await sealpost(`explain ${all.id}`)).out, /^No copy is offered for recipient 2\. Another copy.*^Send to another address/ms);
-    // A copy for everybody leaves Ed out, and does not show who has the first email.
+    assert.deepEqual(await offered(), ['Send again to recipient 3 alone', 'Lift the suppression of recipient 4']);
+    assert.match((await sealpost(`explain ${all.id}`)).out, /^ {2}Recipient 2, [^\n]* Their copy ntc_.*^Send to another address/ms);
+    // A copy for everybody leaves Ed out, so he alone is offered one after the lift.
     const shared = JSON.parse((await sealpost(`send-again ${all.id} --yes --json`)).out).id;
     await settled([shared], { ticks: true });
     assert.equal((await sealpost(`lift-suppression --address ${ed} --yes`)).code, 0);
-    assert.doesNotMatch((await sealpost(`explain ${shared}`)).out, /^Send again/m);
+    assert.deepEqual((await sealpost(`explain ${shared}`)).out.match(/^Send again.*?(?=: npx)/gm), ['Send again to recipient 4 alone']);
     await settled(JSON.parse((await sealpost(`timeline ${all.id} --json`)).out).sentAgainAs, { ticks: true });
   });
 
-  test('no next step makes the app see an email as sent whose only addressee has none', async () => {
+  test('after the lift, the next step sends an email to everybody whom its suppressed addressee has kept it from', async () => {
     const [yan, ivan] = ['yan', 'ivan'].map((name) => `${name}@cc.example.org`);
     assert.equal((await sealpost(`suppress --address ${yan} --yes`)).code, 0);
     const [mail] = await mailed(notice(yan, { cc: ivan }));
     const explained = await sealpost(`explain ${mail.id}`);
-    assert.match(explained.out, /^No copy is offered for recipient 2\. The app would then see the email as sent/m);
-    assert.doesNotMatch(explained.out, /^Send again/m);
     await follow(explained, 'Lift the suppression', ' --yes');
-    const lifted = await follow(explained, 'Then come back');
-    assert.deepEqual(lifted.out.match(/^(No copy|Send again).*?\d/gm), ['No copy is offered for recipient 2', 'Send again to recipient 1']);
-    await follow(lifted, 'Send again to recipient 1 alone', ' --yes');
-    const copiesEnd = async () => settled(JSON.parse((await sealpost(`timeline ${mail.id} --json`)).out).sentAgainAs, { ticks: true });
-    await copiesEnd();
-    await follow(await sealpost(`explain ${mail.id}`), 'Send again to recipient 2 alone', ' --yes');
-    await copiesEnd();
+    const copy = await follow(await follow(explained, 'Then come back'), 'Send again', ' --yes');
+    assert.match(copy.out, /^A new email was queued for 2 of its 2 recipients\./);
+    await settled(JSON.parse((await sealpost(`timeline ${mail.id} --json`)).out).sentAgainAs, { ticks: true });
   });
 
   test('each view of personal data is logged, and --json, search and a viewer get none', async (context) => {

@@ -130,7 +130,7 @@ impl Copied {
             text += " ALLOWED_RECIPIENTS keeps it from them.";
         }
         if self.replaces_dead_letter {
-            text += " It takes the place of the dead letter, which goes to nobody any more.";
+            text += " It takes the place of the dead letter. Whoever it leaves out is still owed the email.";
         }
         text
     }
