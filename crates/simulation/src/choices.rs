@@ -64,6 +64,8 @@ pub enum RandomStream {
     Bounces,
     /// Everything in the scene in which an app replaces and cancels its mails.
     Changes,
+    /// Everything in the scene in which mails go to several people.
+    Recipients,
 }
 
 /// The names of the tapes in saved runs (`finds/*.txt`), in the order of `RandomStream`.
@@ -93,10 +95,11 @@ pub const TAPE_NAMES: [&str; STREAMS] = [
     "bystander",
     "bounces",
     "changes",
+    "recipients",
 ];
 
 /// How many streams there are.
-pub const STREAMS: usize = 25;
+pub const STREAMS: usize = 26;
 
 /// The tapes of one run.
 pub type Tapes = [Vec<u32>; STREAMS];

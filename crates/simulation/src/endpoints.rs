@@ -36,6 +36,7 @@ pub const EVENTS_QUEUE: &str = "the queue of events";
 #[derive(Clone, Debug, Default)]
 pub struct SimRequest {
     pub method: &'static str,
+    /// With any query.
     pub path: String,
     pub body: String,
     pub authorization: Option<&'static str>,
@@ -140,9 +141,11 @@ async fn handle_queue_event(worker: &Worker, body: String) -> u16 {
 async fn handle_http(worker: &Worker, instance: Instance, sim_request: &SimRequest, handler_state: &RefCell<Handler>) {
     let config = worker.config();
     let headers = sim_request.headers();
+    let (path, query) = sim_request.path.split_once('?').unzip();
     let request = Request {
         method: sim_request.method,
-        path: &sim_request.path,
+        path: path.unwrap_or(&sim_request.path),
+        query,
         authorization: sim_request.authorization,
         origin: sim_request.origin,
         content_type: Some("application/json"),

@@ -105,9 +105,11 @@ pub enum Invariant {
     /// The mail of a key's last row goes out, an equal one does not go out again, and a mail that was replaced or
     /// canceled gets no call from a Worker that claims it later.
     LastRowWins,
+    /// Each recipient gets a wanted mail once, or is listed among those whose mail did not arrive.
+    EachPersonOnce,
 }
 
-pub const INVARIANTS: [Invariant; 42] = [
+pub const INVARIANTS: [Invariant; 43] = [
     Invariant::NothingLost,
     Invariant::OneMailPerFact,
     Invariant::NoFalseFailure,
@@ -150,6 +152,7 @@ pub const INVARIANTS: [Invariant; 42] = [
     Invariant::UrgentBystanderPrompt,
     Invariant::QuotaLosesNothing,
     Invariant::LastRowWins,
+    Invariant::EachPersonOnce,
 ];
 
 impl Invariant {
@@ -203,7 +206,8 @@ impl Invariant {
             | Self::DailyLimitKept
             | Self::BouncesPauseOnce
             | Self::QuotaLosesNothing
-            | Self::LastRowWins => Class::Safety,
+            | Self::LastRowWins
+            | Self::EachPersonOnce => Class::Safety,
         }
     }
 
@@ -251,6 +255,7 @@ impl Invariant {
             Self::UrgentBystanderPrompt => ("B1", "no guard holds a good urgent mail"),
             Self::QuotaLosesNothing => ("B2", "a full account: no loss, an alarm, few calls"),
             Self::LastRowWins => ("C1", "under one key, the last row wins"),
+            Self::EachPersonOnce => ("C2", "each person has the mail once, or is listed"),
         }
     }
 }

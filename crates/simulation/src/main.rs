@@ -54,6 +54,7 @@ mod progress;
 mod provider_events;
 mod queue;
 mod rate_limited;
+mod recipients;
 mod recovery;
 mod replacing;
 mod report;

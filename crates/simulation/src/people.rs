@@ -21,7 +21,7 @@ use super::plan::WorkerVersion;
 use super::sim::Sim;
 use super::store::OutboxRow;
 
-const OPERATOR: &str = "Bearer operator";
+pub const OPERATOR: &str = "Bearer operator";
 const APP: &str = "Bearer producer";
 /// The most attempts for one request, and the wait between two attempts in ms.
 const ATTEMPTS_MAX: u32 = 4;

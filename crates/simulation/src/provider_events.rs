@@ -262,18 +262,20 @@ fn build_event(
     let mut body = sim.with_provider(scope, |model| {
         model.event_about(Millis::new(at), message_id, &kind, to, extra).ok()
     })?;
+    let hash = hash_of(sim.config(WorkerVersion::First), to);
     if via_cloudflare {
-        body = to_cloudflare_event(&body, &format!("{message_id}-{}-{at}", planned.event_type))?;
+        body = to_cloudflare_event(&body, &format!("{message_id}-{}-{at}-{hash:.8}", planned.event_type))?;
     }
     // Cloudflare's events never have tags.
     let tagged = mail_id == MailId::Included && !via_cloudflare;
-    let suppresses = planned.suppresses && (via_cloudflare || resend_names_recipient(sim, scope, message_id, to));
+    let person = names_recipient(sim, scope, message_id, to).then_some(hash);
     let reported = ReportedEvent {
         message_id: message_id.to_owned(),
         event_type: planned.event_type,
         at,
         tagged,
-        suppresses: suppresses.then(|| hash_of(sim.config(WorkerVersion::First), to)),
+        suppresses: person.clone().filter(|_| planned.suppresses),
+        person,
         acknowledged_at: 0,
         is_soft: planned.is_soft_bounce(),
         may_be_out_of_office: !via_cloudflare && planned.resembles_out_of_office(),
@@ -282,13 +284,16 @@ fn build_event(
     Some((body, reported))
 }
 
+/// Whether an event about this recipient makes clear who is meant. Cloudflare's always does.
+///
 /// Resend's event about a cc or bcc recipient lists the mail's To addresses instead. The Worker can therefore be sure
 /// who is meant only if that person is the mail's sole recipient, or one of several To addresses.
-fn resend_names_recipient(sim: &Sim, scope: &str, message_id: &str, to: &str) -> bool {
+pub fn names_recipient(sim: &Sim, scope: &str, message_id: &str, to: &str) -> bool {
     sim.with_provider(scope, |model| {
-        let mail = model.ledger().find(message_id).map(|sent| &sent.mail);
-        mail.is_some_and(|mail| {
-            mail.recipients().count() == 1 || (mail.to.len() > 1 && mail.to.iter().any(|one| one.contains(to)))
+        model.ledger().find(message_id).is_some_and(|sent| {
+            let mail = &sent.mail;
+            let is_one_of_several = mail.to.len() > 1 && mail.to.iter().any(|one| one.contains(to));
+            sent.is_binding || mail.recipients().count() == 1 || is_one_of_several
         })
     })
 }

@@ -112,6 +112,9 @@ pub const REQUIRED_SITUATIONS: &[&str] = &[
     "bystander: an account was at its limit",
     // An app replaces and cancels its mails.
     "changes: an equal mail was kept",
+    // Mails go to several people.
+    "recipients: a blocked one was reported",
+    "people: each was counted",
 ];
 
 /// Counts of one run or of many.

@@ -3,7 +3,7 @@
 //! 1. In the fault phase, apps and operators use one or more versions of the Worker while faults are injected.
 //! 2. In the quiet phase, faults stop, the last version is deployed, and every mail must reach a final state.
 //! 3. Some runs then play scripted scenarios, or skip ahead past the retention period.
-//! 4. Some runs that have broken nothing end with the scene of `replacing.rs`, in a world of its own.
+//! 4. Some runs that have broken nothing end with the scene of `replacing.rs` or `recipients/`, in a world of its own.
 //!
 //! Throughout, the *oracle* checks invariants, which are listed in `invariant.rs`. A *row* is a mail's row in `outbox`.
 //! Its `relay_at` is when the relay must next look at it, and is unset once the mail is finished.
@@ -32,6 +32,7 @@ use super::people;
 use super::plan::{HELD_FAMILY, RunPlan, WorkerVersion};
 use super::planted::Planted;
 use super::rate_limited;
+use super::recipients;
 use super::recovery;
 use super::replacing;
 use super::report::Report;
@@ -82,11 +83,17 @@ pub fn run(choices: Choices, store: &Rc<Store>, planted: &'static Planted, keep_
     }
     let outcome = finish(&sim);
     sim.kernel.end();
-    if !outcome.violations.is_empty() || !replacing::is_drawn(&sim.choices) {
+    if !outcome.violations.is_empty() {
         return outcome;
     }
     // The scene's trace and tapes include those of the run.
-    let mut whole = replacing::play(&sim);
+    let mut whole = if replacing::is_drawn(&sim.choices) {
+        replacing::play(&sim)
+    } else if recipients::is_drawn(&sim.choices) {
+        recipients::play(&sim)
+    } else {
+        return outcome;
+    };
     whole.report.add(&outcome.report);
     whole.report.seeds = 1;
     whole

@@ -132,6 +132,19 @@ impl Apps {
         }
     }
 
+    /// An app whose webhook always works.
+    pub fn listening() -> Self {
+        Self {
+            is_on: true,
+            routes: Routes {
+                has_endpoint: [true, false],
+                is_shop_isolated: false,
+            },
+            is_calm: true,
+            ..Self::default()
+        }
+    }
+
     /// Configures both endpoints, turns random faults off, and makes one endpoint hang for the first ten minutes.
     fn with_hanging_endpoint(self, hanging: usize) -> Self {
         Self {

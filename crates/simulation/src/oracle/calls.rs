@@ -77,7 +77,7 @@ impl Oracle {
         let state = &mut *state;
         state.check_same_bytes(key, body, provider);
         for fact in state.facts_in(body) {
-            state.check_recipients_and_files(&fact, body);
+            state.check_recipients_and_files(&fact, key, body);
             state.check_single_key(&fact, key);
         }
         state.check_link_in_request(key, body);

@@ -41,6 +41,7 @@ impl Oracle {
         if !Rc::ptr_eq(&attempts_before, &state.attempts) {
             state.check_attempt_owners(who, &attempts_before);
         }
+        state.check_left_out(commit);
         state.check_limits_after_commit(commit);
         state.check_bulk_admission(commit);
         state.check_pauses_after_commit(commit);

@@ -126,13 +126,18 @@ impl State {
     /// |-----------------------------------------------------------|--------------------------------|
     /// | a mail that an app submitted                              | its own                        |
     /// | an operator's resend of an `unknown` mail (`resend_of`)   | the original's                 |
-    /// | an operator's copy (`copy_of`) that replaces its original | the original's                 |
+    /// | a copy (`copy_of`) that is not for the first recipient    | its own                        |
+    /// | any other copy that replaces its original                 | the original's                 |
     /// | any other copy, if the original has not gone out          | the original's                 |
     /// | any other copy, if the original counts as gone out        | its own, as it is another mail |
     fn inherited_id(&self, row_id: &str) -> Option<&String> {
         let row = self.rows.get(row_id)?;
         let original = self.rows.get(row.resend_of.as_ref().or(row.copy_of.as_ref())?)?;
         let app_visible_id = self.ids.app_visible_id.get(&original.id)?;
+        let is_for_first = |person: &String| *person == original.recipient_hash || row.copy_for == original.copy_for;
+        if !row.copy_for.as_ref().is_none_or(is_for_first) {
+            return None;
+        }
         let has_gone = ["sent", "external", "shadowed"].contains(&self.ids.groups[app_visible_id].state.as_str());
         (row.resend_of.is_some() || original.cause == "replaced_by_copy" || !has_gone).then_some(app_visible_id)
     }

@@ -27,6 +27,7 @@ mod event_log;
 mod events;
 mod fallback;
 mod ids;
+mod left_out;
 mod limits;
 mod messages;
 mod order;
@@ -219,6 +220,8 @@ struct State {
     /// For each row that an operator created as a copy, the obligation that it fulfils. A dead letter never went out,
     /// so its copy takes over the original's obligation. Any other copy has a new one.
     obligation_of_copy: BTreeMap<RowId, Obligation>,
+    /// What is expected of each copy that goes to only one of its fact's recipients.
+    copies_for_one: BTreeMap<RowId, ExpectedMail>,
 
     // The database.
     transactions: u64,
@@ -287,6 +290,8 @@ struct State {
     ever_suppressed: BTreeSet<(String, String)>,
     /// The hashes of recipients whose suppression they or an operator requested.
     manually_suppressed: BTreeSet<String>,
+    /// The rows that went without a blocked recipient and have reported that, each with that recipient's hash.
+    reported_left_out: BTreeSet<(RowId, String)>,
 
     // The replay of the Worker's event log.
     /// The sequence number of the last entry of the event log that has been checked.

@@ -19,6 +19,8 @@ pub struct ReportedEvent {
     pub at: i64,
     /// Whether the event carries Sealpost's id of the mail.
     pub tagged: bool,
+    /// The hash of the recipient whom it is about, unless it leaves that unclear.
+    pub person: Option<String>,
     /// The hash of the recipient whom this event must suppress, if any.
     pub suppresses: Option<String>,
     /// When the Worker acknowledged the event.

@@ -38,6 +38,13 @@ impl ExpectedMail {
 }
 
 impl Oracle {
+    /// Returns the rows that have this address among their recipients.
+    pub fn rows_to(&self, address: &str) -> Vec<OutboxRow> {
+        let state = self.inner.borrow();
+        let has_it = |row: &&OutboxRow| state.recipients_of(row).iter().any(|one| one.address == address);
+        state.rows.values().filter(has_it).cloned().collect()
+    }
+
     /// Checks that a request by a version with `ALLOWED_RECIPIENTS` contains only allowed addresses.
     pub fn check_allowed_recipients(&self, body: &str) {
         let mut state = self.inner.borrow_mut();
@@ -54,7 +61,20 @@ impl Oracle {
 
 impl State {
     pub(super) fn expected_mail_of(&self, row: &OutboxRow) -> Option<&ExpectedMail> {
-        self.facts.get(self.fact_of.get(&row.id)?)
+        let of_fact = || self.facts.get(self.fact_of.get(&row.id)?);
+        self.copies_for_one.get(&row.id).or_else(of_fact)
+    }
+
+    /// Expects of a new copy for one person that it goes to that person alone, in `to`.
+    pub(super) fn narrow_recipients(&mut self, row: &OutboxRow) {
+        let Some(mut mail) = self.expected_mail_of(row).filter(|_| row.copy_for.is_some()).cloned() else {
+            return;
+        };
+        mail.recipients.retain(|one| one.hash == row.recipient_hash);
+        for recipient in &mut mail.recipients {
+            recipient.field = "to";
+        }
+        self.copies_for_one.insert(row.id.clone(), mail);
     }
 
     /// Returns the facts that have a recipient's address in `text`.
@@ -69,8 +89,10 @@ impl State {
     }
 
     /// Checks that a request body has this fact's attachments and recipients.
-    pub(super) fn check_recipients_and_files(&mut self, fact: &str, body: &str) {
-        let expected_mail = self.facts[fact].clone();
+    pub(super) fn check_recipients_and_files(&mut self, fact: &str, key: &str, body: &str) {
+        let row_id = self.row_of_fact_under_key(key, fact);
+        let of_copy = row_id.and_then(|id| self.copies_for_one.get(&id));
+        let expected_mail = of_copy.unwrap_or_else(|| &self.facts[fact]).clone();
         if expected_mail.recipients.len() == 1 && expected_mail.files.is_empty() {
             return;
         }

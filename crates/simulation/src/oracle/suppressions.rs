@@ -23,6 +23,10 @@ use crate::store::{OutboxRow, Store};
 const LIFTED_AT: &str = "SELECT coalesce(max(at), 0) FROM suppression_history
   WHERE recipient_hash = ?1 AND family = '*' AND change = 'lifted'";
 
+/// The same for the lifts of a suppression that a bounce had set.
+const BOUNCE_LIFTED_AT: &str = "SELECT coalesce(max(at), 0) FROM suppression_history
+  WHERE recipient_hash = ?1 AND family = '*' AND change = 'lifted' AND reason = 'bounced'";
+
 /// Selects when an event (in table `receipts`) was applied to its mail, for comparison with the time of a lift. A
 /// deleted event gives 0, which is before any lift, and one that is not applied yet gives `i64::MAX`, which is after.
 /// The parameter is the message id, a space and the event type (`news`).
@@ -75,10 +79,13 @@ impl State {
     ///
     /// For example, a mail bounces at 10:00, and an operator lifts the suppression at 11:00. If the provider reports
     /// that bounce again, the lift must stand. So some event must have occurred later than all those that Sealpost had
-    /// acknowledged and applied before the lift. `skew_ms` allows for clocks that differ.
+    /// acknowledged and applied before the lift. `skew_ms` allows for clocks that differ. A bounce from before the lift
+    /// of another bounce never counts, however late it is reported.
     fn has_new_suppressing_event(&self, hash: &str, store: &Store) -> bool {
         let suppresses_recipient = |reported: &&ReportedEvent| reported.suppresses.as_deref() == Some(hash);
-        let occurred_events = self.occurred_events.iter().filter(suppresses_recipient);
+        let bounce_lifted_at = store.one_number(BOUNCE_LIFTED_AT, hash);
+        let counts = |reported: &&ReportedEvent| reported.event_type != "bounced" || reported.at >= bounce_lifted_at;
+        let occurred_events = self.occurred_events.iter().filter(suppresses_recipient).filter(counts);
         let Some(latest_event_at) = occurred_events.map(|reported| reported.at).max() else {
             return false;
         };

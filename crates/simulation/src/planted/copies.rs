@@ -34,14 +34,14 @@ pub static ALL: [Planted; 7] = [
     in_sql(
         "copies: a delivery after the bounce is overlooked",
         OneMailPerFact,
-        &[("AND later.at >= m.delivery_at", "AND false")],
+        &[("WHEN is_miss AND person IS NOT NULL AND", "WHEN false AND")],
     ),
     in_sql(
         "copies: two operators copy one bounced mail",
         OneMailPerFact,
         &[(
-            "SELECT 'copied' FROM outbox o WHERE id = :id AND",
-            "SELECT 'copied' FROM outbox o WHERE id = :id AND false AND",
+            "SELECT 'copied' FROM outbox_people o WHERE id = :id AND",
+            "SELECT 'copied' FROM outbox_people o WHERE id = :id AND false AND",
         )],
     ),
     in_sql(

@@ -11,6 +11,7 @@ use super::{NO_BUG, Planted, all};
 use crate::choices::Choices;
 use crate::days::first_violation;
 use crate::oracle::Violation;
+use crate::recipients;
 use crate::replacing;
 use crate::run;
 use crate::runner::parallel_map;
@@ -78,6 +79,10 @@ fn has_feature(bug: &Planted, seed: u64) -> bool {
         Some("changes") => replacing::is_drawn(&Choices::from_seed(seed)),
         Some("cloudflare") => plan.profile.provider() == "cloudflare" && plan.full_messages.is_on,
         Some("limits") => !plan.successive_limits.is_empty(),
+        Some("people") => {
+            let choices = Choices::from_seed(seed);
+            !replacing::is_drawn(&choices) && recipients::is_drawn(&choices)
+        }
         Some("quiet hours") => plan.facts.iter().any(races_quiet_hours),
         Some("urgent") => plan.urgency != Urgency::None && plan.bystander.is_none(),
         _ => true,

@@ -29,6 +29,7 @@ mod ports;
 mod provider_events;
 mod publish;
 mod rate_limit;
+mod recipients;
 mod records;
 mod times;
 mod urgent;
@@ -181,6 +182,7 @@ pub fn all() -> Vec<&'static Planted> {
     all.extend(&bystander::ALL);
     all.extend(&waking::ALL);
     all.extend(&changes::ALL);
+    all.extend(&recipients::ALL);
     all
 }
 

@@ -15,7 +15,7 @@ pub const ALL: [&Planted; 19] = [
     &PROOF_SPARES_UNKNOWN,
     &PROOF_NEEDS_THE_CLAIM,
     &LAST_ARRIVAL_WINS,
-    &LATEST_EVENT_WINS,
+    &ANY_DELIVERY_WINS,
     &NEVER_JOINED,
     &EVERY_BOUNCE,
     &COMPLAINTS_ONLY_SHOWN,
@@ -91,13 +91,13 @@ static LAST_ARRIVAL_WINS: Planted = Planted {
     ..BASE
 };
 
-/// The latest event sets the delivery status, even after a bounce or complaint.
-static LATEST_EVENT_WINS: Planted = Planted {
-    name: "delivered undoes bounced",
-    breaks: Invariant::EventLogReplays,
+/// A delivery outranks a bounce even if it came first, as when a server accepts a mail and then returns it.
+static ANY_DELIVERY_WINS: Planted = Planted {
+    name: "an earlier delivery undoes a bounce",
+    breaks: Invariant::NothingLost,
     sql: &[(
-        "ORDER BY failure_rank DESC, detail IS 'permanent' DESC,",
-        "ORDER BY at DESC,",
+        "AND at < max(iif(news IN ('delivered',",
+        "AND 0 < max(iif(news IN ('delivered',",
     )],
     ..BASE
 };
@@ -145,7 +145,10 @@ static OTHER_ENVIRONMENT: Planted = Planted {
 static OLD_EVENT_UNDOES_LIFT: Planted = Planted {
     name: "an old event undoes a lift",
     breaks: Invariant::SuppressionsRespected,
-    sql: &[("excluded.fact_at > coalesce(news_at, 0)", "true")],
+    sql: &[
+        ("excluded.fact_at > coalesce(news_at, 0)", "true"),
+        ("AND lift.at > report.at", "AND false"),
+    ],
     ..BASE
 };
 

@@ -220,6 +220,14 @@ impl Store {
             .expect("a transaction begins and ends");
     }
 
+    /// The rows written so far. Unlike a statement's own count, this includes what an insert into a view has changed.
+    fn total_changes(&self) -> i64 {
+        self.connection
+            .prepare_cached("SELECT total_changes()")
+            .and_then(|mut statement| statement.query_row([], |row| row.get(0)))
+            .expect("the engine counts")
+    }
+
     /// Runs one statement, compiling it on first use, and invalidates the cached tables that it may have changed.
     fn execute_statement(&self, requested: &Statement) -> rusqlite::Result<Rows> {
         let Statement { sql, names, args, .. } = requested;
@@ -233,9 +241,10 @@ impl Store {
             (*names, args.len()),
             "a statement has the same arguments each time: {sql}"
         );
+        let changes_before = self.total_changes();
         let rows = engine::bind_and_run(&mut compiled.statement, &compiled.parameter_indexes, args)?;
         let affected = self.connection.changes();
-        if affected > 0 {
+        if self.total_changes() > changes_before {
             self.cache.forget(|table| compiled.written_tables.contains(table));
         }
         Ok(Rows {

@@ -32,7 +32,8 @@ impl Store {
         let sql = "SELECT id, idempotency_key, family, status, cause, claim_token, claim_expires_at, relay_at,
                    next_attempt_at, not_before, not_after, request_sha256, provider_scope, provider_message_id, recipient_hash,
                    updated_at, delivery, resend_of, resolved_at, iif(request_id <> idempotency_key, request_id, NULL), seq,
-                   publish_count, doubts, revision, bulk, provider, copy_of, priority, created_at, request_position
+                   publish_count, doubts, revision, bulk, provider, copy_of, priority, created_at, request_position,
+                   copy_for
                  FROM outbox";
         let rows: Vec<OutboxRow> = self.query(sql, [], |row| {
             Ok(OutboxRow {
@@ -66,6 +67,7 @@ impl Store {
                 priority: row.get(27)?,
                 created_at: row.get(28)?,
                 position: row.get(29)?,
+                copy_for: row.get(30)?,
             })
         });
         rows.into_iter().map(|row| (row.id.clone(), row)).collect()

@@ -37,6 +37,8 @@ pub struct OutboxRow {
     pub resend_of: Option<String>,
     /// The id of the original, if this mail is an operator's copy.
     pub copy_of: Option<String>,
+    /// For a copy to one address, the hash of the recipient for whom it stands. It is empty if that is nobody.
+    pub copy_for: Option<String>,
     /// When an operator resolved its unknown outcome.
     pub resolved_at: Option<i64>,
     pub seq: i64,

@@ -200,9 +200,13 @@ impl State {
         self.check_no_orphaned_details(store);
     }
 
-    /// Records which app a new mail belongs to. A copy belongs to the app of its original.
+    /// Records which app a new mail belongs to. A copy belongs to the app of its original, but one for nobody
+    /// to none, so it must have no events.
     fn record_app_mail(&mut self, who: Invocation, row_id: &str) {
         let row = self.rows.get(row_id);
+        if row.is_some_and(|row| row.copy_for.as_deref() == Some("")) {
+            return;
+        }
         let original_id = row.and_then(|row| row.resend_of.as_ref().or(row.copy_of.as_ref()));
         let belongs_to_shop = match original_id.and_then(|id| self.events.mails.get(id)) {
             Some(original) => original.belongs_to_shop,
@@ -231,13 +235,18 @@ impl State {
 
     /// Checks that the list `to` in the event `id` names only recipients of its mail.
     fn check_event_recipients(&mut self, id: &str, mail: &str, to: &Json) {
-        let Some(expected_mail) = self.fact_of.get(mail).and_then(|fact| self.facts.get(fact)) else {
+        // A copy to a corrected address may have taken over the mail's id.
+        let rows = self.rows.values();
+        let rows = rows.filter(|row| self.ids.app_visible_id.get(&row.id).is_some_and(|id| id == mail));
+        let recipients = Vec::from_iter(rows.flat_map(|row| self.recipients_of(row)));
+        if recipients.is_empty() {
             return;
-        };
+        }
         let is_recipient = |address: &Json| {
             let address = address.as_str().unwrap_or_default();
-            let mut recipients = expected_mail.recipients.iter();
-            recipients.any(|recipient| recipient.address.eq_ignore_ascii_case(address))
+            recipients
+                .iter()
+                .any(|recipient| recipient.address.eq_ignore_ascii_case(address))
         };
         if !to.as_array().is_some_and(|to| to.iter().all(is_recipient)) {
             self.add_violation(
