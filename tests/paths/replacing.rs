@@ -360,3 +360,19 @@ async fn a_repeated_replacement_undoes_no_cancellation_that_was_stored_under_ano
     app.world.run_without_redelivery_for(10 * MINUTE, MINUTE).await;
     assert_eq!(app.subjects("o.status = 'canceled'").await, ["Monday"]);
 }
+
+#[tokio::test]
+async fn a_repeated_transaction_does_not_cancel_the_mail_that_an_equal_replacement_has_kept() {
+    for first in [plain("a", "Monday"), replace("a", "Monday")] {
+        let app = App::new().await;
+        app.store(first).await;
+        let bodies = app.world.transport.bodies();
+        let write = bodies
+            .iter()
+            .find(|body| body.contains("INSERT INTO intent_keys"))
+            .unwrap();
+        app.store(replace("a", "Monday")).await;
+        app.world.transport.execute_delayed(write);
+        assert_eq!(app.sent().await, ["Monday"]);
+    }
+}

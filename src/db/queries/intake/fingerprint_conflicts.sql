@@ -7,7 +7,7 @@
 --   other apps.
 -- - {fingerprint_differs} is true if `requested` and `existing` differ in recipient, content, attachments or sending
 --   window.
-SELECT requested.key AS position, existing.recipient_hash, existing.cause, {is_overtaken} AS is_overtaken
+SELECT requested.key AS position, existing.recipient_hash, existing.cause, EXISTS ({later_changes}) AS is_overtaken
 FROM json_each(:intents) requested
 LEFT JOIN outbox existing ON existing.id = coalesce({mail_by_key}, {mail_by_shared_key})
 WHERE iif(existing.id IS NULL, requested.value ->> 'contradicts', {fingerprint_differs})

@@ -7,7 +7,7 @@ SELECT
   iif(o.status = 'canceled', coalesce(
     (SELECT at FROM events WHERE outbox_id = o.id AND cause = 'committed' ORDER BY seq LIMIT 1), o.created_at
   ), NULL) AS canceled_mail_asked_at,
-  iif(o.status = 'canceled', {is_overtaken}, 0) AS is_overtaken,
+  iif(o.status = 'canceled', EXISTS ({later_changes}), 0) AS is_overtaken,
   -- Whether `requested` was merged into `o` because the app gave both the same label, such as "digest". Here and
   -- below, iif() saves the look-up, which AND would not.
   iif(o.send_id IS NULL, 0, {merged_fingerprint} IS NOT NULL) AS is_merged,
