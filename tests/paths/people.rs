@@ -206,6 +206,20 @@ async fn a_second_correction_settles_the_first_and_keeps_the_name() {
 }
 
 #[tokio::test]
+async fn a_correction_that_bounces_is_listed_although_an_earlier_copy_has_no_clear_result() {
+    let world = world_with(|_| {}).await;
+    send_and_report(&world, ADA, DEAD).await;
+    let id = record(&world, json!([ADA]), json!([ALAN])).await;
+    world.consume_all_once().await;
+    lift(&world, json!({})).await;
+    send_copy_and_deliver(&world, &id, json!({})).await;
+    report(&world, ADA, FULL).await;
+    let last = send_copy_and_deliver(&world, &id, json!({ "to": ADA })).await;
+    report(&world, ADA, FULL).await;
+    assert_eq!(listed(&world).await[0], last);
+}
+
+#[tokio::test]
 async fn a_dead_letters_copy_leaves_the_other_recipients_owed() {
     for (whose, status, other) in [("1", "sent", ALAN), (ALAN, "dead_letter", ADA)] {
         let mut world = world_with(|_| {}).await;

@@ -245,11 +245,8 @@ async fn left_out_recipients_are_reported_as_of_the_time_of_sending() {
     for shown in [&message(&world, id).await, &listed["items"][0]] {
         assert_eq!((&shown["to"], &shown["leftOut"]), (&to, &left_out));
     }
-    // `b` was the only address left in `to`, so the delivery event does not single `b` out, and counts for `c` too.
-    assert_eq!(
-        recipient_states(&world).await,
-        "suppressed delivered delivered suppressed"
-    );
+    // `b` was the only address left in `to`, so the delivery event may be about `c`, and counts for nobody.
+    assert_eq!(recipient_states(&world).await, "suppressed sent sent suppressed");
 }
 
 #[tokio::test]
@@ -294,10 +291,9 @@ async fn each_recipient_has_their_own_result_also_after_the_retention() {
         "{timeline}"
     );
 
-    // After the seven-day retention, a recipient's bounce is still known, but a delivery is not.
     world.clock.advance(8 * DAY);
     world.tick().await;
-    assert_eq!(recipient_states(&world).await, "sent bounced sent sent");
+    assert_eq!(recipient_states(&world).await, "delivered bounced sent sent");
     world.record(&[mail_to_four_recipients("2")]).await;
     world.consume_all_once().await;
     assert_eq!(crate::recipients::recipient_initials(&world)[1], "a/c/d");
@@ -342,7 +338,7 @@ async fn an_open_by_one_recipient_does_not_clear_anothers_bounce() {
 }
 
 #[tokio::test]
-async fn after_delivery_to_everybody_a_general_transient_bounce_counts_as_an_auto_reply() {
+async fn a_delivery_that_lists_several_people_clears_nobodys_bounce() {
     let world = TestWorld::new().await;
     let id = world.record_one(mail_to_four_recipients("1")).await;
     world.consume_all_once().await;
@@ -355,11 +351,8 @@ async fn after_delivery_to_everybody_a_general_transient_bounce_counts_as_an_aut
         json!({ "bounce": { "type": "Transient", "subType": "General" } }),
     )
     .await;
-    assert_eq!(world.mail_details(&id).await["delivery"], "delivered");
-    assert_eq!(
-        recipient_states(&world).await,
-        "delivered delivered delivered delivered"
-    );
+    assert_eq!(world.mail_details(&id).await["delivery"], "bounced");
+    assert_eq!(recipient_states(&world).await, "sent bounced sent sent");
 }
 
 #[tokio::test]

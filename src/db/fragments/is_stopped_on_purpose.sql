@@ -9,4 +9,10 @@
     WHERE recipient_hash = {blocked_person} AND family IN ('*', 'with-unsubscribe', o.family)
       AND reason IN ('bounced', 'complained')
   )
+  -- It would have left them out anyway.
+  OR o.cause = 'recipient_left_out' AND EXISTS (
+    SELECT 1 FROM suppressions
+    WHERE recipient_hash = o.recipient_hash AND family IN ('*', o.family) AND lifted_at IS NULL AND until IS NULL
+      AND reason NOT IN ('bounced', 'complained')
+  )
 )

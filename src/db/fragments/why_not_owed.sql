@@ -49,7 +49,11 @@
     -- It waits, or may have gone out and has not come back.
     WHEN m.relay_at IS NOT NULL
       OR (m.status = 'unknown' AND (m.resolved_at IS NULL OR m.seq > o.seq))
-      OR (m.status = 'sent' AND coalesce(m.delivery, '') NOT IN ('failed', 'suppressed', 'bounced'))
+      -- An earlier one that may have bounced is settled by `o`, and so cannot settle it in turn.
+      OR (
+        m.status = 'sent' AND coalesce(m.delivery, '') NOT IN ('failed', 'suppressed', 'bounced')
+        AND NOT (m.is_unclear AND m.seq < o.seq)
+      )
       THEN 'already_sent_again'
     -- A newer copy stands for `o` if it waits for an operator, or a server has bounced it. So it does if both have
     -- failed or were purged, because one statement would otherwise retry both.

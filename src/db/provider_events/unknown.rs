@@ -4,7 +4,7 @@
 //! Each verdict is one transaction, which checks that the mail is still unresolved and writes the operator log. It is
 //! not retried if the database's response is lost. The operator repeats the request, and sees whether it was applied.
 
-use super::events::{match_early_events, recompute_delivery};
+use super::events::{match_early_events, recompute_delivery, record_left_out};
 use crate::config::policy::Policy;
 use crate::db::operate::operator_log::{Attribution, log_entry};
 use crate::db::query::json;
@@ -117,6 +117,7 @@ pub async fn record_sent(
     transaction.add(log_entry(by, "unknown_resolve", id, "sent"));
     // Events about this mail may have arrived while its message id was not known.
     let sent_mails = serde_json::json!([{ "id": id, "message_id": message_id }]);
+    transaction.add(record_left_out(&json(&sent_mails), by.now));
     transaction.add_all(match_early_events(&json(&sent_mails), by.now));
     // Recompute the mail's delivery result, because a mail server may have refused some of its recipients.
     transaction.add(recompute_delivery(by.now, None, Some(id)));

@@ -115,8 +115,6 @@ impl Scene {
             let first = sim.choices.below(STREAM, PEOPLE as u32 - 1) as usize;
             let fields = [(); PEOPLE].map(|()| sim.choices.one(STREAM, &["cc", "to", "bcc", "none"]));
             let field_of = |person: usize| match fields[person] {
-                // Only the first mail is certain to go out.
-                _ if mailboxes[person] == Mailbox::Blocked && number > 0 => "none",
                 "to" if mailboxes[person] == Mailbox::Blocked => "cc",
                 field => field,
             };

@@ -1,14 +1,16 @@
 -- Stores a report for each person without whom a mail has gone out, although they should have got it. It goes into
 -- `receipts` like a provider's, so that it becomes their result and an event for the app. It covers the mails of
 -- :changes, which were just accepted, and those with new events. A mail server's refusal has its bounce instead.
+--
+-- It has no message id, since it holds for both copies of a mail that went out twice.
 INSERT INTO receipts (
-  event_id, news, at, received_at, provider, provider_scope, message_id, tagged_id, recipient_hash, is_exact, fault,
+  event_id, news, at, received_at, provider, provider_scope, tagged_id, recipient_hash, is_exact, fault,
   outbox_id, details
 )
 SELECT
   o.id || '.' || o.recipient_hash, 'suppressed',
   -- Apps order events by time, so it is dated a millisecond after the acceptance.
-  o.settled_at + 1, :now, o.provider, o.provider_scope, o.provider_message_id, o.id, o.recipient_hash, 1,
+  o.settled_at + 1, :now, o.provider, o.provider_scope, o.id, o.recipient_hash, 1,
   iif(o.cause = 'copies_left_out', 'unclear.suppressed', NULL), o.id,
   (
     SELECT iif(
