@@ -3,6 +3,8 @@ ALTER TABLE outbox ADD COLUMN committed_at INTEGER;
 ALTER TABLE outbox ADD COLUMN committed_seq INTEGER;
 -- A hash of what the fingerprint leaves out: language, time zone and due time.
 ALTER TABLE outbox ADD COLUMN timing_hash TEXT;
+-- The claim that held the mail when it was called off, and so has not seen that.
+ALTER TABLE outbox ADD COLUMN called_off_claim TEXT;
 
 CREATE TABLE outbox_key_changes (
   -- The last request to replace or cancel the mails of a key, under the key's hash with revision 0.

@@ -118,7 +118,8 @@ CREATE TABLE outbox (
   failing_since INTEGER,
   committed_at INTEGER,
   committed_seq INTEGER,
-  timing_hash TEXT, hidden_from TEXT,
+  timing_hash TEXT,
+  called_off_claim TEXT, hidden_from TEXT,
 
   CONSTRAINT claim_belongs_to_processing CHECK ((status = 'processing') = (claim_token IS NOT NULL)),
   CONSTRAINT claim_has_an_end CHECK ((claim_token IS NULL) = (claim_expires_at IS NULL)),

@@ -222,6 +222,9 @@ async fn a_mail_that_is_being_sent_is_neither_doubled_nor_drops_its_replacement(
         let claim = "UPDATE outbox SET status = 'processing', claim_token = 't', claim_expires_at = updated_at + 60000";
         app.world.sql(claim, vec![]).await;
         app.store(cancel("a")).await;
+        // Its Worker, whose clock is ahead, has not seen that.
+        let freeze = "UPDATE outbox SET updated_at = called_off_at + 500";
+        app.world.sql(freeze, vec![]).await;
         app.store(replace("a", next)).await;
         assert_eq!(app.waiting().await, waiting);
         // That Worker has died, so the next one decides.
@@ -375,4 +378,20 @@ async fn a_repeated_transaction_does_not_cancel_the_mail_that_an_equal_replaceme
         app.world.transport.execute_delayed(write);
         assert_eq!(app.sent().await, ["Monday"]);
     }
+}
+
+#[tokio::test]
+async fn a_mail_that_a_worker_is_about_to_cancel_does_not_stand_for_an_equal_replacement() {
+    let app = App::new().await;
+    app.store(replace("a", "Monday")).await;
+    let cancellation = app.commit(cancel("a"));
+    // The second Worker's clock is behind, and the cancellation is repeated while it holds the mail.
+    for token in ["first", "second"] {
+        let claim = "UPDATE outbox SET status = 'processing', claim_token = ?1, claim_expires_at = updated_at + 60000";
+        app.world.sql(claim, vec![token.into()]).await;
+        app.post(&[&cancellation]).await;
+    }
+    app.store(replace("a", "Monday")).await;
+    assert_eq!(app.subjects("o.called_off_at IS NULL").await, ["Monday"]);
+    assert_eq!(app.waiting().await, ["Monday", "Monday"]);
 }

@@ -35,8 +35,8 @@ mails AS MATERIALIZED (
       AND o.not_before IS :not_before AS waits_alike,
     reported.status IN ('sent', 'unknown', 'external', 'shadowed') OR reported.doubts > 0
       -- A Worker that has claimed a mail after it was called off is about to cancel it.
-      OR reported.status = 'processing' AND reported.updated_at <= coalesce(reported.called_off_at, reported.updated_at)
-      AS may_have_left
+      OR reported.status = 'processing'
+        AND (reported.called_off_at IS NULL OR reported.claim_token IS reported.called_off_claim) AS may_have_left
   FROM found
   CROSS JOIN outbox o ON o.id = found.id
   CROSS JOIN outbox reported ON reported.seq = {reported_mail_seq}
