@@ -119,6 +119,7 @@ CREATE TABLE outbox (
   committed_at INTEGER,
   committed_seq INTEGER,
   timing_hash TEXT,
+  called_off_claim TEXT,
   hidden_from TEXT, copy_for TEXT,
 
   CONSTRAINT claim_belongs_to_processing CHECK ((status = 'processing') = (claim_token IS NOT NULL)),
