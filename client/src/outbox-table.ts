@@ -96,9 +96,6 @@ export interface PageChoice {
 
 const MARK_ID = "'sealpost-mark'";
 
-/** The waiting rows, and the refused ones, among which those with an app's own ids are looked for. */
-const SEARCHED_ROWS_MAX = 500;
-
 /** A page has at most this many bytes for each row that it may have, unless its first row alone is larger. */
 export const PAGE_BYTES_PER_ROW = 10_000;
 
@@ -158,19 +155,15 @@ export class OutboxTable {
 
   /**
    * Reads the rows of these keys in one query, each with only the outline of its mail. An id that the app has made
-   * itself says nothing about the key, so such a row is read if it contains one of the `clues`. No index finds it, so
-   * only the newest rows are searched, or each call would read a whole backlog.
+   * itself says nothing about the key, so such a row is read if it contains one of the `clues`. To find those, the
+   * query reads the ids of all rows.
    */
   async outlines(keys: KeyRange[], clues: string[]): Promise<PageRow[]> {
     const { seq, committedMs, outline, items, rowsById } = this.engine;
     const columns = `o.id, ${seq} AS seq, refused_by AS state, ${committedMs} AS committed, ${outline} AS intent`;
-    const newest = ['IS NULL', ">= ''"].map(
-      (state) => `SELECT * FROM (SELECT id AS own FROM sealpost_outbox o WHERE refused_by ${state}
-        ORDER BY refused_by DESC, ${seq} DESC LIMIT ${SEARCHED_ROWS_MAX}) listed`,
-    );
     const sql = `WITH clues AS MATERIALIZED (SELECT value ->> 0 AS clue FROM ${items}),
       others AS MATERIALIZED (
-        SELECT ${columns} FROM (${newest.join(' UNION ALL ')}) newest CROSS JOIN ${rowsById('= own')}
+        SELECT ${columns} FROM (SELECT id AS own FROM sealpost_outbox) ids CROSS JOIN ${rowsById('= own')}
         WHERE own <> ${MARK_ID} AND (own NOT LIKE '________:________-%' OR ltrim(substr(own, 1, 8), '0123456789abcdef') <> '')
       )
       SELECT ${columns} FROM ${items} CROSS JOIN ${rowsById('BETWEEN (value ->> 0) AND (value ->> 1)')}

@@ -65,27 +65,15 @@ test('10,000 refused rows make a sweep no more expensive', async () => {
   assert.ok(rowsRead < 60, `${rowsRead} rows`);
 });
 
-test("a backlog makes a key's status no more expensive, and hides no row of outboxRow", async () => {
-  let rowsRead = 0;
-  const sqlite = async (sql, values) => {
-    const statement = db.prepare(sql).bind(...values);
-    const { meta, results } = await statement.all();
-    rowsRead += meta.rows_read;
-    return results;
-  };
-  const outbox = setUp({}, { sqlite });
-  const [oldest, newest] = ['oldest', 'newest'].map((idempotencyKey) => ({ family: 'reminder', idempotencyKey }));
-  await ownInsert(client.outboxRow(oldest)).run();
-  const costs = [];
-  for (const count of [1_000, 4_000]) {
-    await Promise.all([backlog(count), backlog(count, '')]);
-    await ownInsert({ ...client.outboxRow(newest), id: `own-${count}` }).run();
-    rowsRead = 0;
-    const states = await client.statusByKey(outbox, [oldest, newest]);
-    assert.deepEqual([states[0].status, states[1].status], ['in_outbox', 'in_outbox']);
-    costs.push(rowsRead);
-  }
-  assert.ok(costs[1] < costs[0] + 10, `${costs} rows`);
+test("a backlog hides no row from a key's status, whoever has made its id", async () => {
+  const outbox = setUp();
+  const keys = ['ours', 'theirs'].map((idempotencyKey) => ({ family: 'reminder', idempotencyKey }));
+  await backlog(1_000);
+  await ownInsert(client.outboxRow(keys[0])).run();
+  await ownInsert({ ...client.outboxRow(keys[1]), id: 'own' }).run();
+  await backlog(1_000);
+  const states = await client.statusByKey(outbox, keys);
+  assert.deepEqual([states[0].status, states[1].status], ['in_outbox', 'in_outbox']);
 });
 
 test('a function for SQL that returns no rows as objects is an error, and not an empty table', async () => {
