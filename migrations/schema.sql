@@ -118,8 +118,7 @@ CREATE TABLE outbox (
   failing_since INTEGER,
   committed_at INTEGER,
   committed_seq INTEGER,
-  timing_hash TEXT,
-  called_off_claim TEXT, hidden_from TEXT,
+  timing_hash TEXT, hidden_from TEXT,
 
   CONSTRAINT claim_belongs_to_processing CHECK ((status = 'processing') = (claim_token IS NOT NULL)),
   CONSTRAINT claim_has_an_end CHECK ((claim_token IS NULL) = (claim_expires_at IS NULL)),
@@ -1323,10 +1322,15 @@ CREATE TABLE relay_health (
 CREATE TABLE outbox_key_changes (
   -- The last request to replace or cancel the mails of a key, under the key's hash with revision 0.
   key TEXT NOT NULL PRIMARY KEY,
+  -- A JSON list of that key's other hashes, such as those of its other spellings.
+  other_keys TEXT NOT NULL,
   committed_at INTEGER NOT NULL,
   committed_seq INTEGER NOT NULL,
+  -- A mail that came without an order is earlier if it was asked for by this time.
+  unordered_until INTEGER NOT NULL,
   request_hash TEXT NOT NULL,
-  is_refused INTEGER NOT NULL CHECK (is_refused IN (0, 1)),
+  -- Whether its app may offer it again, because it was refused or a restore has dropped its mail.
+  is_open INTEGER NOT NULL CHECK (is_open IN (0, 1)),
   -- The mail that a replacement has brought, or that it equals.
   mail_id TEXT,
   -- The last mail before it that has left or may have.

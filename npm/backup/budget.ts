@@ -17,14 +17,14 @@ const OVERHEAD = 0.02;
 /** What it takes to set a waiting mail aside as unknown. */
 const WRITTEN_PER_UNFINISHED_MAIL = 10;
 /** A mail or key that may outlast the restore is copied, and that copy deleted. See src/db/backup/kept.rs. */
-const COPIED_TABLES = ['outbox', 'intent_keys', 'outbox_recipients'];
+const COPIED_TABLES = ['outbox', 'intent_keys', 'outbox_key_changes', 'outbox_recipients'];
 const WRITTEN_PER_COPY = 2;
 /** The most that it takes to put back such a row that the backup lacks, with its index entries. */
 const WRITTEN_PER_LATER_ROW = 8;
 /** Deleting reads the most for each written row. */
 const READS_PER_WRITTEN = 6;
 /** Except in a move, the backup is added to the present rows of these tables. */
-const KEPT_TABLES = ['suppressions', 'suppression_history', 'pauses_behind', 'operator_orders', 'outbox_key_changes'];
+const KEPT_TABLES = ['suppressions', 'suppression_history', 'pauses_behind', 'operator_orders'];
 
 /** The entries in a table's indexes, apart from one that is the table itself. */
 function indexEntries(file: BackupFile, table: string): number {

@@ -222,9 +222,6 @@ async fn a_mail_that_is_being_sent_is_neither_doubled_nor_drops_its_replacement(
         let claim = "UPDATE outbox SET status = 'processing', claim_token = 't', claim_expires_at = updated_at + 60000";
         app.world.sql(claim, vec![]).await;
         app.store(cancel("a")).await;
-        // Its Worker, whose clock is ahead, has not seen that.
-        let freeze = "UPDATE outbox SET updated_at = called_off_at + 500";
-        app.world.sql(freeze, vec![]).await;
         app.store(replace("a", next)).await;
         assert_eq!(app.waiting().await, waiting);
         // That Worker has died, so the next one decides.
@@ -381,17 +378,22 @@ async fn a_repeated_transaction_does_not_cancel_the_mail_that_an_equal_replaceme
 }
 
 #[tokio::test]
-async fn a_mail_that_a_worker_is_about_to_cancel_does_not_stand_for_an_equal_replacement() {
+async fn a_worker_does_not_cancel_a_mail_that_an_equal_replacement_wants_again() {
     let app = App::new().await;
     app.store(replace("a", "Monday")).await;
-    let cancellation = app.commit(cancel("a"));
-    // The second Worker's clock is behind, and the cancellation is repeated while it holds the mail.
-    for token in ["first", "second"] {
-        let claim = "UPDATE outbox SET status = 'processing', claim_token = ?1, claim_expires_at = updated_at + 60000";
-        app.world.sql(claim, vec![token.into()]).await;
-        app.post(&[&cancellation]).await;
-    }
+    // The Worker reads the mark, and the replacement arrives before it writes.
+    app.world.sql("UPDATE outbox SET called_off_at = 1", vec![]).await;
+    let hold_back = "CREATE TRIGGER hold_back AFTER UPDATE OF status ON outbox WHEN NEW.status = 'canceled'
+        BEGIN SELECT RAISE(ABORT, 'not yet'); END";
+    app.world.sql(hold_back, vec![]).await;
+    app.world.consume_all_once().await;
+    let bodies = app.world.transport.bodies();
+    app.world.sql("DROP TRIGGER hold_back", vec![]).await;
+    let write = bodies.iter().rfind(|body| body.contains("status = change.status"));
+    assert_eq!(app.subjects("o.status = 'processing'").await, ["Monday"]);
     app.store(replace("a", "Monday")).await;
-    assert_eq!(app.subjects("o.called_off_at IS NULL").await, ["Monday"]);
-    assert_eq!(app.waiting().await, ["Monday", "Monday"]);
+    app.world.transport.execute_delayed(write.unwrap());
+    app.world.run_without_redelivery_for(20 * MINUTE, MINUTE).await;
+    assert_eq!(app.subjects("true").await, ["Monday"]);
+    assert_eq!(app.sent().await, ["Monday"]);
 }

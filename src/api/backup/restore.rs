@@ -88,9 +88,10 @@ impl<D: Database> StepContext<'_, D> {
     ///
     /// It fails if another command has taken over the database. A backup that may be outdated needs these, in order:
     ///
-    /// 1. The kept mails and keys are put back.
+    /// 1. The kept mails are put back.
     /// 2. The backup's other waiting mails get the state `unknown` (possibly sent, so not retried).
-    /// 3. The erasures are repeated. They come last, because they reach only mails that have ended.
+    /// 3. The kept changes and keys are put back. A change thus cancels no mail that may have been sent.
+    /// 4. The erasures are repeated. They come last, because they reach only mails that have ended.
     async fn settle_next(&self, view: &DatabaseView<'_>) -> Result<Option<Json>, Failure> {
         let (arguments, database) = (&self.arguments, self.database);
         let id = &arguments.backup;
@@ -103,14 +104,17 @@ impl<D: Database> StepContext<'_, D> {
         if self.is_lossless(view) {
             return Ok(None);
         }
-        let kept_count = kept::put_back(database, id, self.by.now).await?;
+        let mut kept_count = kept::put_back_mails(database, id, self.by.now).await?;
+        if kept_count == 0 {
+            let marked_count = load::mark_unknown(database, id, self.by.now, self.config.timing.skew).await?;
+            if marked_count > 0 {
+                return Ok(Some(json!({ "unknown": marked_count })));
+            }
+            kept_count = kept::put_back_rest(database, id, self.by.now).await?;
+        }
         if kept_count > 0 {
             self.require_below_ceiling().await?;
             return Ok(Some(json!({ "kept": kept_count })));
-        }
-        let marked_count = load::mark_unknown(database, id, self.by.now, self.config.timing.skew).await?;
-        if marked_count > 0 {
-            return Ok(Some(json!({ "unknown": marked_count })));
         }
         self.repeat_erasure().await
     }

@@ -2,24 +2,23 @@
 //!
 //! - A mail that has ended, was called off or may have gone out keeps its outcome and its keys. One that the backup
 //!   lacks, and that has merely ended unsent, is dropped.
-//! - Erasures are repeated.
-//! - Suppressions, operators' pauses and the last change of each key stay beside the backup's, in the tables of
-//!   `Table::outlasts_restore`.
+//! - Erasures are repeated, and so is the last change of each key.
+//! - Suppressions and operators' pauses stay beside the backup's, in the tables of `Table::outlasts_restore`.
 //!
-//! Mails and erasures wait in tables `outbox_kept_…`, which exist from the restore's beginning until the database opens:
+//! The others wait in tables `outbox_kept_…`, which exist from the restore's beginning until the database opens:
 //!
 //! 1. `begin` creates the tables, and copies the erasures from the operator log.
-//! 2. The transaction that deletes a mail or a key copies it there (`keep`). The one that loads the same from the
+//! 2. The transaction that deletes one of their rows copies it there (`keep`). The one that loads the same from the
 //!    backup drops that copy (`release`), so a nearly full database needs no space for both.
-//! 3. `put_back` merges what is left into the loaded tables, and `repeat_erasure` erases what the backup has brought
-//!    back.
+//! 3. `put_back_mails` and `put_back_rest` merge what is left into the loaded tables, and `repeat_erasure` erases what
+//!    the backup has brought back.
 //!
 //! So after any transaction, each of them is in one place or the other. Nothing here depends on which file is being
 //! restored, and an interrupted restore may be followed by that of another.
 
 use serde_json::Value as Json;
 
-use super::{Job, Table, while_running};
+use super::{Job, Table, kept_changes, while_running};
 use crate::db::operate::forget::{ErasureOptions, ErasureRequest, Retained, forget_again, log_erasure};
 use crate::db::operate::operator_log::Attribution;
 use crate::db::query::json;
@@ -35,6 +34,7 @@ const ROWS_MAX: u32 = 500;
 pub(super) fn begin(transaction: &mut TransactionBuilder, now: Millis) {
     transaction.add(query!("backup/create_kept_mails"));
     transaction.add(query!("backup/create_kept_keys"));
+    transaction.add(query!("backup/create_kept_changes"));
     transaction.add(query!("backup/create_kept_recipients"));
     transaction.add(query!("backup/create_kept_erasures"));
     transaction.add(query!("backup/keep_erasures"));
@@ -44,7 +44,7 @@ pub(super) fn begin(transaction: &mut TransactionBuilder, now: Millis) {
 /// Drops the tables, if there are any, and the copies of those pauses that are in force.
 pub(super) fn end(transaction: &mut TransactionBuilder) {
     transaction.add(query!("monitoring/drop_pause_copies"));
-    for name in ["mails", "keys", "recipients", "erasures"] {
+    for name in ["mails", "keys", "changes", "recipients", "erasures"] {
         let sql = format!("DROP TABLE IF EXISTS outbox_kept_{name}");
         transaction.add(Statement::new(sql, Vec::new()));
     }
@@ -55,6 +55,7 @@ pub(super) fn keep(table: &Table, rows_max: u32) -> Option<Statement> {
     match table.name {
         "outbox" => Some(query!("backup/keep_mails", rows_max)),
         "intent_keys" => Some(query!("backup/keep_keys", rows_max)),
+        "outbox_key_changes" => Some(query!("backup/keep_changes", rows_max)),
         "outbox_recipients" => Some(query!("backup/keep_recipients", rows_max)),
         _ => None,
     }
@@ -69,43 +70,44 @@ pub(super) fn release(table: &Table, columns: &[String], rows: &[Vec<Json>]) -> 
     match table.name {
         "outbox" => Some(query!("backup/release_mails", loaded = values_of("id")?)),
         "intent_keys" => Some(query!("backup/release_keys", loaded = values_of("key")?)),
+        "outbox_key_changes" => Some(query!("backup/release_changes", loaded = values_of("key")?)),
         _ => None,
     }
 }
 
-/// Puts back a batch of the kept rows, and returns how many. Safe to repeat: a second run takes the next batch.
-///
-/// The mails come first, because the other rows refer to them.
-pub async fn put_back(database: &impl Database, backup: &str, now: Millis) -> Result<u64, DatabaseError> {
+/// Puts back a batch of the kept mails, and returns how many. Safe to repeat: a second run takes the next batch.
+pub async fn put_back_mails(database: &impl Database, backup: &str, now: Millis) -> Result<u64, DatabaseError> {
     let rows_max = ROWS_MAX;
-    let mails = vec![
-        query!("backup/return_missing_mails", rows_max, now),
-        query!("backup/return_outcomes", rows_max),
-        query!("backup/return_id_states", rows_max),
-    ];
-    for (statements, drop_returned) in [
-        (mails, query!("backup/drop_returned_mails", rows_max)),
+    let mut transaction = while_running(Job::Restore, backup);
+    transaction.add(query!("backup/return_missing_mails", rows_max, now));
+    transaction.add(query!("backup/return_outcomes", rows_max));
+    transaction.add(query!("backup/return_id_states", rows_max));
+    let dropped = transaction.fetch(query!("backup/drop_returned_mails", rows_max));
+    transaction.run(database).await?.affected(&dropped)
+}
+
+/// The same for the rows that refer to mails. The changes come first, while the keys still point to the backup's mails.
+pub async fn put_back_rest(database: &impl Database, backup: &str, now: Millis) -> Result<u64, DatabaseError> {
+    let rows_max = ROWS_MAX;
+    let mut count = kept_changes::put_back(database, backup, now).await?;
+    for (put_back, drop_returned) in [
         (
-            vec![
-                query!("backup/return_keys", rows_max),
-                query!("backup/reopen_changes", rows_max),
-            ],
+            query!("backup/return_keys", rows_max),
             query!("backup/drop_returned_keys", rows_max),
         ),
         (
-            vec![query!("backup/return_recipients", rows_max)],
+            query!("backup/return_recipients", rows_max),
             query!("backup/drop_returned_recipients", rows_max),
         ),
     ] {
-        let mut transaction = while_running(Job::Restore, backup);
-        transaction.add_all(statements);
-        let dropped = transaction.fetch(drop_returned);
-        let count = transaction.run(database).await?.affected(&dropped)?;
-        if count > 0 {
-            return Ok(count);
+        if count == 0 {
+            let mut transaction = while_running(Job::Restore, backup);
+            transaction.add(put_back);
+            let dropped = transaction.fetch(drop_returned);
+            count = transaction.run(database).await?.affected(&dropped)?;
         }
     }
-    Ok(0)
+    Ok(count)
 }
 
 /// The operator log's line about an erasure that the backup lacks.

@@ -167,29 +167,24 @@ fn insert_sql(table: &Table, columns: &[String], body_index: Option<usize>, item
 }
 
 /// The SQL action for a row of the backup (`excluded`) whose key is already stored.
-fn on_conflict(table: &Table, columns: &[String]) -> String {
-    let backup_wins = match table.name {
-        "suppressions" => backups_suppression_wins(),
-        "outbox_key_changes" => {
-            "(excluded.committed_at, excluded.committed_seq) > (committed_at, committed_seq)".to_owned()
-        }
-        _ => return "NOTHING".to_owned(),
-    };
-    let (stored, loaded) = (columns.join(", "), columns.join(", excluded."));
-    format!("UPDATE SET ({stored}) = (excluded.{loaded}) WHERE {backup_wins}")
-}
-
+///
 /// A restore keeps the present suppressions, so both sides may have one for a person. If neither is lifted, a permanent
 /// one (without `until`) beats a temporary one. Otherwise the later change wins, which may be the backup's.
-fn backups_suppression_wins() -> String {
+fn on_conflict(table: &Table, columns: &[String]) -> String {
+    if table.name != "suppressions" {
+        return "NOTHING".to_owned();
+    }
     // `news_at` is the time of the latest provider event.
-    let [backup_changed_at, stored_changed_at] = ["excluded", "suppressions"]
+    let [backup_changed_at, stored_changed_at] = ["excluded", table.name]
         .map(|row| format!("max({row}.created_at, coalesce({row}.lifted_at, 0), coalesce({row}.news_at, 0))"));
     let neither_is_lifted = "coalesce(excluded.lifted_at, suppressions.lifted_at) IS NULL";
     let only_one_is_permanent = "(excluded.until IS NULL) <> (suppressions.until IS NULL)";
     format!(
-        "CASE WHEN {neither_is_lifted} AND {only_one_is_permanent} THEN excluded.until IS NULL \
-         ELSE {backup_changed_at} > {stored_changed_at} END"
+        "UPDATE SET ({}) = (excluded.{}) WHERE CASE \
+           WHEN {neither_is_lifted} AND {only_one_is_permanent} THEN excluded.until IS NULL \
+           ELSE {backup_changed_at} > {stored_changed_at} END",
+        columns.join(", "),
+        columns.join(", excluded.")
     )
 }
 

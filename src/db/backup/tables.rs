@@ -161,11 +161,11 @@ impl Table {
     }
 
     /// Whether a restore adds the backup's rows to its present ones, because each of them stops something: mail to a
-    /// person, a scope's mail, a key's earlier mails, a dashboard session, or the repetition of an operation.
+    /// person, a scope's mail, a dashboard session, or the repetition of an operation.
     pub fn outlasts_restore(&self) -> bool {
         matches!(
             self.name,
-            "suppressions" | "suppression_history" | "pauses_behind" | "operator_orders" | "outbox_key_changes"
+            "suppressions" | "suppression_history" | "pauses_behind" | "operator_orders"
         )
     }
 

@@ -1,7 +1,7 @@
 -- Puts a cancellation mark (`called_off_at`) on mails whose state cannot change to `canceled` now, but which might
 -- still be sent later. The including statement lists the mails in the table `mail`.
 UPDATE outbox
-SET {call_off}
+SET called_off_at = :now
 WHERE id IN (
   SELECT o.id
   FROM mail

@@ -34,8 +34,33 @@ pub struct Change {
     pub unordered_until: Millis,
     /// A hash of the request, by which its repetition is known.
     pub request_hash: String,
-    /// Whether it is refused. It then ends the earlier mails all the same, and may be offered again.
-    pub is_refused: bool,
+    /// Whether it may be offered again, as a refused one may. It ends the earlier mails all the same.
+    pub is_open: bool,
+}
+
+/// The mail that a change brings, if any, and what is known about its key's mails without looking them up.
+#[derive(Default)]
+pub(in crate::db) struct Mails<'a> {
+    pub id: Option<&'a str>,
+    /// An earlier mail with one of these and the same timing is equal to it.
+    pub fingerprints: Vec<&'a String>,
+    pub timing_hash: Option<&'a str>,
+    pub not_before: Option<i64>,
+    /// Earlier mails of the key, to which its hashes may no longer point.
+    pub known_ids: Vec<String>,
+}
+
+impl<'a> Mails<'a> {
+    fn of(replacement: &'a NewIntent) -> Self {
+        let fingerprints = replacement.keys.iter().filter_map(|key| key.fingerprint.as_ref());
+        Self {
+            id: Some(&replacement.id),
+            fingerprints: fingerprints.collect(),
+            timing_hash: Some(&replacement.timing_hash),
+            not_before: replacement.not_before,
+            known_ids: Vec::new(),
+        }
+    }
 }
 
 /// What tells SQL whether a later change has overtaken a mail.
@@ -84,9 +109,7 @@ impl Change {
         }
     }
 
-    fn decide(&self, replacement: Option<&NewIntent>, owners: &Owners) -> Statement {
-        let keys = replacement.iter().flat_map(|mail| &mail.keys);
-        let fingerprints = Vec::from_iter(keys.filter_map(|key| key.fingerprint.as_ref()));
+    fn decide(&self, mails: &Mails<'_>, owners: &Owners) -> Statement {
         query!(
             "intake/decide_change",
             stored_keys = json(&self.stored_keys),
@@ -98,11 +121,12 @@ impl Change {
             seq = self.order.seq,
             unordered_until = self.unordered_until,
             request_hash = &self.request_hash,
-            is_refused = self.is_refused,
-            id = replacement.map(|mail| mail.id.as_str()),
-            fingerprints = json(&fingerprints),
-            timing_hash = replacement.map(|mail| mail.timing_hash.as_str()),
-            not_before = replacement.and_then(|mail| mail.not_before)
+            is_open = self.is_open,
+            id = mails.id,
+            fingerprints = json(&mails.fingerprints),
+            timing_hash = mails.timing_hash,
+            not_before = mails.not_before,
+            known_ids = json(&mails.known_ids)
         )
     }
 }
@@ -131,7 +155,7 @@ pub(super) fn make_room(intents: &[NewIntent], now: Millis) -> Vec<Statement> {
     });
     let decisions = replacements
         .iter()
-        .map(|(mail, change)| change.decide(Some(mail), &mail.former.owners));
+        .map(|(mail, change)| change.decide(&Mails::of(mail), &mail.former.owners));
     let rest = [
         query!("intake/release_changed_keys", changes),
         query!("intake/link_kept_mails", replacements = json(&Vec::from_iter(keys))),
@@ -139,6 +163,24 @@ pub(super) fn make_room(intents: &[NewIntent], now: Millis) -> Vec<Statement> {
         query!("intake/note_replaced", changes),
     ];
     decisions
+        .chain(end_earlier_mails(&summaries, now))
+        .chain(rest)
+        .collect()
+}
+
+/// Returns the statements that apply changes from before a restore to the backup's mails, as if they arrived now.
+pub(in crate::db) fn apply_again(kept: &[(Change, Mails<'_>)], now: Millis) -> Vec<Statement> {
+    let summaries = Vec::from_iter(kept.iter().map(|(change, _)| change.summary()));
+    let replacements = kept.iter().filter(|(_, mails)| mails.id.is_some());
+    let changes = &json(&Vec::from_iter(replacements.map(|(change, _)| change.summary())));
+    let keys = Vec::from_iter(kept.iter().flat_map(|(change, _)| &change.stored_keys));
+    let rest = [
+        query!("backup/reopen_changes", keys = json(&keys)),
+        query!("intake/release_changed_keys", changes),
+        query!("intake/note_replaced", changes),
+    ];
+    kept.iter()
+        .map(|(change, mails)| change.decide(mails, &Owners::default()))
         .chain(end_earlier_mails(&summaries, now))
         .chain(rest)
         .collect()
@@ -168,7 +210,7 @@ pub async fn end(
 ) -> Result<Vec<Ending>, DatabaseError> {
     let summaries = Vec::from_iter(changes.iter().map(Change::summary));
     let mut transaction = TransactionBuilder::repeatable_write();
-    transaction.add_all(changes.iter().map(|change| change.decide(None, owners)));
+    transaction.add_all(changes.iter().map(|change| change.decide(&Mails::default(), owners)));
     transaction.add_all(end_earlier_mails(&summaries, now));
     let endings = query!("intake/endings", changes = json(&summaries));
     transaction.query(database, endings).await?.decode()

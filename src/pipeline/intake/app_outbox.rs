@@ -98,7 +98,7 @@ pub(crate) async fn record(
                 objection,
             } => {
                 let change = Change {
-                    is_refused: objection.is_some(),
+                    is_open: objection.is_some(),
                     ..changes::of_row(
                         config,
                         &key.family,

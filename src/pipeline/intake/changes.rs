@@ -36,7 +36,7 @@ pub(super) fn of_row(config: &Config, family: &str, identity: &Identity, order: 
         order,
         unordered_until: order.at.plus(CLOCKS_APART_MAX),
         request_hash: request_hash(&config.recipient_secret, text),
-        is_refused: false,
+        is_open: false,
     };
     let are_few = spellings.len() <= REVISION_SPELLINGS_MAX;
     let spellings = if are_few { spellings } else { identity.exact_spellings() };

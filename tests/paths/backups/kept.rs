@@ -16,7 +16,7 @@ const ADA: &str = "ada@example.com";
 
 /// Makes the requests that `sealpost restore` makes for this snapshot, but at most `steps_max`. Returns whether the
 /// database is open.
-async fn restore_up_to(world: &TestWorld, tables: &[Value], steps_max: usize) -> bool {
+pub(super) async fn restore_up_to(world: &TestWorld, tables: &[Value], steps_max: usize) -> bool {
     let mut finish = json!({ "backup": "bkp_nightly", "counts": {}, "sequences": {}, "words": [format!("<{ADA}>")] });
     for table in tables {
         let (name, count) = (
@@ -47,7 +47,7 @@ async fn restore_up_to(world: &TestWorld, tables: &[Value], steps_max: usize) ->
     false
 }
 
-async fn restore(world: &TestWorld, tables: &[Value]) {
+pub(super) async fn restore(world: &TestWorld, tables: &[Value]) {
     close(world).await;
     assert!(restore_up_to(world, tables, 1_000).await);
 }

@@ -5,6 +5,7 @@
 //! an operator lifts the pause, because the backup's waiting mails may have been sent meanwhile.
 
 mod kept;
+mod kept_changes;
 
 use std::time::Duration;
 

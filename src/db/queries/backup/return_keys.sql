@@ -3,9 +3,10 @@
 INSERT INTO intent_keys (key, secret_id, outbox_id, fingerprint)
 SELECT kept.key, kept.secret_id, o.id, kept.fingerprint
 FROM (SELECT * FROM outbox_kept_keys ORDER BY key LIMIT :rows_max) kept
--- The key of a dropped replacement goes back to the mail that has left before it.
+-- The key of a dropped replacement goes to an equal mail, or back to the one that has left before it.
 CROSS JOIN outbox o ON o.id = coalesce(
-  (SELECT id FROM outbox WHERE id = kept.outbox_id), (SELECT left_id FROM outbox_key_changes WHERE key = kept.key)
+  (SELECT id FROM outbox WHERE id = kept.outbox_id),
+  (SELECT coalesce(mail_id, left_id) FROM outbox_key_changes WHERE key = kept.key)
 )
 WHERE true
 ON CONFLICT (key) DO UPDATE

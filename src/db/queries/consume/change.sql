@@ -67,3 +67,5 @@ FROM (
   JOIN outbox o ON o.id = value ->> 'id'
 ) AS change
 WHERE outbox.id = change.id AND outbox.claim_token = :token
+  -- An equal replacement may have taken the cancellation back. The mail then goes to the Worker after this claim.
+  AND (change.cause <> 'canceled_by_producer' OR outbox.called_off_at IS NOT NULL)

@@ -1,6 +1,6 @@
 -- Stores an app's change as the last of its key, with what follows from it, unless the key has had a later one. A
 -- replacement has the :id of its new mail, and a cancellation or a refused row has none.
-INSERT INTO outbox_key_changes (key, committed_at, committed_seq, request_hash, is_refused, mail_id, left_id, ended_ids)
+INSERT INTO outbox_key_changes (key, {change_columns})
 WITH noted AS MATERIALIZED (
   SELECT change.* FROM json_each(:first_keys) k CROSS JOIN outbox_key_changes change ON change.key = k.value
 ),
@@ -18,6 +18,8 @@ found (id) AS (
   WHERE known.fingerprint IS NULL AND {belongs_to_caller}
   UNION
   SELECT left_id FROM noted
+  UNION
+  SELECT value FROM json_each(:known_ids)
 ),
 mails AS MATERIALIZED (
   SELECT
@@ -33,10 +35,7 @@ mails AS MATERIALIZED (
     -- It waits for the same time, also if somebody has moved it.
     reported.status IN ('pending', 'enqueued', 'retry') AND o.timing_hash IS NOT NULL
       AND o.not_before IS :not_before AS waits_alike,
-    reported.status IN ('sent', 'unknown', 'external', 'shadowed') OR reported.doubts > 0
-      -- A Worker that has claimed a mail after it was called off is about to cancel it.
-      OR reported.status = 'processing'
-        AND (reported.called_off_at IS NULL OR reported.claim_token IS reported.called_off_claim) AS may_have_left
+    reported.status IN ('processing', 'sent', 'unknown', 'external', 'shadowed') OR reported.doubts > 0 AS may_have_left
   FROM found
   CROSS JOIN outbox o ON o.id = found.id
   CROSS JOIN outbox reported ON reported.seq = {reported_mail_seq}
@@ -55,7 +54,8 @@ kept (id) AS MATERIALIZED (
   )
 )
 SELECT
-  stored.value, :at, :seq, :request_hash, :is_refused, kept.id, (SELECT id FROM last_left),
+  stored.value, (SELECT json_group_array(value) FROM json_each(:first_keys) WHERE value <> stored.value),
+  :at, :seq, :unordered_until, :request_hash, :is_open, kept.id, (SELECT id FROM last_left),
   (SELECT json_group_array(id) FROM mails WHERE is_earlier AND id IS NOT kept.id)
 FROM kept
 CROSS JOIN json_each(:stored_keys) stored
@@ -63,13 +63,13 @@ WHERE NOT EXISTS (
   SELECT 1 FROM noted
   WHERE iif(
     request_hash = :request_hash,
-    -- It is a repetition, unless the row was refused then.
-    NOT is_refused AND (committed_at, committed_seq) >= (:at, :seq),
+    -- It is a repetition, unless the row may be offered again.
+    NOT is_open AND (committed_at, committed_seq) >= (:at, :seq),
     -- Of two changes with the same order, the one that arrives later wins.
     (committed_at, committed_seq) > (:at, :seq)
   )
 )
-ON CONFLICT (key) DO UPDATE
-SET committed_at = excluded.committed_at, committed_seq = excluded.committed_seq, request_hash = excluded.request_hash,
-  is_refused = excluded.is_refused, mail_id = excluded.mail_id, left_id = excluded.left_id,
-  ended_ids = excluded.ended_ids
+ON CONFLICT (key) DO UPDATE SET ({change_columns}) = (
+  excluded.other_keys, excluded.committed_at, excluded.committed_seq, excluded.unordered_until, excluded.request_hash,
+  excluded.is_open, excluded.mail_id, excluded.left_id, excluded.ended_ids
+)

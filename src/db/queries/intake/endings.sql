@@ -1,6 +1,6 @@
 -- Says of each of :changes, in order, what it has done.
 SELECT
-  change.is_refused IS TRUE AS is_open,
+  change.is_open IS TRUE AS is_open,
   EXISTS (
     SELECT 1 FROM json_each(change.ended_ids) ended CROSS JOIN outbox o ON o.id = ended.value
     WHERE o.status IN ('canceled', 'processing', 'unknown')

@@ -26,7 +26,7 @@ WITH asked AS MATERIALIZED (
 SELECT
   asked.id, asked.is_merged, change.committed_at AS changed_at, change.committed_seq AS changed_seq,
   -- A mail of the key's own that the change does not end has come after it.
-  change.is_refused IS 1
+  change.is_open IS 1
     AND (asked.id IS NULL OR asked.is_merged OR asked.id IN (SELECT value FROM json_each(change.ended_ids)))
     AS is_refused
 FROM asked

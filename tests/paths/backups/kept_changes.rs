@@ -1,0 +1,92 @@
+//! Tests that a restore applies the replacements and cancellations of the present database to the backup's mails.
+
+use sealpost::db::backup::TABLES;
+use sealpost::mail::time::Millis;
+use sealpost::ports::World as _;
+use sealpost_testkit::{APP, DAY, MINUTE, TestWorld, notice_to, ok};
+use serde_json::{Value, json};
+
+use super::kept::{restore, restore_up_to};
+use super::{close, lift_pause_and_run, snapshot};
+
+/// Hands over a row with one flag, and returns the request.
+async fn post(world: &TestWorld, key: Value, flag: &str, subject: &str, due_at: Option<Millis>) -> Value {
+    world.clock.advance(MINUTE);
+    let mut intent = notice_to("", "ada@example.com");
+    intent["idempotencyKey"] = key;
+    (intent[flag], intent["content"]["subject"]) = (json!(true), json!(subject));
+    if let Some(due_at) = due_at {
+        intent["notBefore"] = json!(due_at.to_string());
+    }
+    let rows = json!({ "rows": [{ "committedAt": world.now().get(), "intent": intent.to_string() }] });
+    let response = ok(world.post("/v1/outbox", APP, &rows).await);
+    assert!(response["rows"][0]["id"].is_string(), "{response}");
+    rows
+}
+
+async fn states(world: &TestWorld) -> Vec<String> {
+    let sql = "SELECT coalesce(l.body ->> '$.content.subject', 'later') || ' ' || o.status
+        FROM outbox o LEFT JOIN letters l ON l.outbox_id = o.id ORDER BY o.seq";
+    let rows = world.sql(sql, vec![]).await;
+    Vec::from_iter(rows.iter().map(|row| row[0].as_text().unwrap().clone()))
+}
+
+#[tokio::test]
+async fn a_change_ends_the_mails_that_only_the_backup_has() {
+    for steps_before_interruption in (TABLES.len() - 2..TABLES.len() + 24).step_by(2) {
+        let world = TestWorld::new().await;
+        let empty = snapshot(&world).await;
+        let tomorrow = Some(world.now().plus(DAY));
+        for key in ["7", "sent", "moved", "equal", "untouched"] {
+            post(&world, json!(key), "replace", key, tomorrow).await;
+        }
+        post(&world, json!("due"), "replace", "due", None).await;
+        let backup = snapshot(&world).await;
+        // The database is lost, and a new one takes its place.
+        world.sql("DELETE FROM outbox_key_changes", vec![]).await;
+        restore(&world, &empty).await;
+        lift_pause_and_run(&world).await;
+
+        post(&world, json!(7), "cancel", "", None).await;
+        post(&world, json!("due"), "cancel", "", None).await;
+        post(&world, json!("sent"), "replace", "sent again", None).await;
+        world.consume_all_once().await;
+        let moved = post(&world, json!("moved"), "replace", "moved again", tomorrow).await;
+        let equal = post(&world, json!("equal"), "replace", "equal", tomorrow).await;
+        close(&world).await;
+        if !restore_up_to(&world, &backup, steps_before_interruption).await {
+            assert!(restore_up_to(&world, &backup, 1_000).await);
+        }
+
+        for rows in [&moved, &equal] {
+            ok(world.post("/v1/outbox", APP, rows).await);
+        }
+        let expected = [
+            "7 canceled",
+            "sent canceled",
+            "moved canceled",
+            "equal pending",
+            "untouched pending",
+            "due unknown",
+            "later sent",
+            "moved again pending",
+        ];
+        assert_eq!(states(&world).await, expected, "{steps_before_interruption}");
+        let called_off = "SELECT id FROM outbox WHERE status = 'unknown' AND called_off_at IS NOT NULL";
+        assert_eq!(world.sql(called_off, vec![]).await.len(), 1);
+    }
+}
+
+#[tokio::test]
+async fn a_replacement_that_one_restore_has_dropped_returns_with_a_later_backup() {
+    let world = TestWorld::new().await;
+    let tomorrow = Some(world.now().plus(DAY));
+    post(&world, json!("a"), "replace", "Monday", tomorrow).await;
+    let earlier = snapshot(&world).await;
+    post(&world, json!("a"), "replace", "Tuesday", tomorrow).await;
+    let later = snapshot(&world).await;
+    restore(&world, &earlier).await;
+    assert_eq!(states(&world).await, ["Monday canceled"]);
+    restore(&world, &later).await;
+    assert_eq!(states(&world).await, ["Monday canceled", "Tuesday pending"]);
+}
