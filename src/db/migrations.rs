@@ -112,6 +112,9 @@ pub static MIGRATIONS: &[Migration] = migrations! {
     }
     serves_from 37 {
         37: "0037_scopes",
+        38: "0038_commit_times",
+        39: "0039_commit_order",
+        40: "0040_key_changes",
     }
 };
 

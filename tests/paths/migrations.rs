@@ -368,3 +368,13 @@ async fn an_apps_tables_with_sealposts_names_are_found_before_and_between_migrat
     all.retain(|name| !names.split(", ").any(|known| known == name));
     assert_eq!(all, ["schema_migrations"]);
 }
+
+/// SQLite reads the whole table for each new column, and Turso limits a transaction's time.
+#[test]
+fn a_migration_adds_at_most_one_column_to_the_outbox() {
+    // The first eight are released with more.
+    for migration in &MIGRATIONS[8..] {
+        let columns = migration.script.matches("ALTER TABLE outbox ADD").count();
+        assert!(columns <= 1, "{} adds {columns}", migration.name);
+    }
+}

@@ -28,7 +28,7 @@ pub const TABLES: &[Table] = &[
     table("intent_keys", "key"),
     // The last request with which an app has replaced or canceled the mails of a key.
     Table {
-        since: 37,
+        since: 40,
         ..table("outbox_key_changes", "key")
     },
     // A mail's recipients and content, including one-time codes.
