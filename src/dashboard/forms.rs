@@ -54,7 +54,7 @@ struct Form<'a> {
     operation: &'a Operation,
     /// Shows the mail or person concerned. Empty unless there is exactly one.
     target: Markup,
-    /// Lists the recipients of a mail that is sent again.
+    /// Lists the recipients of a mail that is sent again, or the people whose bounces are undone.
     recipients: Markup,
     /// Asks whose a new address is.
     whose: Option<Markup>,
@@ -114,10 +114,12 @@ pub(super) async fn run(context: &PageContext<'_, impl World>, action: &Operatio
 
     // The mail or person is read after the operation, so that the page shows the new state.
     form.target = form.read_target(context).await;
-    if let Step::DryRun(dry_run, _) | Step::Changed(dry_run, _) = &outcome
-        && let OperationResponse::SendAgain(new_copy) = &dry_run.response
-    {
-        form.recipients = copy::recipients(context, new_copy).await;
+    if let Step::DryRun(dry_run, _) | Step::Changed(dry_run, _) = &outcome {
+        form.recipients = match &dry_run.response {
+            OperationResponse::SendAgain(new_copy) => copy::recipients(context, new_copy).await,
+            OperationResponse::LiftBounces(lifted) => undo::people(context, lifted).await,
+            _ => html! {},
+        };
     }
     if let (Step::Done(done), Some(id)) = (&outcome, form.mail_id())
         && let OperationResponse::LiftSuppression(entry) = &done.response

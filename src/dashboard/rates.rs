@@ -124,7 +124,7 @@ pub(super) fn tiles(rates: &Rates, unsent: i64, url_of_state: &dyn Fn(&str) -> S
     if unsent > 0 {
         delivered_hint += &format!(
             " of {} wanted; {} not sent",
-            grouped(total.sent + unsent),
+            grouped(total.recipients + unsent),
             grouped(unsent)
         );
     }
@@ -198,7 +198,7 @@ impl Rate {
 }
 
 fn delivered(counts: &RateCounts, unsent: i64) -> String {
-    match counts.sent + unsent {
+    match counts.recipients + unsent {
         0 => NONE.to_owned(),
         mails => percent(counts.delivered as f64 * 100.0 / mails as f64),
     }

@@ -1,6 +1,6 @@
 //! Delivery statistics, and the bounce and complaint rates at which Sealpost raises an alarm. A family with the option
 //! `pause_on_bounces` is also paused at those rates. Providers suspend accounts with high rates, so these thresholds
-//! lie below theirs. Rates are per 10,000 sent mails.
+//! lie below theirs. Rates are per 10,000 recipients, as the providers count them.
 
 use core::ops::RangeInclusive;
 
@@ -184,6 +184,8 @@ pub fn first_day(now: Millis, days: i64) -> i64 {
 #[allow(missing_docs, reason = "the fields are the columns of outbox_rates")]
 pub struct Counts {
     pub sent: i64,
+    /// Those to whom the sent mails went. The next three count recipients too.
+    pub recipients: i64,
     pub delivered: i64,
     pub bounced: i64,
     pub complained: i64,
@@ -199,6 +201,7 @@ impl Counts {
     pub fn add(&mut self, other: &Self) {
         let totals = [
             (&mut self.sent, other.sent),
+            (&mut self.recipients, other.recipients),
             (&mut self.delivered, other.delivered),
             (&mut self.bounced, other.bounced),
             (&mut self.complained, other.complained),

@@ -22,7 +22,7 @@ const MS_PER_SECOND: i64 = 1_000;
 type Outcome = (&'static str, &'static str, fn(&Counts) -> i64, &'static str);
 
 /// Prometheus treats a decreasing counter as a reset, so values that a later event can lower are gauges.
-const OUTCOMES: [Outcome; 4] = [
+const OUTCOMES: [Outcome; 5] = [
     (
         "sealpost_sent_total",
         "counter",
@@ -30,22 +30,28 @@ const OUTCOMES: [Outcome; 4] = [
         "Emails that the provider has accepted.",
     ),
     (
+        "sealpost_recipients_total",
+        "counter",
+        |counts| counts.recipients,
+        "Recipients of the emails that the provider has accepted.",
+    ),
+    (
         "sealpost_delivered",
         "gauge",
         |counts| counts.delivered,
-        "Emails that were delivered. A later bounce lowers the count.",
+        "Recipients to whom an email was delivered. A later bounce lowers the count.",
     ),
     (
         "sealpost_bounced",
         "gauge",
         |counts| counts.bounced,
-        "Emails that bounced. A delivery after a transient bounce lowers the count.",
+        "Recipients whose email bounced. A delivery after a transient bounce lowers the count.",
     ),
     (
         "sealpost_complained",
         "gauge",
         |counts| counts.complained,
-        "Emails that a recipient marked as spam.",
+        "Recipients who marked an email as spam.",
     ),
 ];
 

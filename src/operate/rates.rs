@@ -23,7 +23,7 @@ type ByDay = BTreeMap<i64, Counts>;
 
 /// Responds with the rates.
 ///
-/// By SMTP, a mail counts as bounced if the server takes it and refuses one of its recipients.
+/// By SMTP, a recipient counts as bounced if the server refuses them and takes the mail for others.
 pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Rates, Failure> {
     let Context {
         world, config, request, ..
@@ -88,9 +88,15 @@ fn period(by_day: &ByDay) -> PeriodRates {
 
 fn with_rates(counts: &Counts) -> RateCounts {
     // `as_percent` takes parts per 10,000.
-    let percent = |mails: i64| mails.saturating_mul(10_000).checked_div(counts.sent).map(as_percent);
+    let percent = |mails: i64| {
+        mails
+            .saturating_mul(10_000)
+            .checked_div(counts.recipients)
+            .map(as_percent)
+    };
     RateCounts {
         sent: counts.sent,
+        recipients: counts.recipients,
         delivered: counts.delivered,
         bounced: counts.bounced,
         complained: counts.complained,
@@ -115,11 +121,13 @@ responses! {
     /// Delivery counts. Each mail counts on the UTC day on which the provider accepted it.
     struct RateCounts {
         sent: i64,
-        /// Includes mails that were complained about.
+        /// Those to whom the sent mails went. The next three count recipients too.
+        recipients: i64,
+        /// Includes those who have complained.
         delivered: i64,
         bounced: i64,
         complained: i64,
-        /// Of the sent mails; null without any.
+        /// Of the recipients; null without any.
         bounce_percent: Option<f64>,
         complaint_percent: Option<f64>,
         /// From the 202, or from the time for which a mail was scheduled, until the provider accepted it.

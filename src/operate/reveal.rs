@@ -106,6 +106,7 @@ fn suppressions(view: &MailView<'_>, outcomes: &RecipientResults, stored: &[Vec<
         let entry = stored.iter().find(|entry| entry.first() == Some(&result.hash))?;
         Some(SuppressedMailbox {
             mailbox: mailbox(address),
+            recipient_hash: result.hash.clone(),
             reason: entry.last()?.clone(),
         })
     }))
@@ -115,6 +116,7 @@ responses! {
     /// A recipient who is suppressed until somebody lifts that.
     struct SuppressedMailbox {
         mailbox: String,
+        recipient_hash: String,
         /// `bounced` or `complained`.
         reason: String,
     }

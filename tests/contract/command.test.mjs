@@ -282,7 +282,9 @@ describe('the command', () => {
     assert.equal((await sealpost(`cancel ${canceled.id} --yes`)).code, 3);
     const lift = 'lift-suppression --bounced-from 1h --domain denied.example.org';
     assert.equal((await sealpost(`${lift} --address ada@denied.example.org`)).code, 2);
-    assert.match((await sealpost(`${lift} --dry-run`)).out, /^ Lifted +2$/m);
+    const { out: preview } = await sealpost(`${lift} --dry-run`);
+    assert.match(preview, /^ Lifted +2$/m);
+    for (const name of ['ada', 'bob']) assert.ok(preview.includes(`${name}@denied.example.org`), preview);
     const { lifted, nextStep } = JSON.parse((await sealpost(`${lift} --yes --json`)).out);
     assert.equal(lifted, 2);
     const retry = `${nextStep.replace(/^.*?retry-dead/, 'retry-dead')} --family notice`;

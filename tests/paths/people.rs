@@ -260,6 +260,29 @@ async fn a_new_address_needs_its_owner_and_a_copy_for_nobody_changes_nothing() {
 }
 
 #[tokio::test]
+async fn rates_count_recipients_and_an_unclear_result_once() {
+    let world = world_with(|_| {}).await;
+    let counts = async || {
+        world.tick().await;
+        let total = ok(operator_get(&world, "/v1/rates").await)["total"].take();
+        json!(["sent", "recipients", "delivered", "bounced", "bouncePercent"].map(|name| &total[name]))
+    };
+    world.suppress("left@example.com").await;
+    send(&world, json!([ADA, ALAN, GRACE, "eda@example.com", "left@example.com"])).await;
+    for (to, event) in [(ADA, FULL), (ALAN, "delivered"), (GRACE, FULL), (GRACE, FULL)] {
+        report(&world, to, event).await;
+    }
+    assert_eq!(counts().await, json!([1, 4, 1, 2, 50.0]));
+    report(&world, ADA, "delivered").await;
+    assert_eq!(counts().await, json!([1, 4, 2, 1, 25.0]));
+
+    record(&world, json!([ALAN]), json!([ADA, "x@example.com", "y@example.com"])).await;
+    world.consume_all_once().await;
+    report(&world, ALAN, DMARC).await;
+    assert_eq!(counts().await, json!([2, 8, 2, 2, 25.0]));
+}
+
+#[tokio::test]
 async fn the_migration_finds_the_results_and_the_copies_that_are_stored_today() {
     let world = world_with(|_| {}).await;
     world.suppress("left@example.com").await;
@@ -284,18 +307,12 @@ async fn the_migration_finds_the_results_and_the_copies_that_are_stored_today() 
     let stored = format!("{:?}", world.sql(people, vec![]).await);
     for as_before in [
         "UPDATE outbox_recipients SET delivery = NULL, delivery_at = NULL, delivery_detail = NULL, fault = NULL,
-            cause = NULL, is_unclear = 0",
+            cause = NULL, unclear = NULL",
         "UPDATE outbox SET copy_for = NULL",
         format!("UPDATE outbox SET delivery = 'bounced', delivery_at = {bounced_at} WHERE seq = 6").leak(),
     ] {
         world.sql(as_before, vec![]).await;
     }
-    run_part_again(
-        &world,
-        37,
-        "-- A later delivery or click",
-        "-- An import of unsubscribers",
-    )
-    .await;
+    run_part_again(&world, 41, "-- A later delivery or click", "-- The statistics count").await;
     assert_eq!(format!("{:?}", world.sql(people, vec![]).await), stored);
 }

@@ -7,12 +7,14 @@ use super::command_line::arg;
 use super::host::Host;
 use super::invocation::Invocation;
 use super::pages::Total;
-use super::response::text;
+use super::response::{list, text};
 use sealpost::operate::catalogue::Operation;
 
 /// The operation that lifts one page.
 pub(super) const OPERATION: &str = "lift_bounces";
 const FROM: &str = "bouncedFrom";
+/// The most people whom the preview names, which is as many as one view of personal data may have.
+const NAMED_MAX: usize = 100;
 
 /// Gives `lift-suppression` the operation's arguments.
 pub(super) fn with_arguments(command: Command, others: &[&'static str]) -> Command {
@@ -41,6 +43,22 @@ pub(super) struct Lifts {
     kept: usize,
     /// The flags with which `retry-dead` takes the same blocks.
     span: String,
+    /// The first of those who get email again.
+    people: Vec<Value>,
+}
+
+/// Their addresses, or the hash of somebody whose mail is no longer stored.
+async fn names(invocation: &Invocation<'_, impl Host>, people: &[Value]) -> Vec<String> {
+    let ids = people.iter().map(|person| text(person, "outboxId"));
+    let ids = Vec::from_iter(ids.filter(|id| !id.is_empty()));
+    let revealed = invocation.also_ask("reveal_mails", json!({ "ids": ids })).await;
+    let revealed = revealed.unwrap_or_default();
+    Vec::from_iter(people.iter().map(|person| {
+        let hash = text(person, "recipientHash");
+        let mut suppressed = list(&revealed, "items").flat_map(|mail| list(mail, "suppressions"));
+        let entry = suppressed.find(|entry| text(entry, "recipientHash") == hash);
+        entry.map_or(hash, |entry| text(entry, "mailbox")).to_owned()
+    }))
 }
 
 impl Total for Lifts {
@@ -54,6 +72,8 @@ impl Total for Lifts {
         };
         self.lifted += count("lifted").unwrap_or_default();
         self.kept += count("kept").unwrap_or_default();
+        let room = NAMED_MAX - self.people.len();
+        self.people.extend(list(page, "people").take(room).cloned());
         let (from, until) = (text(page, "bouncedFrom"), text(page, "bouncedUntil"));
         self.span = format!("--bounced-from {from} --bounced-until {until}");
         let domain = text(page, "domain");
@@ -66,7 +86,7 @@ impl Total for Lifts {
         (self.lifted, self.kept)
     }
 
-    fn into_body(self, invocation: &Invocation<'_, impl Host>, is_dry_run: bool) -> Value {
+    async fn into_body(self, invocation: &Invocation<'_, impl Host>, is_dry_run: bool) -> Value {
         let target = &invocation.settings.flag;
         let span = self.span;
         // An interrupted run may have lifted them all.
@@ -76,6 +96,14 @@ impl Total for Lifts {
             )
         });
         let note = (self.kept > 0).then_some("The kept ones were also suppressed by an operator or an import.");
-        json!({ "dryRun": is_dry_run, "lifted": self.lifted, "kept": self.kept, "note": note, "nextStep": next_step })
+        let people = if is_dry_run && self.lifted > 0 {
+            Some(names(invocation, &self.people).await)
+        } else {
+            None
+        };
+        json!({
+            "dryRun": is_dry_run, "lifted": self.lifted, "people": people, "kept": self.kept, "note": note,
+            "nextStep": next_step,
+        })
     }
 }

@@ -26,7 +26,7 @@ pub(super) trait Total: Default {
     fn counts(&self) -> (usize, usize);
 
     /// The result to print.
-    fn into_body(self, invocation: &Invocation<'_, impl Host>, is_dry_run: bool) -> Value;
+    async fn into_body(self, invocation: &Invocation<'_, impl Host>, is_dry_run: bool) -> Value;
 }
 
 /// Previews the change, applies it after confirmation, and returns the exit code.
@@ -81,7 +81,7 @@ async fn all_pages<T: Total>(
             host.print_status(&format!("{reported} {} so far", T::ENTRIES));
         }
         let Some(next) = page.next_cursor() else {
-            page.body = total.into_body(invocation, is_dry_run);
+            page.body = total.into_body(invocation, is_dry_run).await;
             return Ok((page, changed == 0 && unchanged > 0));
         };
         arguments.insert("after".to_owned(), next);

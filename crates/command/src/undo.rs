@@ -50,7 +50,7 @@ impl Total for Retries {
         (self.retried, self.skipped.len())
     }
 
-    fn into_body(self, invocation: &Invocation<'_, impl Host>, is_dry_run: bool) -> Value {
+    async fn into_body(self, invocation: &Invocation<'_, impl Host>, is_dry_run: bool) -> Value {
         let mut reasons = BTreeMap::<&str, usize>::new();
         for (_, why) in &self.skipped {
             *reasons.entry(why).or_default() += 1;

@@ -3,7 +3,7 @@
 --
 -- {from_reported_mail} is the FROM and WHERE that find that replacement, if there is one.
 o.id, o.seq, o.family, o.created_at, o.settled_at,
-coalesce(o.resend_of, o.copy_of) AS resend_of,
+o.copy_of AS resend_of,
 coalesce((SELECT status {from_reported_mail}), o.status) AS status,
 coalesce((SELECT cause {from_reported_mail}), o.cause) AS cause,
 -- The empty string keeps a replacement without a delivery from falling back to the original's delivery.

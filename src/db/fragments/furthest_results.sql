@@ -10,8 +10,6 @@ iif(
           SELECT o.id
           UNION
           SELECT child.id FROM copies CROSS JOIN outbox child ON child.copy_of = copies.id
-          UNION
-          SELECT child.id FROM copies CROSS JOIN outbox child ON child.resend_of = copies.id
         )
         SELECT json_array(m.id, m.status, m.cause, coalesce(m.delivery, ''))
         FROM copies

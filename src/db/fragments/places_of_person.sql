@@ -9,18 +9,16 @@
     -- {mails_to_recipient} lists the ids of the mails that have the person (:recipient_hash) as a recipient.
     SELECT id, :recipient_hash FROM {mails_to_recipient}
     UNION
-    -- From a copy or resend to its original. {corrected_recipient} is the person's address there.
-    SELECT
-      coalesce(copy.copy_of, copy.resend_of),
-      coalesce(iif(copy.recipient_hash = linked.hash, {corrected_recipient}, NULL), linked.hash)
+    -- From a copy to its original. {corrected_recipient} is the person's address there.
+    SELECT copy.copy_of, coalesce(iif(copy.recipient_hash = linked.hash, {corrected_recipient}, NULL), linked.hash)
     FROM linked
     CROSS JOIN outbox copy ON copy.id = linked.id
-    WHERE coalesce(copy.copy_of, copy.resend_of) IS NOT NULL
+    WHERE copy.copy_of IS NOT NULL
     UNION
-    -- From a mail to its copies and resends.
+    -- From a mail to its copies.
     SELECT copy.id, iif({corrected_recipient} = linked.hash, copy.recipient_hash, linked.hash)
     FROM linked
-    CROSS JOIN outbox copy ON copy.copy_of = linked.id OR copy.resend_of = linked.id
+    CROSS JOIN outbox copy ON copy.copy_of = linked.id
   )
   -- The walk also passes copies that are only for other people. A mail's sole recipient has no row in
   -- `outbox_recipients`. A unary plus keeps SQLite from using an index on that column.

@@ -9,6 +9,10 @@ WITH change AS (
     -- that column may be cleared later, so the event's time is used.
     iif(e.cause = 'verdict_sent', e.at, coalesce(o.settled_at, e.at)) / 86400000 AS day,
     o.family, e.cause, e.from_status IS NOT 'sent' AS became_sent,
+    iif(e.from_status IS 'sent', 0, (
+      SELECT max(count(*) - 1, 0) FROM outbox_recipients
+      WHERE outbox_id = o.id AND coalesce(cause, 'refused_by_server') = 'refused_by_server'
+    )) AS further,
     -- `ms` is how long the mail waited from being due until the provider accepted it. Only the provider's response
     -- (the cause 'accepted') gives that time, so it is NULL for every other event.
     iif(e.cause = 'accepted', max(0, o.settled_at - max(o.created_at, coalesce(o.not_before, 0))), NULL) AS ms
@@ -19,8 +23,10 @@ WITH change AS (
     AND e.seq <= {last_counted_event_seq} + :window
     AND e.to_status = 'sent'
     AND (
-      -- Either the mail has just become `sent`, or the provider has reported on its delivery.
+      -- Either the mail has just become `sent`, or the provider has reported on its sole recipient. The trigger
+      -- `outbox_rates_of_person` counts the results of several.
       e.from_status IS NOT 'sent' OR e.cause IN ('delivery_delivered', 'delivery_bounced', 'delivery_complained')
+        AND NOT EXISTS (SELECT 1 FROM outbox_recipients WHERE outbox_id = o.id)
     )
 ),
 -- The statistics keep each family's all-time totals under the day -1. Joining these two rows counts each change once
@@ -40,7 +46,8 @@ SELECT
   -- A histogram: how many mails waited at most 250 ms, at most 500 ms, and so on. `IS 1` turns NULL into false.
   sum(ms <= 250 IS 1),
   sum(ms <= 500 IS 1), sum(ms <= 1000 IS 1), sum(ms <= 2000 IS 1), sum(ms <= 5000 IS 1), sum(ms <= 15000 IS 1),
-  sum(ms <= 60000 IS 1), sum(ms <= 300000 IS 1), sum(ms <= 3600000 IS 1), sum(ms <= 86400000 IS 1)
+  sum(ms <= 60000 IS 1), sum(ms <= 300000 IS 1), sum(ms <= 3600000 IS 1), sum(ms <= 86400000 IS 1),
+  sum(further)
 FROM change
 CROSS JOIN span
 GROUP BY 1, 2

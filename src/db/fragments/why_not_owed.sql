@@ -11,9 +11,9 @@
   WITH RECURSIVE originals (id, first_id, parent_id, made_at, is_earlier_mail) AS (
     -- `o`, the mail that it repeats, and so on. The copy of a mail that went out and did not come back is meant as a
     -- second mail, so from there on, only the copies that are newer than `o` count.
-    SELECT o.id, o.first_id, coalesce(o.copy_of, o.resend_of), o.created_at, false
+    SELECT o.id, o.first_id, o.copy_of, o.created_at, false
     UNION
-    SELECT parent.id, parent.first_id, coalesce(parent.copy_of, parent.resend_of), parent.created_at,
+    SELECT parent.id, parent.first_id, parent.copy_of, parent.created_at,
       CASE
         WHEN parent.first_id = originals.first_id OR parent.status NOT IN ('sent', 'external', 'shadowed')
           OR parent.delivery IN ('failed', 'suppressed', 'bounced') THEN is_earlier_mail
@@ -32,8 +32,6 @@
     SELECT id, is_earlier_mail FROM originals
     UNION
     SELECT child.id, is_earlier_mail FROM related CROSS JOIN outbox child ON child.copy_of = related.id
-    UNION
-    SELECT child.id, is_earlier_mail FROM related CROSS JOIN outbox child ON child.resend_of = related.id
   )
   SELECT max(CASE
     -- A copy that an operator makes after a cancellation is wanted. An operator who cancels a copy to another address

@@ -15,7 +15,7 @@ coalesce({why_not_owed_to_all}, CASE
     SELECT 1
     FROM outbox judged
     WHERE judged.first_id = o.first_id AND +judged.cause = 'verdict_not_sent' AND +judged.settled_at >= o.settled_at
-      AND o.resend_of IS NOT NULL
+      AND o.resend > 0
   ) THEN 'was_unknown'
   -- The app marked another mail as interchangeable with it, by giving both a label such as "digest" (`send_id`). That
   -- mail is waiting or being sent (`relay_at` is set).

@@ -38,6 +38,7 @@ pub struct RateRow {
 // accepted a mail.
 row!(Counts {
     sent,
+    recipients,
     delivered,
     bounced,
     complained,

@@ -41,7 +41,7 @@ row!(StoredPause { pause, is_by_operator, strikes, earlier_reason, outbox_id, fa
 #[rustfmt::skip]
 row!(Acceptance { family, app, sender, at });
 #[rustfmt::skip]
-row!(DayRates { day, family, sent, bounced, complained });
+row!(DayRates { day, family, sent, recipients, bounced, complained });
 row!(AppLimit { app, per_day, used });
 row!(RecipientLimit { family, mails, people });
 

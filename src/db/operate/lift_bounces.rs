@@ -37,6 +37,8 @@ pub struct BouncePage<'a> {
 pub struct BounceBlock {
     /// The recipient's hash.
     pub recipient_hash: String,
+    /// The mail that bounced, unless it has been deleted.
+    pub bounced_id: Option<String>,
     /// When it was set (Unix ms).
     pub created_at: i64,
     /// When the mail that bounced went out (Unix ms), unless it has been deleted.

@@ -417,14 +417,14 @@ troubles! {
         news: "A provider is paused. Its email goes through the other provider where that is possible.",
         level: Level::Pause, page: "pauses", groups: &["paused"],
     }
-    /// 0.06 % of the sent emails, and at least 2, were marked as spam. Find the family with `sealpost rates`, and pause it if its emails are unwanted.
+    /// 0.06 % of the recipients, and at least 2, have marked an email as spam. Find the family with `sealpost rates`, and pause it if its emails are unwanted.
     ComplaintsHigh = "complaints_high" {
         title: "The complaint rate is high",
         health: Health::Passes, post: Post::AtOnce, unit: Unit::Rate,
         advice: "Run `sealpost rates` to see which family puts the account at risk.",
         news: "{} were marked as spam, which is {%} of the recent emails.", page: "rates",
     }
-    /// 3 % of the sent emails, and at least 3, have bounced. `sealpost rates` shows which family causes it. Unless `mails_bounced` blames the sender, check where its addresses come from.
+    /// 3 % of the recipients, and at least 3, have bounced. `sealpost rates` shows which family causes it. Unless `mails_bounced` blames the sender, check where its addresses come from.
     BouncesHigh = "bounces_high" {
         title: "The bounce rate is high",
         health: Health::Passes, post: Post::AtOnce, unit: Unit::Rate,

@@ -67,7 +67,7 @@ pub(super) fn find_rates(facts: &Facts, now: i64) -> impl Iterator<Item = Findin
         let sums = |days: &RangeInclusive<i64>| {
             let days = facts.rates.iter().filter(|rates| days.contains(&rates.day));
             days.fold((0, 0), |(sent, mails), rates| {
-                (sent + rates.sent, mails + affected(rates))
+                (sent + rates.recipients, mails + affected(rates))
             })
         };
         let rate = limit.high_rate(&sums, Millis::new(now))?;

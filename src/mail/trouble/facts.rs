@@ -226,6 +226,7 @@ pub struct DayRates {
     pub day: i64,
     pub family: String,
     pub sent: i64,
+    pub recipients: i64,
     pub bounced: i64,
     pub complained: i64,
 }

@@ -55,6 +55,10 @@ pub(crate) async fn lift_bounces(context: Context<'_, impl World>) -> Result<Lif
     Ok(LiftedBounces {
         lifted: lifted.len(),
         kept: blocks.len() - lifted.len(),
+        people: Vec::from_iter(lifted.iter().map(|block| LiftedPerson {
+            recipient_hash: block.recipient_hash.clone(),
+            outbox_id: block.bounced_id.clone(),
+        })),
         bounced_from: Time(from),
         bounced_until: Time(until),
         domain: span.domain,
@@ -70,12 +74,20 @@ fn parse_cursor(cursor: &str) -> Option<(i64, &str)> {
 }
 
 responses! {
+    /// Somebody who gets email again.
+    struct LiftedPerson {
+        recipient_hash: String,
+        /// The email that bounced, from which `reveal` reads the address. Null if it has been deleted.
+        outbox_id: Option<String>,
+    }
+
     /// The result for one page of the blocks that bounces have set.
     struct LiftedBounces {
         /// How many people get email again. One who has also complained gets only requested email.
         lifted: usize,
         /// How many stay blocked, because an operator or an import has blocked them too.
         kept: usize,
+        people: Vec<LiftedPerson>,
         /// With this time, `bouncedUntil` and `domain`, `retry-dead` sends exactly what these people have missed.
         bounced_from: Time,
         bounced_until: Time,

@@ -178,13 +178,11 @@ const UNIQUE_KEY_FOR_EACH_RESEND: Rewrite = (
     "length(idempotency_key) - length(resend)) || (resend + 1) || '.' || :new_id",
 );
 
-/// Each repetition of an operator's "send again" creates another mail. The unique index that would prevent this is
-/// relaxed too.
+/// Each repetition of an operator's "send again" creates another mail.
 static SENT_AGAIN_AND_AGAIN: Planted = Planted {
     name: "a second click sends once more",
     breaks: Invariant::OneMailPerFact,
     sql: &[RESEND_RESOLVED_MAIL, UNIQUE_KEY_FOR_EACH_RESEND],
-    schema: &[("CREATE UNIQUE INDEX outbox_resends", "CREATE INDEX outbox_resends")],
     ..BASE
 };
 

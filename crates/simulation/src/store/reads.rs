@@ -31,8 +31,9 @@ impl Store {
         // A mail sent alone has its idempotency key as `request_id`, so the `iif` yields an id only for a batch.
         let sql = "SELECT id, idempotency_key, family, status, cause, claim_token, claim_expires_at, relay_at,
                    next_attempt_at, not_before, not_after, request_sha256, provider_scope, provider_message_id, recipient_hash,
-                   updated_at, delivery, resend_of, resolved_at, iif(request_id <> idempotency_key, request_id, NULL), seq,
-                   publish_count, doubts, revision, bulk, provider, copy_of, priority, created_at, request_position,
+                   updated_at, delivery, iif(resend > 0, copy_of, NULL), resolved_at,
+                   iif(request_id <> idempotency_key, request_id, NULL), seq,
+                   publish_count, doubts, revision, bulk, provider, iif(resend = 0, copy_of, NULL), priority, created_at, request_position,
                    copy_for
                  FROM outbox";
         let rows: Vec<OutboxRow> = self.query(sql, [], |row| {

@@ -5,9 +5,7 @@ SELECT
   -- The content is not kept, so an unfinished mail cannot go on.
   iif(settled_at IS NULL, 'unknown', status),
   iif(settled_at IS NULL AND status <> 'unknown', 'restored', cause),
-  provider, provider_scope,
-  -- `resend_of` is unique, and the backup may have another resend of the same mail.
-  coalesce(copy_of, resend_of)
+  provider, provider_scope, copy_of
 FROM (SELECT * FROM outbox ORDER BY seq LIMIT :rows_max) o
 WHERE {is_kept_by_restore}
 -- What an interrupted restore has kept is newer than what it has loaded.

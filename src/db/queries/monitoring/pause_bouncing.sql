@@ -62,7 +62,7 @@ candidate_periods AS MATERIALIZED (
       SELECT
         sum(iif(period.code = 'bounces_high', daily.bounced, daily.complained)) AS affected,
         -- 86400000 is a day in ms.
-        sum(iif(daily.day * 86400000 >= period.since, daily.sent, 0)) AS sent
+        sum(iif(daily.day * 86400000 >= period.since, daily.sent + daily.further, 0)) AS sent
       FROM outbox_rates daily
       WHERE daily.day >= period.since / 86400000 AND daily.family = period.family
     )
@@ -73,8 +73,8 @@ INSERT INTO pauses (scope, reason, until, created_at)
 -- pause lasts until an operator lifts it.
 SELECT family, min(code), :until, :now
 FROM candidate_periods period
--- Step 4: apply the rule exactly. {mails_of_period} reads the current row `period`, and lists the newest mails that its
--- family sent in it. Its column `person` is the recipient who bounced or complained, or NULL if nobody did.
+-- Step 4: apply the rule exactly. {mails_of_period} reads the current row `period`, and lists the recipients of the
+-- newest mails that its family sent in it. Its column `person` is NULL unless that recipient bounced or complained.
 WHERE (
   SELECT count(*) >= period.sent_min
     AND count(person) * 10000 >= count(*) * period.per_10000

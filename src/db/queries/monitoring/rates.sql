@@ -4,7 +4,7 @@
 --
 -- `timed` counts the mails for which that time is known, and `waited_ms` is its sum.
 SELECT
-  day, family, sent, delivered, bounced, complained, timed, waited_ms,
+  day, family, sent, sent + further AS recipients, delivered, bounced, complained, timed, waited_ms,
   json_array(in_250ms, in_500ms, in_1s, in_2s, in_5s, in_15s, in_1m, in_5m, in_1h, in_1d) AS within
 FROM (
   SELECT *

@@ -1,5 +1,5 @@
--- Lists the mails that operators created by sending the mail :id again, the oldest first. They refer to it by `copy_of`
--- or `resend_of`. `further_recipients` counts the recipients after the first, and is NULL if the original has only one.
+-- Lists the mails that operators created by sending the mail :id again, the oldest first.
+-- `further_recipients` counts the recipients after the first, and is NULL if the original has only one.
 SELECT
   id, seq, status, recipient_hash, idempotency_key, created_at,
   CASE
@@ -7,5 +7,5 @@ SELECT
       THEN (SELECT count(*) FROM outbox_recipients WHERE outbox_id = outbox.id AND position > 0)
   END AS further_recipients
 FROM outbox
-WHERE copy_of = :id OR resend_of = :id
+WHERE copy_of = :id
 ORDER BY seq

@@ -8,9 +8,8 @@ SELECT
   -- mail is also sent through the fallback provider, at the risk of a duplicate. These two sends of one mail are its
   -- first and second copy. `first_copy_provider` is NULL for all other mails.
   doubts, first_copy_provider,
-  -- The original, if an operator created this mail by sending another one again. It is in `resend_of` if that was the
-  -- decision about an unknown outcome, and otherwise in `copy_of`.
-  coalesce(resend_of, copy_of) AS resend_of,
+  -- The original, if an operator created this mail by sending another one again.
+  copy_of AS resend_of,
   -- The provider request, if the mail shares it with others. A request for one mail has that mail's idempotency key as
   -- its id.
   iif(request_id <> idempotency_key, request_id, NULL) AS batch_id,

@@ -48,7 +48,7 @@ WITH in_scope AS NOT MATERIALIZED (
 judged AS NOT MATERIALIZED (
   SELECT mail_id AS id, mail_seq AS seq, ended_at, copy_of, recipient_hash, coalesce({why_not_owed}, CASE
       -- The other of two copies may have arrived.
-      WHEN o.first_copy_provider IS NOT NULL OR o.resend_of IS NOT NULL OR o.cause = 'verdict_not_sent'
+      WHEN o.first_copy_provider IS NOT NULL OR o.resend > 0 OR o.cause = 'verdict_not_sent'
         THEN 'was_unknown'
       WHEN {may_be_replaced} THEN 'maybe_replaced'
       -- A person who has asked for another link or code needs only the newest.

@@ -1,8 +1,8 @@
 -- Runs when nobody knows whether the mail :id went out, and an operator decides to resend it. It inserts the new mail
--- :new_id, which is then sent like any other. Most columns are copied. `resend_of` points to the old mail, and `resend`
+-- :new_id, which is then sent like any other. Most columns are copied. `copy_of` points to the old mail, and `resend`
 -- counts the resends, from 0 for the original.
 INSERT INTO outbox (
-  id, family, template, revision, resend, resend_of, fingerprint, fingerprint_version, fingerprint_secret_id,
+  id, family, template, revision, resend, copy_of, fingerprint, fingerprint_version, fingerprint_secret_id,
   recipient_hash, idempotency_key, status, cause, publish_count, relay_at, not_before, not_after, letter_bytes,
   created_at, updated_at, priority, bulk, domain_hash, app, app_tokens, first_id, copy_for, hidden_from
 )

@@ -5,7 +5,8 @@
 -- - `window_anchor_at` is when the provider may first have seen the request.
 -- - `look_ups` counts the queries to the provider about the mail, and `look_up_at` is the time of the next.
 SELECT
-  id, seq, family, cause, updated_at, attempt_count, doubts, look_ups, look_up_at, resend_of,
+  id, seq, family, cause, updated_at, attempt_count, doubts, look_ups, look_up_at,
+  iif(resend > 0, copy_of, NULL) AS resend_of,
   -- For a mail that was sent twice, use the first attempt of either copy that may have been accepted.
   iif(
     first_copy_provider IS NULL, window_anchor_at,

@@ -32,10 +32,7 @@ page AS MATERIALIZED (
       -- Until its deadline, the row keeps an app's repeated or outdated request from being sent.
       WHEN o.not_after > :now THEN 0
       -- It was sent again as a new mail, or is such a copy. The states reported for the two depend on each other.
-      WHEN coalesce(o.resend_of, o.copy_of) IS NOT NULL
-        OR EXISTS (SELECT 1 FROM outbox WHERE resend_of = o.id)
-        OR EXISTS (SELECT 1 FROM outbox WHERE copy_of = o.id)
-        THEN 0
+      WHEN o.copy_of IS NOT NULL OR EXISTS (SELECT 1 FROM outbox WHERE copy_of = o.id) THEN 0
       -- Its provider request is still stored, so another mail of that batch is unfinished. This row is evidence of what
       -- happened to the request.
       WHEN EXISTS (SELECT 1 FROM provider_requests WHERE id = o.request_id) THEN 0

@@ -38,6 +38,7 @@ fn people_needed(sent: i64, mails: impl Fn(i64) -> Vec<Accepted>) -> Option<i64>
             day: NOW / DAY_MS,
             family: "code".to_owned(),
             sent,
+            recipients: sent,
             bounced: 0,
             complained: 0,
         });

@@ -193,6 +193,7 @@ fn a_large_family_needs_more_than_its_share_in_a_day_or_an_hour() {
                 day: 8,
                 family: "code".to_owned(),
                 sent,
+                recipients: sent,
                 bounced: 0,
                 complained: 0,
             });
