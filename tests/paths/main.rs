@@ -81,6 +81,7 @@ mod pasted;
 mod pause_on_bounces;
 mod pauses;
 mod people;
+mod people_events;
 mod plan_limit;
 mod plans;
 mod privacy;

@@ -14,11 +14,11 @@ use crate::retry_bounced::retry_bounced;
 use crate::send_again::{request_copy, send_copy_and_deliver};
 use crate::silence::{posts_within, world_with};
 
-const ADA: &str = "ada@example.com";
-const ALAN: &str = "alan@example.net";
-const GRACE: &str = "grace@example.com";
+pub(crate) const ADA: &str = "ada@example.com";
+pub(crate) const ALAN: &str = "alan@example.net";
+pub(crate) const GRACE: &str = "grace@example.com";
 
-async fn record(world: &TestWorld, to: Json, cc: Json) -> String {
+pub(crate) async fn record(world: &TestWorld, to: Json, cc: Json) -> String {
     world.clock.advance(SECOND);
     let mut intent = notice_to(&world.clock.now().get().to_string(), to);
     intent["cc"] = cc;
@@ -38,14 +38,14 @@ async fn report(world: &TestWorld, to: &str, event: &str) {
     post_provider_event(world, &event_id, &message_ids(world).pop().unwrap(), &kind, data).await;
 }
 
-async fn states(world: &TestWorld, id: &str) -> Vec<String> {
+pub(crate) async fn states(world: &TestWorld, id: &str) -> Vec<String> {
     let timeline = ok(operator_get(world, &format!("/v1/intents/{id}/timeline")).await);
     let recipients = timeline["recipients"].as_array().unwrap().iter();
     Vec::from_iter(recipients.map(|one| one["state"].as_str().unwrap().to_owned()))
 }
 
 /// The ids of the mails that have not arrived, the newest first.
-async fn listed(world: &TestWorld) -> Vec<String> {
+pub(crate) async fn listed(world: &TestWorld) -> Vec<String> {
     let mails = list_items(world, "/v1/mails?which=unreached").await;
     Vec::from_iter(mails.iter().map(|mail| mail["id"].as_str().unwrap().to_owned()))
 }

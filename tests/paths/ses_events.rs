@@ -5,7 +5,7 @@ use sealpost::provider::named;
 use sealpost_testkit::{MINUTE, TestWorld, config_with, list_items, notice_to, ok, operator_get, operator_post};
 use serde_json::{Value as Json, json};
 
-const SETTINGS: &[(&str, &str)] = &[
+pub(crate) const SETTINGS: &[(&str, &str)] = &[
     ("PROVIDER", "ses"),
     ("SES_REGION", "eu-west-1"),
     ("AWS_ACCESS_KEY_ID", "AKIDEXAMPLE"),
