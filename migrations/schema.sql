@@ -116,9 +116,9 @@ CREATE TABLE outbox (
   quota_turn_at INTEGER,
   fault TEXT,
   failing_since INTEGER,
+  hidden_from TEXT,
   committed_at INTEGER,
-  committed_seq INTEGER,
-  timing_hash TEXT, hidden_from TEXT,
+  committed_seq INTEGER, timing_hash TEXT,
 
   CONSTRAINT claim_belongs_to_processing CHECK ((status = 'processing') = (claim_token IS NOT NULL)),
   CONSTRAINT claim_has_an_end CHECK ((claim_token IS NULL) = (claim_expires_at IS NULL)),
