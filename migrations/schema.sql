@@ -118,7 +118,8 @@ CREATE TABLE outbox (
   failing_since INTEGER,
   hidden_from TEXT,
   committed_at INTEGER,
-  committed_seq INTEGER, timing_hash TEXT,
+  committed_seq INTEGER,
+  timing_hash TEXT, copy_for TEXT,
 
   CONSTRAINT claim_belongs_to_processing CHECK ((status = 'processing') = (claim_token IS NOT NULL)),
   CONSTRAINT claim_has_an_end CHECK ((claim_token IS NULL) = (claim_expires_at IS NULL)),
@@ -171,16 +172,18 @@ CREATE INDEX outbox_emails ON outbox (app, seq) WHERE via_emails = 1 AND pruned_
 CREATE INDEX outbox_held ON outbox (family, seq) WHERE status = 'retry' AND cause = 'held';
 
 CREATE TRIGGER outbox_id_of_copy AFTER UPDATE OF copy_of ON outbox BEGIN
-  -- The copy of what has gone out is meant as a second mail, and keeps its own id. That of a dead letter never is.
+  -- The copy of what has gone out is meant as a second mail, and keeps its own id. That of a dead letter never is. Only
+  -- a copy that goes to the first recipient can take a mail's place.
   UPDATE outbox SET first_id = (SELECT coalesce(original.first_id, original.id)
     FROM outbox original LEFT JOIN outbox head ON head.id = original.first_id
-    WHERE original.id = NEW.copy_of AND (original.status = 'dead_letter' OR original.cause = 'replaced_by_copy'
-      OR coalesce(head.id_status, original.status) NOT IN ('sent', 'external', 'shadowed')))
+    WHERE original.id = NEW.copy_of AND (NEW.copy_for IS NULL OR NEW.copy_for IN (original.copy_for, original.recipient_hash))
+      AND (original.status = 'dead_letter' OR original.cause = 'replaced_by_copy'
+        OR coalesce(head.id_status, original.status) NOT IN ('sent', 'external', 'shadowed')))
   WHERE seq = NEW.seq;
 END;
 
 CREATE TRIGGER outbox_id_of_resend AFTER UPDATE OF resolved_at ON outbox BEGIN
-  UPDATE outbox SET first_id = coalesce(NEW.first_id, NEW.id) WHERE resend_of = NEW.id;
+  UPDATE outbox SET first_id = coalesce(NEW.first_id, NEW.id) WHERE copy_of = NEW.id AND resend > 0;
 END;
 
 CREATE TRIGGER outbox_id_shared AFTER UPDATE OF first_id ON outbox WHEN NEW.first_id <> NEW.id BEGIN
@@ -195,6 +198,24 @@ WHEN NEW.status IN ('expired', 'suppressed') AND OLD.status <> NEW.status
 BEGIN
   INSERT INTO tallies (name, family, value, request) VALUES (NEW.status, NEW.family, 1, NEW.id)
   ON CONFLICT (name, family) DO UPDATE SET value = value + 1, request = excluded.request;
+END;
+
+CREATE TRIGGER outbox_left_out AFTER UPDATE OF left_out ON outbox WHEN OLD.left_out IS NOT NEW.left_out BEGIN
+  -- A list grows at the intake, when a request is given up, when one is frozen, and when a mail server refuses.
+  UPDATE outbox_recipients SET cause = CASE
+    WHEN cause IS NOT NULL THEN NULL
+    WHEN EXISTS (SELECT 1 FROM outbox_recipient_counts c
+      WHERE c.outbox_id = NEW.id AND c.recipient_hash = outbox_recipients.recipient_hash
+        AND c.stopped_at IS NOT NULL) THEN 'recipient_limit'
+    WHEN NEW.request_id IS NULL THEN 'copies_left_out'
+    WHEN OLD.request_id IS NOT NULL THEN 'refused_by_server'
+    -- The block may have ended since the Worker read it.
+    WHEN EXISTS (SELECT 1 FROM suppressions s WHERE s.recipient_hash = outbox_recipients.recipient_hash
+      AND s.family IN ('*', NEW.family)
+      AND coalesce(s.lifted_at, s.until, NEW.updated_at) > NEW.updated_at - 60000) THEN 'recipient_suppressed'
+    ELSE 'recipient_not_allowed'
+  END
+  WHERE outbox_id = NEW.id AND (cause IS NULL) = (position IN (SELECT value FROM json_each(NEW.left_out)));
 END;
 
 CREATE INDEX outbox_lines ON outbox (family || coalesce(held_by, ''), last_error IS NOT NULL, updated_at)
@@ -263,14 +284,19 @@ CREATE INDEX outbox_quota_backlog ON outbox (bulk, priority, seq DESC) WHERE sta
 
 CREATE TRIGGER outbox_rates_taken_back AFTER UPDATE OF status, delivery ON outbox
 WHEN OLD.status = 'sent' AND (NEW.status <> 'sent'
-  OR (OLD.delivery IN ('delivered', 'bounced', 'complained') AND OLD.delivery IS NOT NEW.delivery))
+  OR (OLD.delivery IN ('delivered', 'bounced', 'complained') AND OLD.delivery IS NOT NEW.delivery
+    AND NOT EXISTS (SELECT 1 FROM outbox_recipients WHERE outbox_id = OLD.id)))
 BEGIN
-  INSERT INTO outbox_rates (day, family, sent, delivered, bounced, complained)
-  SELECT day, OLD.family, -(NEW.status <> 'sent'), -(OLD.delivery IS 'delivered' OR OLD.delivery IS 'complained'),
+  INSERT INTO outbox_rates (day, family, sent, further, delivered, bounced, complained)
+  SELECT day, OLD.family, -(NEW.status <> 'sent'),
+    (SELECT min(1 - count(*), 0) FROM outbox_recipients
+      WHERE outbox_id = OLD.id AND coalesce(cause, 'refused_by_server') = 'refused_by_server'),
+    -(OLD.delivery IS 'delivered' OR OLD.delivery IS 'complained'),
     -(OLD.delivery IS 'bounced'), -(OLD.delivery IS 'complained')
   FROM (SELECT OLD.settled_at / 86400000 AS day UNION ALL SELECT -1)
   WHERE true
-  ON CONFLICT (day, family) DO UPDATE SET sent = sent + excluded.sent, delivered = delivered + excluded.delivered,
+  ON CONFLICT (day, family) DO UPDATE
+  SET sent = sent + excluded.sent, further = further + excluded.further, delivered = delivered + excluded.delivered,
     bounced = bounced + excluded.bounced, complained = complained + excluded.complained;
 END;
 
@@ -288,8 +314,6 @@ BEGIN
 END;
 
 CREATE INDEX outbox_request ON outbox (request_id, settled_at) WHERE request_id IS NOT NULL;
-
-CREATE UNIQUE INDEX outbox_resends ON outbox (resend_of) WHERE resend_of IS NOT NULL;
 
 CREATE INDEX outbox_resolved ON outbox (resolved_at) WHERE resolved_at IS NOT NULL AND letter_gone = 0;
 
@@ -334,7 +358,8 @@ CREATE INDEX outbox_unknown_prunable ON outbox (not_after)
 CREATE INDEX outbox_unknown_until ON outbox (not_after, seq) WHERE status = 'unknown' AND resolved_at IS NULL;
 
 CREATE INDEX outbox_unreached ON outbox (settled_at, seq)
-  WHERE (status IN ('failed', 'suppressed', 'expired') OR delivery IN ('failed', 'suppressed', 'bounced'));
+  WHERE (status IN ('failed', 'suppressed', 'expired') OR delivery IN ('failed', 'suppressed', 'bounced')
+    OR cause = 'replaced_by_copy');
 
 CREATE INDEX outbox_unreadable ON outbox (family, template, seq) WHERE status = 'dead_letter' AND dead_class = 'pipeline';
 
@@ -905,9 +930,6 @@ CREATE VIEW paused_mails AS SELECT * FROM outbox WHERE status = 'retry' AND caus
 CREATE VIEW possible_attempts AS SELECT * FROM attempts
   WHERE ruled_out_at IS NULL AND (outcome IS NULL OR outcome IN ('accepted', 'ambiguous', 'in_progress', 'payload_conflict'));
 
-CREATE VIEW unreached_mails AS SELECT * FROM outbox
-  WHERE (status IN ('failed', 'suppressed', 'expired') OR delivery IN ('failed', 'suppressed', 'bounced'));
-
 CREATE TABLE outbox_recipients (
   -- Only a mail with several recipients has rows here: one for each, the first included.
   outbox_id TEXT NOT NULL REFERENCES outbox (id),
@@ -916,8 +938,34 @@ CREATE TABLE outbox_recipients (
   is_to INTEGER NOT NULL CHECK (is_to IN (0, 1)),
   recipient_hash TEXT NOT NULL,
   domain_hash TEXT NOT NULL,
+  delivery TEXT,
+  delivery_at INTEGER,
+  delivery_detail TEXT,
+  fault TEXT,
+  cause TEXT,
+  unclear TEXT,
+  is_erased INTEGER NOT NULL DEFAULT 0,
   PRIMARY KEY (outbox_id, position)
 ) STRICT, WITHOUT ROWID;
+
+CREATE TRIGGER outbox_rates_of_person AFTER UPDATE OF delivery, unclear ON outbox_recipients BEGIN
+  -- A result that may be anybody's counts once, with the first recipient.
+  INSERT INTO outbox_rates (day, family, delivered, bounced, complained)
+  SELECT iif(is_day, o.settled_at / 86400000, -1), o.family, change.*
+  FROM (
+    SELECT sum(sign * (own IN ('delivered', 'complained') OR shared IN ('delivered', 'complained'))) AS delivered,
+      sum(sign * ('bounced' IN (own, shared))) AS bounced, sum(sign * ('complained' IN (own, shared))) AS complained
+    FROM (
+      SELECT 1 AS sign, coalesce(NEW.delivery, '') AS own, coalesce(iif(NEW.position = 0, NEW.unclear, NULL), '') AS shared
+      UNION ALL SELECT -1, coalesce(OLD.delivery, ''), coalesce(iif(OLD.position = 0, OLD.unclear, NULL), '')
+    )
+  ) change
+  CROSS JOIN outbox o ON o.id = NEW.outbox_id
+  CROSS JOIN (SELECT 1 AS is_day UNION ALL SELECT 0)
+  WHERE (change.delivered, change.bounced, change.complained) <> (0, 0, 0) AND +o.status = 'sent'
+  ON CONFLICT (day, family) DO UPDATE SET delivered = delivered + excluded.delivered,
+    bounced = bounced + excluded.bounced, complained = complained + excluded.complained;
+END;
 
 CREATE INDEX outbox_recipients_by_hash ON outbox_recipients (recipient_hash);
 
@@ -979,6 +1027,7 @@ CREATE TABLE outbox_rates (
   in_5m INTEGER NOT NULL DEFAULT 0,
   in_1h INTEGER NOT NULL DEFAULT 0,
   in_1d INTEGER NOT NULL DEFAULT 0,
+  further INTEGER NOT NULL DEFAULT 0,
   PRIMARY KEY (day, family)
 ) STRICT, WITHOUT ROWID;
 
@@ -1340,3 +1389,54 @@ CREATE TABLE outbox_key_changes (
 ) STRICT, WITHOUT ROWID;
 
 CREATE INDEX outbox_key_changes_by_age ON outbox_key_changes (committed_at);
+
+CREATE VIEW unreached_mails AS SELECT * FROM outbox
+  WHERE (status IN ('failed', 'suppressed', 'expired') OR delivery IN ('failed', 'suppressed', 'bounced')
+    OR cause = 'replaced_by_copy');
+
+CREATE VIEW outbox_people AS
+  -- Each mail once for each recipient, as if it were theirs alone: the columns before `o.*` hide the mail's of the same
+  -- name. `person` is the same in a mail and in the copies that stand for her, whatever their addresses.
+  SELECT coalesce(r.position, 0) AS position, coalesce(r.recipient_hash, o.recipient_hash) AS recipient_hash,
+    coalesce(nullif(o.copy_for, ''), r.recipient_hash, o.recipient_hash) AS person,
+    coalesce(r.domain_hash, o.domain_hash) AS domain_hash,
+    o.left_out IS NOT NULL AND (r.position IS NULL OR r.cause IS NOT NULL) AS is_left_out,
+    r.unclear, coalesce(r.unclear <> 'delivered' AND r.delivery IS NULL AND r.cause IS NULL, 0) AS is_unclear,
+    coalesce(r.is_erased, 0) AS is_erased,
+    iif(o.left_out IS NOT NULL AND iif(r.position IS NULL, true, r.cause IS NOT NULL AND r.delivery IS NOT 'bounced'),
+      'suppressed', o.status) AS status,
+    CASE
+      WHEN r.cause IS NOT NULL THEN r.cause
+      WHEN r.position IS NULL AND o.left_out IS NOT NULL THEN 'recipient_not_allowed'
+      -- It has gone to nobody in `cc` or `bcc`, since nobody was left in `to`.
+      WHEN NOT r.is_to AND o.cause = 'recipient_suppressed' THEN 'recipient_left_out'
+      ELSE o.cause
+    END AS cause,
+    CASE
+      WHEN r.position IS NULL THEN iif(o.left_out IS NULL, o.delivery, NULL)
+      WHEN r.cause IS NULL OR r.delivery = 'bounced' THEN r.delivery
+    END AS delivery,
+    iif(r.position IS NULL, o.delivery_at, r.delivery_at) AS delivery_at,
+    iif(r.position IS NULL, o.delivery_detail, r.delivery_detail) AS delivery_detail,
+    iif(r.position IS NULL OR o.status <> 'sent', o.fault, r.fault) AS fault,
+    o.*
+  FROM outbox o
+  LEFT JOIN outbox_recipients r ON r.outbox_id = o.id;
+
+CREATE VIEW outbox_new_results (id, person, is_worst, delivery, at, rank, detail, fault, now) AS
+  -- An INSERT stores a result. `person` is a recipient's hash, '' for the only recipient, or NULL if it is unclear.
+  SELECT NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL WHERE false;
+
+CREATE TRIGGER outbox_store_result INSTEAD OF INSERT ON outbox_new_results BEGIN
+  UPDATE outbox
+  SET delivery = NEW.delivery, delivery_at = NEW.at, delivery_rank = NEW.rank, delivery_detail = NEW.detail,
+    fault = NEW.fault, updated_at = NEW.now
+  WHERE NEW.is_worst AND id = NEW.id AND ((delivery, delivery_at, delivery_detail) IS NOT (NEW.delivery, NEW.at, NEW.detail)
+    OR (NEW.fault GLOB 'set_up*' AND fault NOT GLOB 'set_up*'));
+  UPDATE outbox_recipients SET delivery = NEW.delivery, delivery_at = NEW.at, delivery_detail = NEW.detail, fault = NEW.fault
+  WHERE NEW.person <> '' AND outbox_id = NEW.id AND recipient_hash = NEW.person
+    AND (delivery, delivery_at, delivery_detail, fault) IS NOT (NEW.delivery, NEW.at, NEW.detail, NEW.fault);
+  UPDATE outbox_recipients SET unclear = NEW.delivery
+  WHERE NEW.person IS NULL AND outbox_id = NEW.id AND unclear IS NOT NEW.delivery
+    AND NEW.delivery IN ('delivered', 'suppressed', 'bounced', 'complained');
+END;

@@ -338,6 +338,7 @@ export type AnswerCode =
   | 'too_many_forms'
   | 'until_invalid'
   | 'upload_too_slow'
+  | 'whose_required'
   | 'window_closed'
   | 'worker_busy';
 

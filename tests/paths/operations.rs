@@ -62,7 +62,7 @@ async fn a_dry_run_changes_nothing() {
         (format!("/v1/unknown/{unknown}/look-up"), json!({})),
         (
             format!("/v1/intents/{canceled}/send-again"),
-            json!({ "to": "new@example.com" }),
+            json!({ "to": "new@example.com", "whose": "1" }),
         ),
         ("/v1/suppressions".to_owned(), json!({ "address": "new@example.com" })),
         (

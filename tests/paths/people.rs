@@ -276,7 +276,12 @@ async fn rates_count_recipients_and_an_unclear_result_once() {
     report(&world, ADA, "delivered").await;
     assert_eq!(counts().await, json!([1, 4, 2, 1, 25.0]));
 
-    record(&world, json!([ALAN]), json!([ADA, "x@example.com", "y@example.com"])).await;
+    record(
+        &world,
+        json!([ALAN]),
+        json!(["x@example.com", "y@example.com", "z@example.com"]),
+    )
+    .await;
     world.consume_all_once().await;
     report(&world, ALAN, DMARC).await;
     assert_eq!(counts().await, json!([2, 8, 2, 2, 25.0]));

@@ -321,7 +321,7 @@ async fn a_bounce_counts_as_an_auto_reply_only_after_delivery_to_the_same_recipi
     let rates = operator_get(&world, "/v1/rates").await.body;
     assert_eq!(
         json!([rates["total"]["delivered"], rates["total"]["bounced"]]),
-        json!([0, 1])
+        json!([1, 1])
     );
 }
 

@@ -1,6 +1,6 @@
 -- Query: a row for each recipient of the newest :mails_max mails that a family sent in `period`, from which its bounce
--- or complaint rate is computed. `period.code` says which of the two. `person` is NULL unless that result is theirs. One
--- that may be anybody's counts for the first recipient.
+-- or complaint rate is computed. `period.code` says which of the two. `person` is NULL unless that result is theirs.
+-- One that may be anybody's counts for the first recipient.
 SELECT CASE iif(period.code = 'bounces_high', 'bounced', 'complained')
   WHEN iif(o.delivery_detail IS 'transient', NULL, o.delivery) THEN o.recipient_hash
   WHEN iif(o.position = 0 AND mail.delivery_detail IS NOT 'transient', o.unclear, NULL) THEN o.recipient_hash

@@ -130,8 +130,10 @@ async fn a_mail_of_the_backup_that_was_sent_since_stays_sent_also_if_a_resend_to
             world.get(&format!("/v1/intents/{id}"), APP).await.body["status"],
             "sent"
         );
-        assert_eq!(resolve(&world, id, &verdict).await.status, 409);
     }
+    assert_eq!(ok(resolve(&world, &resent, &verdict).await)["duplicate"], true);
+    assert_eq!(resolve(&world, &waiting, &verdict).await.status, 409);
+    assert_eq!(count(&world, "SELECT count(*) FROM outbox").await, 3);
 }
 
 #[tokio::test]
