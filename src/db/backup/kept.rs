@@ -19,6 +19,7 @@
 use serde_json::Value as Json;
 
 use super::{Job, Table, kept_changes, while_running};
+use crate::db::operate::cancel::BY_APP;
 use crate::db::operate::forget::{ErasureOptions, ErasureRequest, Retained, forget_again, log_erasure};
 use crate::db::operate::operator_log::Attribution;
 use crate::db::query::json;
@@ -92,17 +93,21 @@ pub async fn put_back_rest(database: &impl Database, backup: &str, now: Millis) 
     let mut count = kept_changes::put_back(database, backup, now).await?;
     for (put_back, drop_returned) in [
         (
-            query!("backup/return_keys", rows_max),
+            vec![
+                query!("backup/cancel_displaced", rows_max, now, cause = BY_APP),
+                query!("backup/mark_displaced", rows_max, now),
+                query!("backup/return_keys", rows_max),
+            ],
             query!("backup/drop_returned_keys", rows_max),
         ),
         (
-            query!("backup/return_recipients", rows_max),
+            vec![query!("backup/return_recipients", rows_max)],
             query!("backup/drop_returned_recipients", rows_max),
         ),
     ] {
         if count == 0 {
             let mut transaction = while_running(Job::Restore, backup);
-            transaction.add(put_back);
+            transaction.add_all(put_back);
             let dropped = transaction.fetch(drop_returned);
             count = transaction.run(database).await?.affected(&dropped)?;
         }

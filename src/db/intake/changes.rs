@@ -4,6 +4,8 @@
 //! stores there which mails it ends and which mail the key has afterwards. The others carry that out, so all of them can
 //! run again, also for a change that is repeated or late.
 
+use core::iter::once;
+
 use libsql::Value;
 use serde::Serialize;
 
@@ -171,16 +173,25 @@ pub(super) fn make_room(intents: &[NewIntent], now: Millis) -> Vec<Statement> {
 /// Returns the statements that apply changes from before a restore to the backup's mails, as if they arrived now.
 pub(in crate::db) fn apply_again(kept: &[(Change, Mails<'_>)], now: Millis) -> Vec<Statement> {
     let summaries = Vec::from_iter(kept.iter().map(|(change, _)| change.summary()));
-    let replacements = kept.iter().filter(|(_, mails)| mails.id.is_some());
-    let changes = &json(&Vec::from_iter(replacements.map(|(change, _)| change.summary())));
-    let keys = Vec::from_iter(kept.iter().flat_map(|(change, _)| &change.stored_keys));
+    let those = |is_meant: fn(&Mails<'_>) -> bool| {
+        let meant = kept.iter().filter(|(_, mails)| is_meant(mails));
+        json(&Vec::from_iter(meant.map(|(change, _)| change.summary())))
+    };
+    let changes = &those(|mails| mails.id.is_some());
+    let keys = &json(&Vec::from_iter(kept.iter().flat_map(|(change, _)| &change.stored_keys)));
+    let decisions = (kept.iter()).map(|(change, mails)| change.decide(mails, &Owners::default()));
     let rest = [
-        query!("backup/reopen_changes", keys = json(&keys)),
+        query!("backup/reopen_changes", keys),
         query!("intake/release_changed_keys", changes),
+        // A mail that the restore keeps may have been called off after its change.
+        query!(
+            "intake/unmark_kept_mails",
+            changes = those(|mails| !mails.fingerprints.is_empty())
+        ),
         query!("intake/note_replaced", changes),
     ];
-    kept.iter()
-        .map(|(change, mails)| change.decide(mails, &Owners::default()))
+    once(query!("backup/forget_twin_changes", keys))
+        .chain(decisions)
         .chain(end_earlier_mails(&summaries, now))
         .chain(rest)
         .collect()

@@ -3,18 +3,21 @@
 use sealpost::db::backup::TABLES;
 use sealpost::mail::time::Millis;
 use sealpost::ports::World as _;
-use sealpost_testkit::{APP, DAY, MINUTE, TestWorld, notice_to, ok};
+use sealpost_testkit::{APP, DAY, MINUTE, TestWorld, notice_to, ok, text};
 use serde_json::{Value, json};
 
 use super::kept::{restore, restore_up_to};
 use super::{close, lift_pause_and_run, snapshot};
 
-/// Hands over a row with one flag, and returns the request.
+/// Hands over a row with at most one flag, and returns the request.
 async fn post(world: &TestWorld, key: Value, flag: &str, subject: &str, due_at: Option<Millis>) -> Value {
     world.clock.advance(MINUTE);
     let mut intent = notice_to("", "ada@example.com");
     intent["idempotencyKey"] = key;
-    (intent[flag], intent["content"]["subject"]) = (json!(true), json!(subject));
+    intent["content"]["subject"] = json!(subject);
+    if !flag.is_empty() {
+        intent[flag] = json!(true);
+    }
     if let Some(due_at) = due_at {
         intent["notBefore"] = json!(due_at.to_string());
     }
@@ -28,7 +31,7 @@ async fn states(world: &TestWorld) -> Vec<String> {
     let sql = "SELECT coalesce(l.body ->> '$.content.subject', 'later') || ' ' || o.status
         FROM outbox o LEFT JOIN letters l ON l.outbox_id = o.id ORDER BY o.seq";
     let rows = world.sql(sql, vec![]).await;
-    Vec::from_iter(rows.iter().map(|row| row[0].as_text().unwrap().clone()))
+    Vec::from_iter(rows.iter().map(|row| text(&row[0])))
 }
 
 #[tokio::test]
@@ -89,4 +92,58 @@ async fn a_replacement_that_one_restore_has_dropped_returns_with_a_later_backup(
     assert_eq!(states(&world).await, ["Monday canceled"]);
     restore(&world, &later).await;
     assert_eq!(states(&world).await, ["Monday canceled", "Tuesday pending"]);
+}
+
+#[tokio::test]
+async fn a_key_that_both_databases_have_taken_keeps_one_mail() {
+    let world = TestWorld::new().await;
+    let empty = snapshot(&world).await;
+    let tomorrow = Some(world.now().plus(DAY));
+    let again = async |rows: &Value| ok(world.post("/v1/outbox", APP, rows).await);
+    let plain = post(&world, json!("plain"), "", "plain", tomorrow).await;
+    let twin = post(&world, json!("twin"), "replace", "twin", None).await;
+    let older = post(&world, json!("newer"), "replace", "older", None).await;
+    post(&world, json!("newer"), "replace", "newer", tomorrow).await;
+    post(&world, json!("marked"), "replace", "marked", tomorrow).await;
+    let mark = "UPDATE outbox SET called_off_at = 1 WHERE seq = (SELECT max(seq) FROM outbox)";
+    world.sql(mark, vec![]).await;
+    let backup = snapshot(&world).await;
+    let lose = "UPDATE outbox SET called_off_at = NULL, status = 'expired', settled_at = 1, relay_at = NULL";
+    for sql in [lose, "DELETE FROM outbox_key_changes"] {
+        world.sql(sql, vec![]).await;
+    }
+    restore(&world, &empty).await;
+    lift_pause_and_run(&world).await;
+
+    let id = again(&plain).await["rows"][0]["id"].take();
+    let cancel = format!("/v1/intents/{}/cancel", id.as_str().unwrap());
+    ok(world.post(&cancel, APP, &json!({})).await);
+    for rows in [&twin, &older] {
+        world.clock.advance(MINUTE);
+        again(rows).await;
+        world.consume_all_once().await;
+    }
+    assert_eq!(states(&world).await, ["plain canceled", "twin sent", "older sent"]);
+    post(&world, json!("marked"), "replace", "marked", tomorrow).await;
+    restore(&world, &backup).await;
+
+    again(&twin).await;
+    let wanted = "SELECT l.body ->> '$.content.subject' FROM outbox o JOIN letters l ON l.outbox_id = o.id
+        WHERE o.status <> 'canceled' AND o.called_off_at IS NULL AND o.id IN (SELECT outbox_id FROM intent_keys)
+        ORDER BY o.seq";
+    let wanted = Vec::from_iter(world.sql(wanted, vec![]).await.iter().map(|row| text(&row[0])));
+    assert_eq!(wanted, ["newer", "marked"]);
+    let expected = [
+        "plain canceled",
+        "twin unknown",
+        "older canceled",
+        "newer pending",
+        "marked pending",
+        "later canceled",
+        "later sent",
+        "later sent",
+    ];
+    assert_eq!(states(&world).await, expected);
+    let called_off = "SELECT id FROM outbox WHERE status = 'unknown' AND called_off_at IS NOT NULL";
+    assert_eq!(world.sql(called_off, vec![]).await.len(), 1);
 }
