@@ -55,6 +55,15 @@ CREATE VIEW outbox_people AS
   FROM outbox o
   LEFT JOIN outbox_recipients r ON r.outbox_id = o.id;
 
+CREATE VIEW outbox_missed_by AS
+  -- Each mail once, with the hashes of the recipient whose failure or delay it shows, or else of the first.
+  SELECT coalesce(r.recipient_hash, o.recipient_hash) AS recipient_hash,
+    coalesce(r.domain_hash, o.domain_hash) AS domain_hash, r.cause AS left_out_for, o.*
+  FROM outbox o
+  LEFT JOIN outbox_recipients r ON r.outbox_id = o.id AND r.position = iif(
+    o.delivery IN ('delayed', 'suppressed', 'bounced'),
+    (SELECT min(position) FROM outbox_recipients WHERE outbox_id = o.id AND delivery = o.delivery), NULL);
+
 CREATE TRIGGER outbox_left_out AFTER UPDATE OF left_out ON outbox WHEN OLD.left_out IS NOT NEW.left_out BEGIN
   -- A list grows at the intake, when a request is given up, when one is frozen, and when a mail server refuses.
   UPDATE outbox_recipients SET cause = CASE
@@ -200,7 +209,7 @@ FROM (
 WHERE r.outbox_id = mail.id AND r.delivery IS NULL
   AND r.cause IS iif(was_refused AND mail.delivery = 'bounced', 'refused_by_server', NULL);
 
--- Whom a copy to one address stands for. A new address was taken for a correction: of the first who missed the mail.
+-- Whom a copy to one address stands for. A new address corrects that of the first who missed the mail, if anybody did.
 WITH RECURSIVE copy (id, person) AS (
   SELECT id, NULL FROM outbox
   WHERE id IN (SELECT copy_of FROM outbox WHERE copy_of > '')
@@ -213,7 +222,8 @@ WITH RECURSIVE copy (id, person) AS (
       FROM outbox_people p
       WHERE p.id = copy.id AND NOT EXISTS (SELECT 1 FROM outbox_recipients WHERE outbox_id = made.id)
     )
-    ORDER BY is_same DESC, has_missed IS true DESC, position LIMIT 1
+    WHERE is_same OR has_missed
+    ORDER BY is_same DESC, position LIMIT 1
   ))
   FROM copy CROSS JOIN outbox made ON made.copy_of = copy.id
 )
@@ -240,15 +250,18 @@ BEGIN
 END;
 
 CREATE TRIGGER outbox_rates_of_person AFTER UPDATE OF delivery, unclear ON outbox_recipients BEGIN
-  -- A result that may be anybody's counts once, with the first recipient.
+  -- A failure that may be anybody's counts once, with the first recipient. Such a delivery counts for all without a result.
   INSERT INTO outbox_rates (day, family, delivered, bounced, complained)
   SELECT iif(is_day, o.settled_at / 86400000, -1), o.family, change.*
   FROM (
     SELECT sum(sign * (own IN ('delivered', 'complained') OR shared IN ('delivered', 'complained'))) AS delivered,
       sum(sign * ('bounced' IN (own, shared))) AS bounced, sum(sign * ('complained' IN (own, shared))) AS complained
     FROM (
-      SELECT 1 AS sign, coalesce(NEW.delivery, '') AS own, coalesce(iif(NEW.position = 0, NEW.unclear, NULL), '') AS shared
-      UNION ALL SELECT -1, coalesce(OLD.delivery, ''), coalesce(iif(OLD.position = 0, OLD.unclear, NULL), '')
+      SELECT sign, coalesce(delivery, '') AS own, CASE
+        WHEN iif(unclear = 'delivered', coalesce(NEW.cause, delivery) IS NULL, unclear > '' AND NEW.position = 0) THEN unclear
+        ELSE ''
+      END AS shared
+      FROM (SELECT 1 AS sign, NEW.delivery AS delivery, NEW.unclear AS unclear UNION ALL SELECT -1, OLD.delivery, OLD.unclear)
     )
   ) change
   CROSS JOIN outbox o ON o.id = NEW.outbox_id

@@ -88,7 +88,13 @@ async fn a_blocked_colleague_is_listed_posted_and_gets_her_mails_alone_after_the
         Vec::from_iter(left_out.iter().map(|event| &event["data"]["to"])),
         [&json!([ALAN]); 12]
     );
-    assert!(!posts_within(&world, 15 * MINUTE).await.is_empty());
+    let posts = format!("{:?}", posts_within(&world, 15 * MINUTE).await);
+    assert!(
+        posts.contains("suppressed") && !posts.contains("own suppression list"),
+        "{posts}"
+    );
+    let email = ok(world.get(&format!("/emails/{}", leads[0]), APP).await);
+    assert_eq!(email["last_event"], "delivered");
 
     lift(&world, json!({})).await;
     for _ in 0..2 {
@@ -260,6 +266,36 @@ async fn a_new_address_needs_its_owner_and_a_copy_for_nobody_changes_nothing() {
 }
 
 #[tokio::test]
+async fn the_retry_reaches_the_cc_of_a_blocked_person_once_her_address_is_corrected() {
+    let world = world_with(|_| {}).await;
+    send_and_report(&world, ADA, DEAD).await;
+    let id = record(&world, json!([ADA]), json!([ALAN])).await;
+    world.consume_all_once().await;
+    send_copy_and_deliver(&world, &id, json!({ "to": "ada@example.org", "whose": "1" })).await;
+    for _ in 0..2 {
+        retry_bounced(&world, false).await;
+        assert_eq!(sent_after(&world, 2), json!([[[ALAN], []]]));
+    }
+    assert!(!listed(&world).await.contains(&id));
+}
+
+#[tokio::test]
+async fn an_erasure_ends_what_was_owed_to_her_and_takes_an_operators_copy_along() {
+    let world = world_with(|_| {}).await;
+    let id = record(&world, json!([ADA]), json!([ALAN])).await;
+    world.consume_all_once().await;
+    report(&world, ALAN, DEAD).await;
+    send_copy_and_deliver(&world, &id, json!({ "to": GRACE, "whose": "nobody" })).await;
+    assert_eq!(listed(&world).await, [&*id]);
+    for (address, contents) in [(ALAN, 2), (ADA, 0)] {
+        let erasure = json!({ "address": address, "note": "asked" });
+        ok(operator_post(&world, "/v1/recipients/forget", &erasure).await);
+        assert_eq!(listed(&world).await, [""; 0]);
+        assert_eq!(world.sql("SELECT 1 FROM letters", vec![]).await.len(), contents);
+    }
+}
+
+#[tokio::test]
 async fn rates_count_recipients_and_an_unclear_result_once() {
     let world = world_with(|_| {}).await;
     let counts = async || {
@@ -285,6 +321,10 @@ async fn rates_count_recipients_and_an_unclear_result_once() {
     world.consume_all_once().await;
     report(&world, ALAN, DMARC).await;
     assert_eq!(counts().await, json!([2, 8, 2, 2, 25.0]));
+    record(&world, json!([ALAN]), json!(["x@example.com"])).await;
+    world.consume_all_once().await;
+    report(&world, ALAN, "delivered").await;
+    assert_eq!(counts().await, json!([3, 10, 4, 2, 20.0]));
 }
 
 #[tokio::test]

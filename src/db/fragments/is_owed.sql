@@ -8,9 +8,10 @@
     ELSE min(has_missed OR coalesce(why, 'arrived') = 'arrived')
   END IS true
   FROM (
-    SELECT {has_missed} AS has_missed, o.is_unclear, {why_not_owed} AS why
+    SELECT {has_missed} AS has_missed, o.is_unclear, iif({is_not_meant}, 'not_meant', {why_not_owed}) AS why
     FROM {its_people}
-    WHERE NOT o.is_erased AND NOT (o.status = 'suppressed' AND {is_stopped_on_purpose})
+    -- Somebody for whom it is not meant may still be the one whose failure the mail shows.
+    WHERE o.delivery_at IS NOT NULL AND {has_missed} OR NOT {is_not_meant}
     -- This keeps SQLite from working `why` out once for each use.
     LIMIT -1 OFFSET 0
   )

@@ -46,7 +46,7 @@ FROM (
   CROSS JOIN outbox o USING (id)
   WHERE {blames_address}
 )
-CROSS JOIN outbox o USING (seq)
+CROSS JOIN outbox_missed_by o USING (seq)
 WHERE bulk = 0 AND at > :since AND iif(status = 'sent', settled_at, at) <= :until
   AND NOT {counts_as_arrived} AND NOT {is_stopped_on_purpose}
 ORDER BY at DESC, seq DESC

@@ -79,7 +79,7 @@ codes! {
         General => RecipientSuppressed = "recipient_suppressed", Unsubscribed = "unsubscribed";
         /// [`ALLOWED_RECIPIENTS`](configuration.md#allowed-recipients) does not allow its recipients.
         General => RecipientNotAllowed = "recipient_not_allowed";
-        /// Only in a search for a person: the email went out without them, for one of the two reasons above, or because the mail server refused them.
+        /// Only for a recipient in `cc` or `bcc`: the email went to nobody, because everybody in `to` was suppressed.
         General => RecipientLeftOut = "recipient_left_out";
         /// The recipient had reached the family's [`max_per_recipient`](sign-in.md#a-limit-for-each-recipient).
         General => RecipientLimit = "recipient_limit";

@@ -62,7 +62,7 @@ impl<'a> Person<'a> {
         is_missed(self.state)
             && !self.is_erased
             && self.not_owed.is_empty()
-            && self.cause != "recipient_not_allowed"
+            && !matches!(self.cause, "recipient_not_allowed" | "recipient_limit")
             && !matches!(self.suppression, Some((_, "unsubscribed")))
     }
 

@@ -22,6 +22,10 @@ WITH in_scope AS NOT MATERIALIZED (
       AND (:domain IS NULL OR :domain = iif(o.cause = 'recipient_left_out', mail.domain_hash, o.domain_hash))
     ))
     AND CASE
+      -- It has not gone out, and cannot as a whole, since another recipient has a copy.
+      WHEN mail.status <> 'sent' AND o.cause <> 'recipient_suppressed'
+        AND EXISTS (SELECT 1 FROM outbox WHERE copy_of = o.id AND copy_for NOT IN ('', o.person))
+        THEN NOT {is_not_meant}
       WHEN o.delivery = 'bounced' AND o.fault GLOB 'set_up*' THEN true
       -- The provider has refused somebody in `cc` or `bcc`, so it went without them all.
       WHEN o.cause = 'copies_left_out' THEN true
@@ -40,9 +44,6 @@ WITH in_scope AS NOT MATERIALIZED (
         THEN EXISTS (SELECT 1 FROM ({lifted_bounces}) WHERE lifted_at >= o.settled_at)
       WHEN o.cause IN ('recipient_suppressed', 'recipient_left_out')
         THEN EXISTS (SELECT 1 FROM ({lifted_bounces}) WHERE o.settled_at BETWEEN bounced_at AND lifted_at)
-      -- Another recipient has a copy, so the mail itself cannot be retried.
-      WHEN mail.status IN ('failed', 'canceled')
-        THEN EXISTS (SELECT 1 FROM outbox WHERE copy_of = o.id AND copy_for NOT IN ('', o.person))
     END
 ),
 judged AS NOT MATERIALIZED (

@@ -10,8 +10,7 @@ SELECT id, seq, family, status, cause, delivery, created_at, NULL AS waits_until
     SELECT json_array(o.status, o.cause, coalesce(o.delivery, ''), coalesce({bounce_type}, ''))
     FROM (SELECT o.seq AS mail_seq WHERE EXISTS (SELECT 1 FROM outbox_recipients WHERE outbox_id = o.id))
     CROSS JOIN outbox_people o ON o.seq = mail_seq
-    WHERE {has_missed} AND NOT o.is_erased AND NOT (o.status = 'suppressed' AND {is_stopped_on_purpose})
-      AND {why_not_owed} IS NULL
+    WHERE {has_missed} AND NOT {is_not_meant} AND {why_not_owed} IS NULL
     ORDER BY {bounce_type} = :bounce_type DESC, {fault} = :fault DESC, o.position
     LIMIT 1
   ) AS owed

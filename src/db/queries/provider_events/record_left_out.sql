@@ -28,5 +28,5 @@ WHERE mail.id IN (
     SELECT outbox_id FROM receipts WHERE outbox_id IS NOT NULL AND processed_at IS NULL
   )
   AND +mail.status = 'sent' AND o.cause IN ('recipient_suppressed', 'copies_left_out') AND o.delivery_at IS NULL
-  AND NOT o.is_erased AND NOT {is_stopped_on_purpose}
+  AND NOT {is_not_meant}
 ON CONFLICT (event_id) DO NOTHING

@@ -7,6 +7,6 @@ FROM (
     ORDER BY received_at DESC LIMIT :rows_max
   )
 ) r
-CROSS JOIN outbox o ON o.id = r.outbox_id
+CROSS JOIN outbox_missed_by o ON o.id = r.outbox_id
 -- A later event may have disproved the bounce.
 WHERE +o.delivery = 'bounced' AND +o.fault GLOB 'set_up*'

@@ -150,6 +150,7 @@ SELECT
   {due_at} AS at,
   CASE
     WHEN {counts_as_arrived} THEN 'arrived'
+    WHEN o.left_out_for = 'recipient_suppressed' THEN 'blocked'
     WHEN o.delivery = 'suppressed' OR o.fault = 'unclear.suppressed' THEN 'on_providers_list'
     WHEN o.status = 'suppressed' THEN 'blocked'
     WHEN o.delivery = 'failed' THEN 'dropped'
@@ -161,7 +162,7 @@ SELECT
   END AS result,
   is_fresh
 FROM compared s
-CROSS JOIN outbox o ON o.seq IN (
+CROSS JOIN outbox_missed_by o ON o.seq IN (
   SELECT value FROM json_each(s.missed) UNION ALL SELECT value FROM json_each(s.arrived)
 )
 WHERE (is_watched OR json_array_length(s.missed) >= :missing_min)
