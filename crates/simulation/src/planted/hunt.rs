@@ -179,6 +179,10 @@ pub fn check_pieces() {
         let mut altered_store = (!schema.is_empty()).then(|| Store::open(schema, &[]));
         let store = altered_store.as_mut().unwrap_or(&mut default_store);
         store.plant(rewrites);
+        // A restore's statements use tables that exist only while it runs.
+        for (_, sql) in statements.iter().filter(|(file, _)| file.contains("create_kept_")) {
+            store.create_table(sql);
+        }
         for (file, sql) in &statements {
             if let Err(error) = store.try_rewrites(sql) {
                 panic!("{name:?} breaks {file}: {error}");

@@ -115,6 +115,11 @@ impl Store {
         }
     }
 
+    /// Creates a table that no migration has.
+    pub fn create_table(&self, sql: &str) {
+        self.connection.execute_batch(sql).expect("a new table");
+    }
+
     /// Empties every table for the next run. A run that panicked may have left a transaction open.
     pub fn clear(&self) {
         if !self.connection.is_autocommit() {
