@@ -949,15 +949,18 @@ CREATE TABLE outbox_recipients (
 ) STRICT, WITHOUT ROWID;
 
 CREATE TRIGGER outbox_rates_of_person AFTER UPDATE OF delivery, unclear ON outbox_recipients BEGIN
-  -- A result that may be anybody's counts once, with the first recipient.
+  -- A failure that may be anybody's counts once, with the first recipient. Such a delivery counts for all without a result.
   INSERT INTO outbox_rates (day, family, delivered, bounced, complained)
   SELECT iif(is_day, o.settled_at / 86400000, -1), o.family, change.*
   FROM (
     SELECT sum(sign * (own IN ('delivered', 'complained') OR shared IN ('delivered', 'complained'))) AS delivered,
       sum(sign * ('bounced' IN (own, shared))) AS bounced, sum(sign * ('complained' IN (own, shared))) AS complained
     FROM (
-      SELECT 1 AS sign, coalesce(NEW.delivery, '') AS own, coalesce(iif(NEW.position = 0, NEW.unclear, NULL), '') AS shared
-      UNION ALL SELECT -1, coalesce(OLD.delivery, ''), coalesce(iif(OLD.position = 0, OLD.unclear, NULL), '')
+      SELECT sign, coalesce(delivery, '') AS own, CASE
+        WHEN iif(unclear = 'delivered', coalesce(NEW.cause, delivery) IS NULL, unclear > '' AND NEW.position = 0) THEN unclear
+        ELSE ''
+      END AS shared
+      FROM (SELECT 1 AS sign, NEW.delivery AS delivery, NEW.unclear AS unclear UNION ALL SELECT -1, OLD.delivery, OLD.unclear)
     )
   ) change
   CROSS JOIN outbox o ON o.id = NEW.outbox_id
@@ -1422,6 +1425,15 @@ CREATE VIEW outbox_people AS
     o.*
   FROM outbox o
   LEFT JOIN outbox_recipients r ON r.outbox_id = o.id;
+
+CREATE VIEW outbox_missed_by AS
+  -- Each mail once, with the hashes of the recipient whose failure or delay it shows, or else of the first.
+  SELECT coalesce(r.recipient_hash, o.recipient_hash) AS recipient_hash,
+    coalesce(r.domain_hash, o.domain_hash) AS domain_hash, r.cause AS left_out_for, o.*
+  FROM outbox o
+  LEFT JOIN outbox_recipients r ON r.outbox_id = o.id AND r.position = iif(
+    o.delivery IN ('delayed', 'suppressed', 'bounced'),
+    (SELECT min(position) FROM outbox_recipients WHERE outbox_id = o.id AND delivery = o.delivery), NULL);
 
 CREATE VIEW outbox_new_results (id, person, is_worst, delivery, at, rank, detail, fault, now) AS
   -- An INSERT stores a result. `person` is a recipient's hash, '' for the only recipient, or NULL if it is unclear.

@@ -90,7 +90,7 @@ async fn a_blocked_colleague_is_listed_posted_and_gets_her_mails_alone_after_the
     );
     let posts = format!("{:?}", posts_within(&world, 15 * MINUTE).await);
     assert!(
-        posts.contains("suppressed") && !posts.contains("own suppression list"),
+        posts.contains("has blocked the recipient") && !posts.contains("own suppression list"),
         "{posts}"
     );
     let email = ok(world.get(&format!("/emails/{}", leads[0]), APP).await);

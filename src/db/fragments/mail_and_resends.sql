@@ -36,6 +36,7 @@ mail (id) AS (
   FROM mail
   CROSS JOIN outbox original ON original.id = mail.id
   CROSS JOIN outbox copy ON copy.copy_of = mail.id
-  WHERE original.status IN ('failed', 'suppressed', 'expired') OR original.delivery IN ('failed', 'suppressed', 'bounced')
+  WHERE original.status IN ('failed', 'suppressed', 'expired')
+    OR original.delivery IN ('failed', 'suppressed', 'bounced')
     OR :cause = 'canceled_by_producer' AND original.status IN ('dead_letter', 'canceled')
 )

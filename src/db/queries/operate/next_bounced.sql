@@ -16,7 +16,8 @@ WITH in_scope AS NOT MATERIALIZED (
     AND (:bounced_from IS NULL OR (
       EXISTS (
         SELECT 1 FROM suppressions
-        WHERE recipient_hash = {blocked_person} AND family = '*' AND +created_at BETWEEN :bounced_from AND :bounced_until
+        WHERE recipient_hash = {blocked_person} AND family = '*'
+          AND +created_at BETWEEN :bounced_from AND :bounced_until
       )
       AND EXISTS (SELECT 1 FROM ({lifted_bounces}) WHERE lifted_at >= :bounced_from)
       AND (:domain IS NULL OR :domain = iif(o.cause = 'recipient_left_out', mail.domain_hash, o.domain_hash))

@@ -22,7 +22,8 @@ WHERE (settled_at, seq) < (:after, :after_seq)
   AND (:fault IS NULL OR {fault} = :fault)
   AND {is_owed}
 UNION ALL
-SELECT id, seq, family, status, cause, delivery, created_at, next_attempt_at, settled_at, created_at, {bounce_type}, NULL
+SELECT id, seq, family, status, cause, delivery, created_at, next_attempt_at, settled_at, created_at,
+  {bounce_type}, NULL
 FROM ({put_off_mails}) o
 WHERE (created_at, seq) < (:after, :after_seq)
   AND created_at BETWEEN :from AND :until
