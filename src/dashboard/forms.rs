@@ -115,11 +115,11 @@ pub(super) async fn run(context: &PageContext<'_, impl World>, action: &Operatio
     // The mail or person is read after the operation, so that the page shows the new state.
     form.target = form.read_target(context).await;
     if let Step::DryRun(dry_run, _) | Step::Changed(dry_run, _) = &outcome {
-        form.recipients = match &dry_run.response {
-            OperationResponse::SendAgain(new_copy) => copy::recipients(context, new_copy).await,
-            OperationResponse::LiftBounces(lifted) => undo::people(context, lifted).await,
-            _ => html! {},
-        };
+        if let OperationResponse::SendAgain(new_copy) = &dry_run.response {
+            form.recipients = copy::recipients(context, new_copy).await;
+        } else if let OperationResponse::LiftBounces(lifted) = &dry_run.response {
+            form.recipients = undo::people(context, lifted).await;
+        }
     }
     if let (Step::Done(done), Some(id)) = (&outcome, form.mail_id())
         && let OperationResponse::LiftSuppression(entry) = &done.response

@@ -133,7 +133,9 @@ impl Scene {
             Mailbox::Denies if !is_mended => ("bounced", false),
             Mailbox::RefusesSender if !is_mended => (BOUNCED_FOR_SENDER, false),
             Mailbox::Relents if is_named => (BOUNCED_FOR_SENDER, true),
-            _ => ("delivered", false),
+            Mailbox::Works | Mailbox::Denies | Mailbox::RefusesSender | Mailbox::Relents | Mailbox::Blocked => {
+                ("delivered", false)
+            }
         };
         person.has = match (event == "delivered" || is_delivered_late, is_named) {
             (true, _) => Has::Mail,
