@@ -93,8 +93,6 @@ async fn a_blocked_colleague_is_listed_posted_and_gets_her_mails_alone_after_the
         posts.contains("has blocked the recipient") && !posts.contains("own suppression list"),
         "{posts}"
     );
-    let email = ok(world.get(&format!("/emails/{}", leads[0]), APP).await);
-    assert_eq!(email["last_event"], "delivered");
 
     lift(&world, json!({})).await;
     for _ in 0..2 {
@@ -293,6 +291,19 @@ async fn an_erasure_ends_what_was_owed_to_her_and_takes_an_operators_copy_along(
         assert_eq!(listed(&world).await, [""; 0]);
         assert_eq!(world.sql("SELECT 1 FROM letters", vec![]).await.len(), contents);
     }
+}
+
+#[tokio::test]
+async fn resends_api_shows_the_result_of_the_recipients_that_it_shows() {
+    let world = world_with(|_| {}).await;
+    send_and_report(&world, ALAN, DEAD).await;
+    let email = json!({ "from": "shop@example.com", "to": ADA, "bcc": ALAN, "subject": "Hello", "text": "Hello" });
+    let id = ok(world.post("/emails", APP, &email).await)["id"].take();
+    let path = format!("/emails/{}", id.as_str().unwrap());
+    world.consume_all_once().await;
+    assert_eq!(ok(world.get(&path, APP).await)["last_event"], "sent");
+    report(&world, ADA, "delivered").await;
+    assert_eq!(ok(world.get(&path, APP).await)["last_event"], "delivered");
 }
 
 #[tokio::test]

@@ -116,12 +116,15 @@ pub static PAUSE_ON_BOUNCES: [Planted; 3] = [
     in_sql(
         "limits: another family's mails count for a pause",
         BouncesPauseOnce,
-        &[("AND o.family = period.family", "")],
+        &[("period.since AND family = period.family", "period.since")],
     ),
     // No mail counts as reported for spam, so only bounces can pause a family.
     in_sql(
         "limits: complaints pause nothing",
         BouncesPauseOnce,
-        &[("o.delivery = 'complained')", "false)")],
+        &[(
+            "'bounces_high', 'bounced', 'complained')",
+            "'bounces_high', 'bounced', '')",
+        )],
     ),
 ];
