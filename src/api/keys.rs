@@ -90,7 +90,7 @@ impl Found {
                 Some(LastChange {
                     committed_at: record.changed_at?,
                     seq: record.changed_seq?,
-                    refused: record.is_refused,
+                    refused: record.is_open,
                 })
             }),
         }

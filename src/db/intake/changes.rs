@@ -183,7 +183,7 @@ pub(in crate::db) fn apply_again(kept: &[(Change, Mails<'_>)], now: Millis) -> V
     let rest = [
         query!("backup/reopen_changes", keys),
         query!("intake/release_changed_keys", changes),
-        // A mail that the restore keeps may have been called off after its change.
+        // A mail that was called off after its change comes without fingerprints, and stays so.
         query!(
             "intake/unmark_kept_mails",
             changes = those(|mails| !mails.fingerprints.is_empty())

@@ -77,8 +77,8 @@ pub struct KeyRecord {
     pub changed_at: Option<i64>,
     /// That change's place within its millisecond.
     pub changed_seq: Option<i64>,
-    /// Whether that change is refused, and no mail has come after it.
-    pub is_refused: bool,
+    /// Whether that change may be offered again, and no mail has come after it.
+    pub is_open: bool,
 }
 
 /// Returns a record for each key, in one round trip. Only the hashes of the `keys` are used.

@@ -8,6 +8,8 @@ use serde_json::{Value, json};
 
 use super::kept::{restore, restore_up_to};
 use super::{close, lift_pause_and_run, snapshot};
+use crate::flows::renewals::{notice, submit_notices};
+use crate::send_again::request_copy;
 
 /// Hands over a row with at most one flag, and returns the request.
 async fn post(world: &TestWorld, key: Value, flag: &str, subject: &str, due_at: Option<Millis>) -> Value {
@@ -25,6 +27,25 @@ async fn post(world: &TestWorld, key: Value, flag: &str, subject: &str, due_at: 
     let response = ok(world.post("/v1/outbox", APP, &rows).await);
     assert!(response["rows"][0]["id"].is_string(), "{response}");
     rows
+}
+
+/// Puts an empty database in place of the present one. A restore keeps nothing of mails that have expired.
+async fn lose_database(world: &TestWorld, empty: &[Value]) {
+    let expire = "UPDATE outbox SET status = 'expired', cause = 'window_missed', settled_at = 1, relay_at = NULL,
+        dead_class = NULL, called_off_at = NULL, first_id = NULL, id_status = NULL, copy_of = NULL";
+    for sql in [expire, "DELETE FROM outbox_key_changes"] {
+        world.sql(sql, vec![]).await;
+    }
+    restore(world, empty).await;
+    lift_pause_and_run(world).await;
+    assert_eq!(states(world).await, [""; 0]);
+}
+
+/// The subjects of the backup's mails that may still be sent, by a Worker or by an operator's verdict.
+async fn wanted(world: &TestWorld) -> Vec<String> {
+    let sql = "SELECT l.body ->> '$.content.subject' FROM outbox o JOIN letters l ON l.outbox_id = o.id
+        WHERE o.settled_at IS NULL AND o.called_off_at IS NULL ORDER BY o.seq";
+    Vec::from_iter(world.sql(sql, vec![]).await.iter().map(|row| text(&row[0])))
 }
 
 async fn states(world: &TestWorld) -> Vec<String> {
@@ -45,10 +66,7 @@ async fn a_change_ends_the_mails_that_only_the_backup_has() {
         }
         post(&world, json!("due"), "replace", "due", None).await;
         let backup = snapshot(&world).await;
-        // The database is lost, and a new one takes its place.
-        world.sql("DELETE FROM outbox_key_changes", vec![]).await;
-        restore(&world, &empty).await;
-        lift_pause_and_run(&world).await;
+        lose_database(&world, &empty).await;
 
         post(&world, json!(7), "cancel", "", None).await;
         post(&world, json!("due"), "cancel", "", None).await;
@@ -108,12 +126,7 @@ async fn a_key_that_both_databases_have_taken_keeps_one_mail() {
     let mark = "UPDATE outbox SET called_off_at = 1 WHERE seq = (SELECT max(seq) FROM outbox)";
     world.sql(mark, vec![]).await;
     let backup = snapshot(&world).await;
-    let lose = "UPDATE outbox SET called_off_at = NULL, status = 'expired', settled_at = 1, relay_at = NULL";
-    for sql in [lose, "DELETE FROM outbox_key_changes"] {
-        world.sql(sql, vec![]).await;
-    }
-    restore(&world, &empty).await;
-    lift_pause_and_run(&world).await;
+    lose_database(&world, &empty).await;
 
     let id = again(&plain).await["rows"][0]["id"].take();
     let cancel = format!("/v1/intents/{}/cancel", id.as_str().unwrap());
@@ -128,11 +141,7 @@ async fn a_key_that_both_databases_have_taken_keeps_one_mail() {
     restore(&world, &backup).await;
 
     again(&twin).await;
-    let wanted = "SELECT l.body ->> '$.content.subject' FROM outbox o JOIN letters l ON l.outbox_id = o.id
-        WHERE o.status <> 'canceled' AND o.called_off_at IS NULL AND o.id IN (SELECT outbox_id FROM intent_keys)
-        ORDER BY o.seq";
-    let wanted = Vec::from_iter(world.sql(wanted, vec![]).await.iter().map(|row| text(&row[0])));
-    assert_eq!(wanted, ["newer", "marked"]);
+    assert_eq!(wanted(&world).await, ["newer", "marked"]);
     let expected = [
         "plain canceled",
         "twin unknown",
@@ -146,4 +155,68 @@ async fn a_key_that_both_databases_have_taken_keeps_one_mail() {
     assert_eq!(states(&world).await, expected);
     let called_off = "SELECT id FROM outbox WHERE status = 'unknown' AND called_off_at IS NOT NULL";
     assert_eq!(world.sql(called_off, vec![]).await.len(), 1);
+}
+
+#[tokio::test]
+async fn the_backups_mail_gives_way_only_to_one_that_has_gone_out_however_old_that_is() {
+    for (flag, is_in_doubt) in [("", false), ("", true), ("replace", false), ("replace", true)] {
+        let world = TestWorld::new().await;
+        let empty = snapshot(&world).await;
+        let rows = post(&world, json!("a"), flag, "Monday", None).await;
+        let backup = snapshot(&world).await;
+        lose_database(&world, &empty).await;
+
+        ok(world.post("/v1/outbox", APP, &rows).await);
+        if is_in_doubt {
+            world.mailer.fault_once("accept_then_drop");
+        }
+        world.consume_all_once().await;
+        // The backup comes from a database that has stood in for this one.
+        world.sql("UPDATE outbox SET created_at = 1", vec![]).await;
+        restore(&world, &backup).await;
+        let expected = if is_in_doubt { &["Monday"][..] } else { &[] };
+        assert_eq!(wanted(&world).await, expected, "{flag} {is_in_doubt}");
+    }
+}
+
+#[tokio::test]
+async fn the_waiting_copy_of_a_mail_that_loses_its_key_is_called_off_too() {
+    let world = TestWorld::new().await;
+    let empty = snapshot(&world).await;
+    let rows = post(&world, json!("a"), "", "Monday", None).await;
+    world.mailer.fault_once("refuse");
+    world.consume_all_once().await;
+    let id = text(&world.sql("SELECT id FROM outbox", vec![]).await[0][0]);
+    assert_eq!(request_copy(&world, &id, json!({})).await.status, 202);
+    assert_eq!(states(&world).await, ["Monday failed", "Monday enqueued"]);
+    let backup = snapshot(&world).await;
+    lose_database(&world, &empty).await;
+
+    ok(world.post("/v1/outbox", APP, &rows).await);
+    world.consume_all_once().await;
+    restore(&world, &backup).await;
+    assert_eq!(wanted(&world).await, [""; 0]);
+}
+
+#[tokio::test]
+async fn a_renewal_notice_stays_with_its_highest_revision_whichever_database_has_that() {
+    let waiting = "SELECT id FROM outbox WHERE relay_at IS NOT NULL";
+    for (in_backup, in_present) in [(2, 1), (1, 2)] {
+        let world = TestWorld::new().await;
+        let empty = snapshot(&world).await;
+        submit_notices(&world, &[notice(in_backup, 20)]).await;
+        let backup = snapshot(&world).await;
+        lose_database(&world, &empty).await;
+
+        submit_notices(&world, &[notice(in_present, 6)]).await;
+        world.run_without_redelivery_for(5 * DAY, DAY / 2).await;
+        assert_eq!(states(&world).await, ["later sent"]);
+        restore(&world, &backup).await;
+        assert_eq!(
+            world.sql(waiting, vec![]).await.len(),
+            usize::from(in_backup > in_present)
+        );
+        submit_notices(&world, &[notice(3, 25)]).await;
+        assert_eq!(world.sql(waiting, vec![]).await.len(), 1, "{in_backup}");
+    }
 }

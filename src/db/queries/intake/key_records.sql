@@ -28,7 +28,7 @@ SELECT
   -- A mail of the key's own that the change does not end has come after it.
   change.is_open IS 1
     AND (asked.id IS NULL OR asked.is_merged OR asked.id IN (SELECT value FROM json_each(change.ended_ids)))
-    AS is_refused
+    AS is_open
 FROM asked
 LEFT JOIN outbox_key_changes change ON change.key = asked.change_key
 ORDER BY asked.position
