@@ -285,6 +285,8 @@ async fn an_erasure_ends_what_was_owed_to_her_and_takes_an_operators_copy_along(
     report(&world, ALAN, DEAD).await;
     send_copy_and_deliver(&world, &id, json!({ "to": GRACE, "whose": "nobody" })).await;
     assert_eq!(listed(&world).await, [&*id]);
+    send(&world, ALAN).await;
+    assert_eq!(listed(&world).await.len(), 2);
     for (address, contents) in [(ALAN, 2), (ADA, 0)] {
         let erasure = json!({ "address": address, "note": "asked" });
         ok(operator_post(&world, "/v1/recipients/forget", &erasure).await);
