@@ -8,7 +8,7 @@ import type { DatabaseReport, Facts } from './facts.ts';
 import { releaseMismatch } from './worker.ts';
 
 /** How often each migration after schema 21 reads all mails. tests/object/migration-rows.test.mjs measures it. */
-export const PASSES: Record<number, number> = { 22: 2, 24: 1, 25: 1, 28: 1, 30: 4, 32: 1, 33: 2, 35: 1 };
+export const PASSES: Record<number, number> = { 22: 2, 24: 1, 25: 1, 28: 1, 30: 4, 32: 1, 33: 2, 35: 1, 41: 1 };
 
 const DAY_MS = 86_400_000;
 /** For a report without `dayRows`: the plan's limit, less a margin and a day of 1,000 mails. */

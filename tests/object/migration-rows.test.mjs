@@ -63,9 +63,9 @@ const factsOf = (schema, report, database = 'object') => ({
 
 test('deploy refuses the migrations that do not fit, and lets a project of a year upgrade', () => {
   const judge = (schema, report) => judgeLargeJob(factsOf(schema, report), 365_000).join(' ');
-  assert.match(judge(31, { lastBackupAt: now - 2 * HOUR_MS }), /^rows .* reads about 1,460,000 rows/);
-  assert.match(judge(27, { lastBackupAt: now - 2 * HOUR_MS }), /^rows /);
-  assert.throws(() => judge(27, { lastBackupAt: now }), /Nothing was uploaded.\nDeploy after 00:00 UTC.*\$5/);
+  assert.match(judge(31, { lastBackupAt: now - 2 * HOUR_MS }), /^rows .* reads about 1,825,000 rows/);
+  assert.match(judge(28, { lastBackupAt: now - 2 * HOUR_MS }), /^rows /);
+  assert.throws(() => judge(28, { lastBackupAt: now }), /Nothing was uploaded.\nDeploy after 00:00 UTC.*\$5/);
   assert.throws(() => judge(21), /one release a day/);
   assert.throws(() => judge(31, { dayRows: { spare: { read: 1_000 } } }), /spare about 1,000 today/);
   assert.match(judgeLargeJob(factsOf(21), undefined)[1], /nothing shows/);

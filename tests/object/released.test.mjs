@@ -17,6 +17,9 @@ import { startMimeServers } from '../stored/backup.ts';
 
 const HOUR_MS = 3_600_000;
 
+/** What migration 41 makes of a backup's columns: `copy_of` becomes the only link to an original. */
+const MIGRATED = { copy_of: 'coalesce(resend_of, copy_of)', resend_of: 'NULL' };
+
 const readStored = (name) => readFileSync(join(root, 'tests', 'stored', name));
 
 for (const schema of [15, 21, 27, 31, 32, '32-0.9.0', '35-0.10.0', '35-0.11.0'])
@@ -63,7 +66,7 @@ async function testRestore(schema, context) {
       stack.secrets.operatorToken,
     ];
     assert.match((await mustRun('the restore', pinnedNode, args, { cwd: stack.home })).stdout, /waiting emails go on/);
-    assert.deepEqual(restoredTables, await readTables(released, (sql) => released.all(sql)));
+    assert.deepEqual(restoredTables, await readTables(released, (sql) => released.all(sql), MIGRATED));
     assert.ok(restoredTables.pauses.flat().includes("'provider:resend'"));
     const [key] = released.column('SELECT key FROM backup_files');
     const bucket = await stack.worker.bucket();
@@ -112,7 +115,7 @@ async function testSweep(stack, { token, schema, rows }, context) {
 }
 
 /** Reads all rows with `read`, limited to the tables and columns that the backup has. */
-async function readTables(released, read) {
+async function readTables(released, read, expressions = {}) {
   // These tables describe the backup or the schema, and are not copied as they are.
   const metadataTables = "'backup_info', 'backup_files', 'schema_migrations', 'sqlite_sequence', 'outbox_backup'";
   const tables = {};
@@ -122,7 +125,7 @@ async function readTables(released, read) {
     // Schema 36 has no `own_tick_at`, which only repeated `last_tick_at`.
     const columns = released.column(`SELECT name FROM pragma_table_info('${table}') WHERE name <> 'own_tick_at'`);
     // `quote` turns each value into an SQL literal, so that both databases return comparable strings.
-    const cells = columns.map((name) => `quote(${name})`).join(',');
+    const cells = columns.map((name) => `quote(${expressions[name] ?? name})`).join(',');
     tables[table] = await read(`SELECT ${cells} FROM ${table} ORDER BY ${cells}`);
   }
   return tables;
