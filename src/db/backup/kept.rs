@@ -19,13 +19,14 @@
 use serde_json::Value as Json;
 
 use super::{Job, Table, kept_changes, while_running};
+use crate::db::intake::record::EMAILS_KEY_LIFETIME;
 use crate::db::operate::cancel::BY_APP;
 use crate::db::operate::forget::{ErasureOptions, ErasureRequest, Retained, forget_again, log_erasure};
 use crate::db::operate::operator_log::Attribution;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::TransactionBuilder;
-use crate::mail::time::Millis;
+use crate::mail::time::{Millis, whole_ms};
 use crate::ports::database::{Database, DatabaseError, Statement};
 
 /// The most mails, keys or recipients that one transaction puts back.
@@ -89,14 +90,17 @@ pub async fn put_back_mails(database: &impl Database, backup: &str, now: Millis)
 
 /// The same for the rows that refer to mails. The changes come first, while the keys still point to the backup's mails.
 pub async fn put_back_rest(database: &impl Database, backup: &str, now: Millis) -> Result<u64, DatabaseError> {
-    let rows_max = ROWS_MAX;
+    let (rows_max, key_lifetime) = (ROWS_MAX, whole_ms(EMAILS_KEY_LIFETIME));
     let mut count = kept_changes::put_back(database, backup, now).await?;
     for (put_back, drop_returned) in [
         (
             vec![
-                query!("backup/cancel_displaced", rows_max, now, cause = BY_APP),
-                query!("backup/mark_displaced", rows_max, now),
-                query!("backup/return_keys", rows_max),
+                query!("backup/link_joined", rows_max, key_lifetime),
+                query!("backup/renew_joined", rows_max, key_lifetime),
+                query!("backup/resolve_joined", rows_max, key_lifetime, now),
+                query!("backup/cancel_displaced", rows_max, key_lifetime, now, cause = BY_APP),
+                query!("backup/mark_displaced", rows_max, key_lifetime, now),
+                query!("backup/return_keys", rows_max, key_lifetime),
             ],
             query!("backup/drop_returned_keys", rows_max),
         ),

@@ -1,32 +1,41 @@
--- Defines the table `returning_keys`: those of the next kept keys that a restore puts back. Also defines `mail`: the
--- backup's mails that lose their key to them, and so are not wanted, with those that operators sent in their place.
+-- Defines the table `returning_keys`: the next kept keys, each with its kept mail `id`, the mail `loaded_id` that the
+-- backup has for it, and what a restore does about the two (`fate`):
 --
--- Both databases may have a mail for one key. It then stays with the mail of its last change. Otherwise it goes to the
--- higher revision, and then to the newer mail for which {is_decided} holds. Any other kept mail has lost its
--- content, so the backup's is the one that can still be sent.
+-- - 'returns': the key goes to the kept mail, and nothing else changes.
+-- - 'joins': both databases have taken the same request. The kept mail becomes a resend of the backup's, so the key and
+--   both ids report whichever has got further, and the usual rules for resends keep a second one from going out.
+-- - 'displaces': the key goes to the kept mail, and the backup's is called off.
+-- - NULL: the key stays with the backup's mail.
+--
+-- Also defines `mail`: the mails that give way, with those that operators sent in their place to the same address.
 returning_keys AS MATERIALIZED (
-  SELECT kept.key, kept.secret_id, o.id, kept.fingerprint, iif(is_reused, NULL, loaded.id) AS displaced_id
-  FROM (
-    SELECT next_keys.*, known.outbox_id AS loaded_id,
-      -- A key that expires, or whose request was merged, can have two mails that are both wanted.
-      coalesce(next_keys.fingerprint, known.fingerprint) IS NOT NULL
-        OR (SELECT via_emails FROM outbox WHERE id = known.outbox_id) AS is_reused
-    FROM (SELECT * FROM outbox_kept_keys ORDER BY key LIMIT :rows_max) next_keys
-    LEFT JOIN intent_keys known ON known.key = next_keys.key
-  ) kept
+  SELECT kept.key, kept.secret_id, kept.fingerprint, o.id, loaded.id AS loaded_id, CASE
+    WHEN loaded.id IS NULL OR loaded.id IN (SELECT value FROM json_each(change.ended_ids)) THEN 'returns'
+    WHEN loaded.id = o.id OR loaded.revision > o.revision THEN NULL
+    -- The key of a merged request, or one that has expired between them, can have two mails that are both wanted.
+    WHEN coalesce(kept.fingerprint, known.fingerprint) IS NOT NULL
+      OR loaded.via_emails AND abs(o.created_at - loaded.created_at) >= :key_lifetime
+      THEN iif(o.created_at >= loaded.created_at, 'returns', NULL)
+    WHEN coalesce(o.id_status, o.status) IN ('failed', 'suppressed', 'expired') OR o.cause = 'purged' THEN NULL
+    WHEN (o.fingerprint, o.revision) = (loaded.fingerprint, loaded.revision)
+      AND (o.committed_at IS NULL OR o.timing_hash IS loaded.timing_hash)
+      AND NOT EXISTS (SELECT 1 FROM outbox copy WHERE copy.copy_of = o.id) THEN 'joins'
+    WHEN loaded.id IS NOT change.mail_id THEN 'displaces'
+  END AS fate
+  FROM (SELECT * FROM outbox_kept_keys ORDER BY key LIMIT :rows_max) kept
   LEFT JOIN outbox_key_changes change ON change.key = kept.key
   -- The key of a dropped replacement goes to an equal mail, or back to the one that has left before it.
   CROSS JOIN outbox o
     ON o.id = coalesce((SELECT id FROM outbox WHERE id = kept.outbox_id), change.mail_id, change.left_id)
-  LEFT JOIN outbox loaded ON loaded.id = kept.loaded_id
-  WHERE loaded.id IS NULL OR loaded.id NOT IN (o.id, coalesce(change.mail_id, '')) AND iif(
-    is_reused, o.created_at >= loaded.created_at,
-    (o.revision, {is_decided} * o.created_at)
-      > (SELECT o.revision, {is_decided} * o.created_at FROM outbox o WHERE o.id = loaded.id)
-  )
+  LEFT JOIN intent_keys known ON known.key = kept.key
+  LEFT JOIN outbox loaded ON loaded.id = known.outbox_id
 ),
-mail (id) AS (
-  SELECT displaced_id FROM returning_keys
+mail (id, fate) AS (
+  SELECT loaded_id, fate FROM returning_keys WHERE fate IN ('joins', 'displaces')
   UNION
-  SELECT replacement.id FROM returning_keys CROSS JOIN outbox replacement ON replacement.first_id = displaced_id
+  SELECT other.id, fate
+  FROM returning_keys
+  CROSS JOIN outbox o ON o.id = returning_keys.id
+  CROSS JOIN outbox other ON other.first_id = loaded_id AND +other.recipient_hash = o.recipient_hash
+  WHERE fate IN ('joins', 'displaces') AND other.id <> o.id
 )

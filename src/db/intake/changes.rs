@@ -4,8 +4,6 @@
 //! stores there which mails it ends and which mail the key has afterwards. The others carry that out, so all of them can
 //! run again, also for a change that is repeated or late.
 
-use core::iter::once;
-
 use libsql::Value;
 use serde::Serialize;
 
@@ -183,15 +181,14 @@ pub(in crate::db) fn apply_again(kept: &[(Change, Mails<'_>)], now: Millis) -> V
     let rest = [
         query!("backup/reopen_changes", keys),
         query!("intake/release_changed_keys", changes),
-        // A mail that was called off after its change comes without fingerprints, and stays so.
+        // Only a dropped mail has fingerprints. One that the restore keeps may have been called off after its change.
         query!(
             "intake/unmark_kept_mails",
             changes = those(|mails| !mails.fingerprints.is_empty())
         ),
         query!("intake/note_replaced", changes),
     ];
-    once(query!("backup/forget_twin_changes", keys))
-        .chain(decisions)
+    decisions
         .chain(end_earlier_mails(&summaries, now))
         .chain(rest)
         .collect()

@@ -243,7 +243,7 @@ pub struct RecordedIntent {
 }
 
 /// How long a key of Resend's API is remembered, as at Resend.
-pub(super) const EMAILS_KEY_LIFETIME: Duration = Duration::from_secs(24 * 3_600);
+pub(in crate::db) const EMAILS_KEY_LIFETIME: Duration = Duration::from_secs(24 * 3_600);
 
 /// Options for corrections, replays (backlogs that an app submits) and other special callers.
 #[derive(Default)]

@@ -3,7 +3,7 @@
 use sealpost::db::backup::TABLES;
 use sealpost::mail::time::Millis;
 use sealpost::ports::World as _;
-use sealpost_testkit::{APP, DAY, MINUTE, TestWorld, notice_to, ok, text};
+use sealpost_testkit::{APP, DAY, MINUTE, TestWorld, notice_to, ok, operator_post, resolve, text};
 use serde_json::{Value, json};
 
 use super::kept::{restore, restore_up_to};
@@ -32,7 +32,8 @@ async fn post(world: &TestWorld, key: Value, flag: &str, subject: &str, due_at: 
 /// Puts an empty database in place of the present one. A restore keeps nothing of mails that have expired.
 async fn lose_database(world: &TestWorld, empty: &[Value]) {
     let expire = "UPDATE outbox SET status = 'expired', cause = 'window_missed', settled_at = 1, relay_at = NULL,
-        dead_class = NULL, called_off_at = NULL, first_id = NULL, id_status = NULL, copy_of = NULL";
+        dead_class = NULL, delivery = NULL, delivery_rank = NULL, provider_message_id = NULL,
+        called_off_at = NULL, first_id = NULL, id_status = NULL, copy_of = NULL";
     for sql in [expire, "DELETE FROM outbox_key_changes"] {
         world.sql(sql, vec![]).await;
     }
@@ -44,7 +45,7 @@ async fn lose_database(world: &TestWorld, empty: &[Value]) {
 /// The subjects of the backup's mails that may still be sent, by a Worker or by an operator's verdict.
 async fn wanted(world: &TestWorld) -> Vec<String> {
     let sql = "SELECT l.body ->> '$.content.subject' FROM outbox o JOIN letters l ON l.outbox_id = o.id
-        WHERE o.settled_at IS NULL AND o.called_off_at IS NULL ORDER BY o.seq";
+        WHERE o.settled_at IS NULL AND o.called_off_at IS NULL AND o.resolved_at IS NULL ORDER BY o.seq";
     Vec::from_iter(world.sql(sql, vec![]).await.iter().map(|row| text(&row[0])))
 }
 
@@ -153,34 +154,77 @@ async fn a_key_that_both_databases_have_taken_keeps_one_mail() {
         "later sent",
     ];
     assert_eq!(states(&world).await, expected);
-    let called_off = "SELECT id FROM outbox WHERE status = 'unknown' AND called_off_at IS NOT NULL";
-    assert_eq!(world.sql(called_off, vec![]).await.len(), 1);
+}
+
+/// Hands the rows over again, and returns the id and the status of their mail.
+async fn repeat(world: &TestWorld, rows: &Value) -> (String, Value) {
+    let id = ok(world.post("/v1/outbox", APP, rows).await)["rows"][0]["id"].take();
+    let id = id.as_str().unwrap().to_owned();
+    let status = ok(world.get(&format!("/v1/intents/{id}"), APP).await)["status"].take();
+    (id, status)
 }
 
 #[tokio::test]
-async fn the_backups_mail_gives_way_only_to_one_that_has_gone_out_however_old_that_is() {
-    for (flag, is_in_doubt) in [("", false), ("", true), ("replace", false), ("replace", true)] {
+async fn a_request_that_both_databases_have_taken_reports_the_mail_that_got_further_and_goes_out_once() {
+    // What the backup has, what the present database has, the operator's verdict on that, and the result.
+    let cases = [
+        ("waiting", "sent", "", "sent", false),
+        ("waiting", "canceled", "", "unknown", false),
+        ("sent", "canceled", "", "sent", false),
+        ("failed", "sent", "", "sent", false),
+        ("waiting", "unknown", "", "unknown", false),
+        ("waiting", "unknown", "sent", "sent", false),
+        ("failed", "unknown", "sent", "sent", false),
+        ("waiting", "unknown", "not_sent", "unknown", true),
+    ];
+    for (flag, case) in ["", "replace"]
+        .into_iter()
+        .flat_map(|flag| cases.map(|case| (flag, case)))
+    {
+        let (in_backup, in_present, verdict, status, can_be_sent) = case;
         let world = TestWorld::new().await;
+        let bring = async |id: &str, state: &str| {
+            match state {
+                "canceled" => drop(ok(world
+                    .post(&format!("/v1/intents/{id}/cancel"), APP, &json!({}))
+                    .await)),
+                "failed" => world.mailer.fault_once("refuse"),
+                "unknown" => world.mailer.fault_once("internal_error"),
+                _ => {}
+            }
+            if state != "waiting" {
+                world.consume_all_once().await;
+            }
+        };
         let empty = snapshot(&world).await;
         let rows = post(&world, json!("a"), flag, "Monday", None).await;
+        let (first, _) = repeat(&world, &rows).await;
+        bring(&first, in_backup).await;
         let backup = snapshot(&world).await;
         lose_database(&world, &empty).await;
-
-        ok(world.post("/v1/outbox", APP, &rows).await);
-        if is_in_doubt {
-            world.mailer.fault_once("accept_then_drop");
-        }
-        world.consume_all_once().await;
-        // The backup comes from a database that has stood in for this one.
-        world.sql("UPDATE outbox SET created_at = 1", vec![]).await;
+        // The provider has forgotten the idempotency key by then.
+        world.clock.advance(2 * DAY);
+        let (second, _) = repeat(&world, &rows).await;
+        bring(&second, in_present).await;
         restore(&world, &backup).await;
-        let expected = if is_in_doubt { &["Monday"][..] } else { &[] };
-        assert_eq!(wanted(&world).await, expected, "{flag} {is_in_doubt}");
+
+        if !verdict.is_empty() {
+            let message_id = (verdict == "sent").then_some("from-the-log");
+            let verdict = json!({ "verdict": verdict, "messageId": message_id, "note": "log" });
+            ok(resolve(&world, &second, &verdict).await);
+        }
+        assert_eq!(repeat(&world, &rows).await, (first.clone(), json!(status)), "{case:?}");
+        let calls = world.mailer.call_count();
+        resolve(&world, &first, &json!({ "verdict": "send_again", "note": "log" })).await;
+        let retry = json!({ "scope": "failed" });
+        ok(operator_post(&world, "/v1/queues/main/retry-dead", &retry).await);
+        lift_pause_and_run(&world).await;
+        assert_eq!(world.mailer.call_count() > calls, can_be_sent, "{flag} {case:?}");
     }
 }
 
 #[tokio::test]
-async fn the_waiting_copy_of_a_mail_that_loses_its_key_is_called_off_too() {
+async fn the_waiting_copy_of_a_mail_gives_way_with_it() {
     let world = TestWorld::new().await;
     let empty = snapshot(&world).await;
     let rows = post(&world, json!("a"), "", "Monday", None).await;

@@ -1,2 +1,2 @@
--- Cancels the waiting mails that are about to lose their keys. They would be second mails, which no app could cancel.
+-- Cancels the waiting mails that give way to a kept one. They would be second mails.
 WITH {returning_keys} {cancel}

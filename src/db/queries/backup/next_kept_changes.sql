@@ -1,8 +1,7 @@
--- Reads the next kept changes. A replacement gives way to an equal mail of the backup unless its own has gone out or
--- is not wanted.
+-- Reads the next kept changes. A replacement gives way to an equal mail of the backup only if its own is gone.
 SELECT
   key, {change_columns}, timing_hash, not_before,
-  iif(EXISTS (SELECT 1 FROM outbox o WHERE o.id = mail_id AND {is_decided}), NULL, fingerprint) AS fingerprint,
+  iif(EXISTS (SELECT 1 FROM outbox WHERE id = mail_id), NULL, fingerprint) AS fingerprint,
   -- A change is stored under one hash for each secret, and these go back together.
   (
     SELECT json_group_array(twin.key)

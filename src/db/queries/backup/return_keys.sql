@@ -2,5 +2,5 @@
 INSERT INTO intent_keys (key, secret_id, outbox_id, fingerprint)
 WITH {returning_keys}
 SELECT key, secret_id, id, fingerprint FROM returning_keys
-WHERE true
+WHERE fate IN ('returns', 'displaces')
 ON CONFLICT (key) DO UPDATE SET outbox_id = excluded.outbox_id, fingerprint = excluded.fingerprint
