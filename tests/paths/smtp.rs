@@ -4,7 +4,8 @@
 
 use sealpost::ports::CallResult;
 use sealpost_testkit::{
-    DAY, HOUR, MINUTE, SECOND, TestWorld, config_with, list_items, notice_to, notice_with_key, operator_get, state,
+    DAY, HOUR, MINUTE, SECOND, TestWorld, config_with, list_items, notice_to, notice_with_key, ok, operator_get,
+    operator_post, state,
 };
 use serde_json::{Value as Json, json};
 
@@ -156,6 +157,24 @@ async fn a_crash_leaves_only_the_mail_unknown_that_was_handed_over() {
         ["sent", "unknown", "sent", "sent", "sent", "sent"]
     );
     assert_eq!(world.mailer.call_count(), 6);
+}
+
+#[tokio::test]
+async fn a_crash_during_the_next_mail_does_not_hide_whom_a_mail_has_left_out() {
+    let world = TestWorld::with(config_with(&[SETTINGS, ONE_AT_A_TIME].concat())).await;
+    let block = json!({ "address": "alan@example.com", "reason": "bounced" });
+    ok(operator_post(&world, "/v1/suppressions", &block).await);
+    let mut ids = Vec::new();
+    for key in ["first", "second"] {
+        let mut intent = notice_to(key, "ada@example.com");
+        intent["cc"] = json!("alan@example.com");
+        ids.push(world.record_one(intent).await);
+        script_acceptance(&world);
+    }
+    let is_second_under_way = || world.mailer.call_count() == 2;
+    assert!(world.crash_in_batch_when(is_second_under_way, SECOND).await);
+    world.tick().await;
+    assert_eq!(world.mail_details(&ids[0]).await["delivery"], "suppressed");
 }
 
 #[tokio::test]
