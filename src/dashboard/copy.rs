@@ -15,14 +15,14 @@ use super::form_field::{Input, required};
 use super::format::or_empty;
 use super::frame::PageContext;
 use super::mail::can_send_again;
-use super::parts::{buttons, mailboxes};
+use super::parts::{Tone, badge, buttons, mailboxes};
 use super::states::state_badge;
 use crate::operate::message::ShownMessage;
 use crate::operate::send_again::{CanSendAgain, NewCopy};
 use crate::operate::timeline::{RecipientState, Timeline};
 use crate::operate::wording::lists::split_mailbox;
 use crate::operate::wording::outcomes::Copied;
-use crate::operate::wording::people::{WHOSE_ADDRESS, whose_choices};
+use crate::operate::wording::people::{NOT_KNOWN, WHOSE_ADDRESS, whose_choices};
 use crate::ports::World;
 
 /// The argument of `send_again` that says for which recipient a new address is.
@@ -83,7 +83,10 @@ pub(super) async fn recipients(context: &PageContext<'_, impl World>, copy: &New
                         " "
                         b { (Copied::share(copy_recipient.map(|entry| (entry.left_out, entry.suppressed_for.is_some())))) }
                     }
-                    div { small { "The first email: " } (state_badge(recipient.state)) }
+                    div {
+                        small { "The first email: " }
+                        @if recipient.unclear { (badge(NOT_KNOWN, Tone::Plain)) } @else { (state_badge(recipient.state)) }
+                    }
                     // `suppressed_for` is the family for which they are blocked, or `*` for all.
                     @if let Some(family) = copy_recipient.and_then(|entry| entry.suppressed_for.as_deref()) {
                         @let suppression = original_id_field.with("recipientHash", hash).with("family", family);

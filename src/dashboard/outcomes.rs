@@ -42,7 +42,7 @@ pub(super) fn describe(visit: &Visit<'_>, response: &OperationResponse, tense: T
                 } @else {
                     (words.audience(params.has("recipientHash")))
                 }
-                (words.end())
+                (words.end(params.get("whose")))
                 @if let Some(warning) = copy.warning { " " b { (warning) } }
                 (new_mail_link(&copy.id))
             }
@@ -59,7 +59,12 @@ pub(super) fn describe(visit: &Visit<'_>, response: &OperationResponse, tense: T
                 }
             }
             OperationResponse::RetryDead(done) => {
-                (count_retries(done).text(tense, params.get("scope")))
+                @let counts = count_retries(done);
+                @if has_more(response) && counts.retried + counts.closed + counts.unreadable == 0 {
+                    "This step has no email to send, but more emails follow. Go on with the rest."
+                } @else {
+                    (counts.text(tense, params.get("scope")))
+                }
                 (super::undo::left_alone(done))
             }
             // If nobody knows whether a mail went out, `LookUp` asks the provider, and `Resolve` records an operator's

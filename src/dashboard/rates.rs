@@ -99,8 +99,13 @@ fn row(name: Markup, counts: &RateCounts, limits: &RateLimits, reports_delivery:
 pub(super) fn tiles(rates: &Rates, unsent: i64, url_of_state: &dyn Fn(&str) -> String) -> Markup {
     let total = &rates.total.counts;
     let [bounces, complaints] = Rate::bounces_and_complaints(total, &rates.limits);
+    let unit = if total.recipients > total.sent {
+        "recipient"
+    } else {
+        "email"
+    };
     let rate = |name: &str, state: &str, rate: Rate| {
-        let (mails, limit) = (counted(rate.mails, "email"), percent(rate.limit));
+        let (mails, limit) = (counted(rate.mails, unit), percent(rate.limit));
         let hint = match rates.limits.provider {
             Some(provider) => format!("{mails}; {provider}'s limit is {limit}"),
             None => format!("{mails}; keep it below {limit}"),
@@ -120,7 +125,7 @@ pub(super) fn tiles(rates: &Rates, unsent: i64, url_of_state: &dyn Fn(&str) -> S
         .sum();
     let has_no_reports =
         families_without_reports.count() > 0 && unreported == total.sent && total.delivered + total.bounced == 0;
-    let mut delivered_hint = counted(total.delivered, "email");
+    let mut delivered_hint = counted(total.delivered, unit);
     if unsent > 0 {
         delivered_hint += &format!(
             " of {} wanted; {} not sent",

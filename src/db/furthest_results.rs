@@ -13,6 +13,8 @@ pub struct FurthestResult {
     pub cause: String,
     /// What the provider has reported for them.
     pub delivery: Option<String>,
+    /// Whether it has reported a failure that may be theirs or another's.
+    pub is_unclear: bool,
 }
 
 /// The results of one mail.
@@ -25,12 +27,13 @@ pub struct FurthestResults {
 impl Column for Vec<FurthestResult> {
     fn read(value: &libsql::Value) -> Option<Self> {
         let results = Vec::<Vec<String>>::read(value)?.into_iter().map(|result| {
-            let [id, status, cause, delivery] = <[String; 4]>::try_from(result).ok()?;
+            let [id, status, cause, delivery, unclear] = <[String; 5]>::try_from(result).ok()?;
             Some(FurthestResult {
                 id,
                 status: Status::of(&status)?,
                 cause,
                 delivery: Some(delivery).filter(|delivery| !delivery.is_empty()),
+                is_unclear: !unclear.is_empty(),
             })
         });
         results.collect()

@@ -309,6 +309,49 @@ async fn resends_api_shows_the_result_of_the_recipients_that_it_shows() {
 }
 
 #[tokio::test]
+async fn an_operators_block_ends_what_is_owed_to_a_colleague_who_has_left() {
+    let world = world_with(|_| {}).await;
+    let bounced = send_and_report(&world, ALAN, DEAD).await;
+    let lead = record(&world, json!([ADA]), json!([ALAN])).await;
+    world.consume_all_once().await;
+    assert_eq!(listed(&world).await, [&*lead, &*bounced]);
+    let message = ok(operator_post(&world, &format!("/v1/intents/{lead}/message"), &json!({})).await);
+    assert_eq!(message["reports"].as_array().map_or(0, Vec::len), 0);
+    world.suppress(ALAN).await;
+    assert_eq!(listed(&world).await, [&*bounced]);
+}
+
+#[tokio::test]
+async fn the_undo_leaves_what_a_person_has_missed_before_its_span() {
+    let world = world_with(|_| {}).await;
+    send_and_report(&world, ADA, DMARC).await;
+    send_and_report(&world, ADA, DEAD).await;
+    send(&world, ADA).await;
+    lift(&world, json!({})).await;
+    world.clock.advance(DAY);
+    let from = world.clock.now().to_string();
+    let missed = [send_and_report(&world, ADA, DEAD).await, send(&world, ADA).await.0];
+    lift(&world, json!({ "bouncedFrom": from })).await;
+    let undo = json!({ "scope": "bounced", "bouncedFrom": from, "dryRun": true });
+    let preview = ok(operator_post(&world, "/v1/queues/main/retry-dead", &undo).await);
+    let ids = preview["items"].as_array().unwrap().iter().rev();
+    assert_eq!(Vec::from_iter(ids.map(|item| item["id"].as_str().unwrap())), missed);
+}
+
+#[tokio::test]
+async fn a_copy_whose_bounce_names_nobody_is_not_shown_as_sent() {
+    let world = world_with(|_| {}).await;
+    send_and_report(&world, ADA, DEAD).await;
+    let id = record(&world, json!([ADA]), json!([ALAN])).await;
+    world.consume_all_once().await;
+    lift(&world, json!({})).await;
+    send_copy_and_deliver(&world, &id, json!({})).await;
+    report(&world, ADA, FULL).await;
+    let timeline = ok(operator_get(&world, &format!("/v1/intents/{id}/timeline")).await);
+    assert_eq!(timeline["recipients"][1]["copyState"], "unknown");
+}
+
+#[tokio::test]
 async fn rates_count_recipients_and_an_unclear_result_once() {
     let world = world_with(|_| {}).await;
     let counts = async || {

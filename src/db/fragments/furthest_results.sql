@@ -1,5 +1,6 @@
--- Expression: NULL if the mail `o` has one recipient, or else a JSON list with [id, status, cause, delivery or ''] for
--- each. That is the result of `o`, or of a copy for that person if it has got further or is a newer attempt.
+-- Expression: NULL if the mail `o` has one recipient, or else a JSON list with an item for each: [id, status, cause,
+-- delivery or '', 'unclear' or '']. That is the result of `o`, or of a copy for that person if it has got further or
+-- is a newer attempt.
 iif(
   EXISTS (SELECT 1 FROM outbox_recipients WHERE outbox_id = o.id AND position > 0),
   (
@@ -11,7 +12,7 @@ iif(
           UNION
           SELECT child.id FROM copies CROSS JOIN outbox child ON child.copy_of = copies.id
         )
-        SELECT json_array(m.id, m.status, m.cause, coalesce(m.delivery, ''))
+        SELECT json_array(m.id, m.status, m.cause, coalesce(m.delivery, ''), iif(m.is_unclear, 'unclear', ''))
         FROM copies
         CROSS JOIN outbox_people m ON m.id = copies.id AND m.person = o.person
         ORDER BY

@@ -52,6 +52,8 @@ pub struct CopyRow {
     pub idempotency_key: String,
     /// When it was recorded (Unix ms).
     pub created_at: i64,
+    /// Whether it stands for none of the recipients, like one to an operator's own address.
+    pub is_for_nobody: bool,
     /// The copy's number of recipients minus one; `None` if the original has a single recipient.
     pub further_recipients: Option<i64>,
 }

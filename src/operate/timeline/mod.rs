@@ -97,7 +97,9 @@ pub(super) fn timeline(data: &TimelineData, config: &Config) -> Timeline {
         family: row.family.clone(),
         state: row.state.clone(),
         resend_of: row.resend_of.clone(),
-        sent_again_as: data.copies.iter().map(|copy| copy.id.clone()).collect(),
+        sent_again_as: (data.copies.iter().filter(|copy| !copy.is_for_nobody))
+            .map(|copy| copy.id.clone())
+            .collect(),
         recipients: recipients(data),
         timeline: steps,
     }
@@ -197,8 +199,10 @@ fn recipients(data: &TimelineData) -> Vec<RecipientState> {
             not_owed: outcomes.not_owed.get(position).filter(|why| !why.is_empty()).cloned(),
             erased: recipient.is_erased,
             copy_id: copy.map(|copy| copy.id.clone()),
-            copy_state: copy
-                .map(|copy| state_of(copy.status.as_str(), copy.delivery.as_deref().unwrap_or_default()).to_owned()),
+            copy_state: copy.map(|copy| {
+                let status = if copy.is_unclear { Status::Unknown } else { copy.status };
+                state_of(status.as_str(), copy.delivery.as_deref().unwrap_or_default()).to_owned()
+            }),
         }
     });
     entries.collect()

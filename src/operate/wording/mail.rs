@@ -171,7 +171,7 @@ impl<'a> Standing<'a> {
         let is_futile =
             self.status == Status::DeadLetter || !self.state_of.is_empty() || self.cause == "recipient_not_allowed";
         // A copy for all would be a second mail for some, if only the others miss it.
-        let is_for_all = all_need_a_copy(&self.people) || !self.people.iter().any(Person::misses_it);
+        let is_for_all = all_need_a_copy(&self.people) || !self.people.iter().any(Person::may_miss_it);
         if can_copy && is_for_all && self.suppressed_for.is_empty() && !is_futile {
             add("Send again", "send_again", &[id]);
         }

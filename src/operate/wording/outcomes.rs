@@ -123,9 +123,12 @@ impl Copied {
         }
     }
 
-    /// The words after its recipients.
-    pub fn end(self) -> String {
+    /// The words after its recipients. `whose` is what the operator has said about a new address.
+    pub fn end(self, whose: &str) -> String {
         let mut text = ".".to_owned();
+        if whose.trim().eq_ignore_ascii_case("nobody") {
+            text += " It stands for none of the recipients, so whoever misses the email is still owed it.";
+        }
         if self.reached == 0 && self.recipients > 0 {
             text += " ALLOWED_RECIPIENTS keeps it from them.";
         }

@@ -4,6 +4,8 @@ use super::Step;
 use super::lists::{bounce_name, state_name};
 use crate::mail::phrase::phrase;
 
+/// The label of somebody for whom a failure may have been reported, or for another.
+pub const NOT_KNOWN: &str = "Not known";
 /// The states of somebody who does not have the mail, the gravest first.
 const MISSED: [&str; 6] = ["dead_letter", "failed", "bounced", "suppressed", "expired", "canceled"];
 /// The other states, likewise.
@@ -35,7 +37,7 @@ impl<'a> Person<'a> {
     pub fn label(&self) -> &'a str {
         match self.state {
             _ if self.is_erased => "Erased",
-            _ if self.is_unclear => "Not known",
+            _ if self.is_unclear => NOT_KNOWN,
             "suppressed" if self.is_left_out || self.cause == "recipient_left_out" => "Left out",
             state => state_name(state),
         }
@@ -66,12 +68,17 @@ impl<'a> Person<'a> {
             && !matches!(self.suppression, Some((_, "unsubscribed")))
     }
 
-    /// What can be done for them if they miss the mail `id`. `can_copy` says whether they may get a copy alone, and
+    /// Whether they miss the mail, or may: a bounce names nobody, and they have no copy.
+    pub fn may_miss_it(&self) -> bool {
+        self.misses_it() || (self.is_unclear && !self.is_erased && self.not_owed.is_empty())
+    }
+
+    /// What can be done for them if they may miss the mail `id`. `can_copy` says whether they may get a copy alone, and
     /// `can_readdress` whether at another address.
     pub(super) fn steps(&self, id: &str, can_copy: bool, can_readdress: bool) -> Vec<Step> {
         let (id, hash, number) = (("id", id), ("recipientHash", self.hash), self.number.to_string());
         let mut steps = Vec::new();
-        if !self.misses_it() {
+        if !self.may_miss_it() {
             return steps;
         }
         if let Some((family, _)) = self.suppression {
@@ -81,7 +88,7 @@ impl<'a> Person<'a> {
             let label = format!("Send again to recipient {number} alone");
             steps.push(Step::new(&label, "send_again", &[id, hash]));
         }
-        if can_readdress && (self.state == "bounced" || self.suppression.is_some()) {
+        if can_readdress && (self.state == "bounced" || self.is_unclear || self.suppression.is_some()) {
             let label = format!("Correct the address of recipient {number}");
             steps.push(Step::new(
                 &label,

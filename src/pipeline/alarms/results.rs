@@ -59,7 +59,7 @@ fn words(tally: &Tally) -> (&'static str, &'static str) {
             "Look up one of the emails in the provider's dashboard. If it was delivered, repair the webhook.",
         ),
         Outcome::Blocked => (
-            "did not go out, because a bounce or a spam report has blocked the recipient",
+            "missed somebody, because a bounce or a spam report has blocked the recipient",
             "Open an email's page to see who is blocked, and follow Blocked recipients in docs/runbook.md.",
         ),
         Outcome::OnProvidersList => (

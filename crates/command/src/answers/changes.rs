@@ -12,6 +12,7 @@ use sealpost::mail::status::Status;
 use sealpost::operate::catalogue::DRY_RUN;
 use sealpost::operate::wording::lists::state_name;
 use sealpost::operate::wording::outcomes::{self as words, AFTER_LIFTING, Copied, RetryCounts, Tense};
+use sealpost::operate::wording::people::NOT_KNOWN;
 use sealpost::operate::wording::{Step, counted};
 use sealpost::pipeline::advice::aim_commands;
 
@@ -119,7 +120,7 @@ async fn copied(invocation: &Invocation<'_, impl Host>, body: &Value, tense: Ten
         "" => copy.audience(!invocation.argument("recipientHash").is_empty()),
         address => address.to_owned(),
     };
-    answer.say(&[copy.start(tense), audience, copy.end()].concat());
+    answer.say(&[copy.start(tense), audience, copy.end(invocation.argument("whose"))].concat());
     // Afterwards, the first mail's id may have the copy's state.
     if tense == Tense::Future && invocation.argument("to").is_empty() {
         let first = invocation
@@ -129,7 +130,12 @@ async fn copied(invocation: &Invocation<'_, impl Host>, body: &Value, tense: Ten
         for (one, number) in list(&first, "recipients").zip(1..) {
             let entry = list(body, "recipients").find(|entry| entry.get("recipientHash") == one.get("recipientHash"));
             let left_out = entry.map(|entry| (is_set(entry, "leftOut"), !text(entry, "suppressedFor").is_empty()));
-            let (share, state) = (Copied::share(left_out), state_name(text(one, "state")));
+            let state = if is_set(one, "unclear") {
+                NOT_KNOWN
+            } else {
+                state_name(text(one, "state"))
+            };
+            let share = Copied::share(left_out);
             answer.detail(&format!("Recipient {number} {share} The first email: {state}."));
         }
     }

@@ -107,7 +107,7 @@ async fn next_steps(invocation: &Invocation<'_, impl Host>, standing: &Standing<
             &recipient,
         ));
     }
-    let somebody_misses_it = standing.people.iter().any(Person::misses_it);
+    let somebody_misses_it = standing.people.iter().any(Person::may_miss_it);
     let state = text(history, "state");
     let has_missed = somebody_misses_it || (is_missed(state) && !matches!(state, "expired" | "canceled"));
     let is_owed = has_missed && is_set(send_again, "possible");

@@ -30,9 +30,13 @@ pub(super) fn rates(body: &Value, answer: &mut Answer) {
     };
     let families = Vec::from_iter(list(body, "items").filter(|family| number(family, "sent") > 0));
     let has_reports = |family: &Value| family.get("reportsDelivery") != Some(&Value::Bool(false));
+    let to = match number(total, "recipients") {
+        recipients if recipients > number(total, "sent") => format!(" to {}", counted(recipients, "recipient")),
+        _ => String::new(),
+    };
     answer.say(&if families.iter().any(|family| has_reports(family)) {
         format!(
-            "{period}, {sent} sent: {delivered} delivered, {bounced} bounced, and {complained} marked as spam. {limits}"
+            "{period}, {sent} sent{to}: {delivered} delivered, {bounced} bounced, and {complained} marked as spam. {limits}"
         )
     } else {
         format!("{period}, {sent} sent. SMTP has no reports of deliveries.")

@@ -18,6 +18,8 @@ WITH in_scope AS NOT MATERIALIZED (
         SELECT 1 FROM suppressions
         WHERE recipient_hash = {blocked_person} AND family = '*'
           AND +created_at BETWEEN :bounced_from AND :bounced_until
+          -- What they missed before belongs to another incident.
+          AND (outbox_id = mail.id OR max(coalesce(o.delivery_at, 0), mail.settled_at) >= :bounced_from)
       )
       AND EXISTS (SELECT 1 FROM ({lifted_bounces}) WHERE lifted_at >= :bounced_from)
       AND (:domain IS NULL OR :domain = iif(o.cause = 'recipient_left_out', mail.domain_hash, o.domain_hash))

@@ -16,6 +16,8 @@ FROM (
   SELECT min(at, received_at), news, provider, NULL, details, fault
   FROM receipts
   WHERE outbox_id = :id AND details IS NOT NULL AND news NOT IN ('opened', 'clicked') AND provider <> 'smtp'
+    -- record_left_out.sql writes these in Sealpost's own words.
+    AND event_id IS NOT outbox_id || '.' || recipient_hash
 ) AS report
 ORDER BY at DESC
 LIMIT :rows_max

@@ -42,6 +42,9 @@ WHERE CASE
   -- An unsubscriber can come back by herself, so any other reason outranks hers if it lasts as long.
   WHEN family = 'with-unsubscribe' AND reason = 'unsubscribed' AND excluded.until IS NULL
     THEN excluded.reason <> reason OR until IS NOT NULL
+  -- An operator's own block says that nothing is owed to the person, which that of a bounce or a complaint does not.
+  WHEN reason IN ('bounced', 'complained') AND excluded.reason = 'manual' AND excluded.until IS NULL AND :undoes_lift
+    THEN true
   -- Any other is replaced only if it would end sooner.
   WHEN excluded.until IS NULL THEN until IS NOT NULL
   ELSE until < excluded.until
