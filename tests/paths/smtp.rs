@@ -173,7 +173,6 @@ async fn a_crash_during_the_next_mail_does_not_hide_whom_a_mail_has_left_out() {
     }
     let is_second_under_way = || world.mailer.call_count() == 2;
     assert!(world.crash_in_batch_when(is_second_under_way, SECOND).await);
-    world.tick().await;
     assert_eq!(world.mail_details(&ids[0]).await["delivery"], "suppressed");
 }
 

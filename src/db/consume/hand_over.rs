@@ -3,7 +3,7 @@
 
 use super::change::Change;
 use super::give_way;
-use crate::db::provider_events::events::record_left_out;
+use crate::db::provider_events::events::{match_early_events, record_left_out};
 use crate::db::query::json;
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
@@ -42,10 +42,11 @@ pub async fn hand_over(
     if !finished.is_empty() {
         let accepted = Vec::from_iter(finished.iter().filter(|change| change.message_id.is_some()));
         transaction.add(query!("consume/accept", changes = json(&accepted), now));
+        transaction.add(query!("consume/close_attempts", changes = json(&finished), now));
         if accepted.iter().any(|change| change.leaves_out) {
             transaction.add(record_left_out(&json(&accepted), now));
+            transaction.add_all(match_early_events(&json(&accepted), now));
         }
-        transaction.add(query!("consume/close_attempts", changes = json(&finished), now));
     }
     let attempts = transaction.fetch(query!("consume/hand_over", attempts = json(&attempts), token));
     let closed = transaction.fetch(give_way::statement("smtp", now));

@@ -215,8 +215,7 @@ pub(in crate::db) fn record_smtp_bounces(changes: &Value, now: Millis) -> Vec<St
     with_delivery_effects(vec![query!("provider_events/record_bounces", changes, now)], &[], now)
 }
 
-/// The statement that reports whom the accepted mails of `changes` have left out. [`match_early_events`] processes that,
-/// or else the relay.
+/// The statement that reports whom the accepted mails of `changes` have left out. [`match_early_events`] processes that.
 pub(in crate::db) fn record_left_out(changes: &Value, now: Millis) -> Statement {
     query!("provider_events/record_left_out", changes, now)
 }

@@ -6,7 +6,7 @@
 
 use serde::Serialize;
 
-use super::events::match_early_events;
+use super::events::{match_early_events, record_left_out};
 use crate::config::Timing;
 use crate::db::operate::operator_log::{Attribution, log_entry};
 use crate::db::query::json;
@@ -226,6 +226,7 @@ pub async fn finish(
         ),
     ]);
     let looked_up = transaction.fetch(query!("provider_events/looked_up", findings = &list));
+    transaction.add(record_left_out(&list, now));
     // Process the provider events that arrived while these mails' message ids were not known.
     transaction.add_all(match_early_events(&list, now));
     // An operator looks up one mail at a time, so the first finding is the only one.
