@@ -10,15 +10,15 @@
 //! 1. `begin` creates the tables, and copies the erasures from the operator log.
 //! 2. The transaction that deletes one of their rows copies it there (`keep`). The one that loads the same from the
 //!    backup drops that copy (`release`), so a nearly full database needs no space for both.
-//! 3. `put_back_mails` and `put_back_rest` merge what is left into the loaded tables, and `repeat_erasure` erases what
-//!    the backup has brought back.
+//! 3. `put_back` merges what is left into the loaded tables, `kept_changes.rs` applies the changes to them, and
+//!    `repeat_erasure` erases what the backup has brought back.
 //!
 //! So after any transaction, each of them is in one place or the other. Nothing here depends on which file is being
 //! restored, and an interrupted restore may be followed by that of another.
 
 use serde_json::Value as Json;
 
-use super::{Job, Table, kept_changes, while_running};
+use super::{Job, Table, while_running};
 use crate::db::intake::record::EMAILS_KEY_LIFETIME;
 use crate::db::operate::cancel::BY_APP;
 use crate::db::operate::forget::{ErasureOptions, ErasureRequest, Retained, forget_again, log_erasure};
@@ -77,46 +77,41 @@ pub(super) fn release(table: &Table, columns: &[String], rows: &[Vec<Json>]) -> 
     }
 }
 
-/// Puts back a batch of the kept mails, and returns how many. Safe to repeat: a second run takes the next batch.
-pub async fn put_back_mails(database: &impl Database, backup: &str, now: Millis) -> Result<u64, DatabaseError> {
-    let rows_max = ROWS_MAX;
-    let mut transaction = while_running(Job::Restore, backup);
-    transaction.add(query!("backup/return_missing_mails", rows_max, now));
-    transaction.add(query!("backup/return_outcomes", rows_max));
-    transaction.add(query!("backup/return_id_states", rows_max));
-    let dropped = transaction.fetch(query!("backup/drop_returned_mails", rows_max));
-    transaction.run(database).await?.affected(&dropped)
-}
-
-/// The same for the rows that refer to mails. The changes come first, while the keys still point to the backup's mails.
-pub async fn put_back_rest(database: &impl Database, backup: &str, now: Millis) -> Result<u64, DatabaseError> {
+/// Puts back a batch of the kept rows, and returns how many. Safe to repeat: a second run takes the next batch.
+///
+/// The mails come first, because the other rows refer to them.
+pub async fn put_back(database: &impl Database, backup: &str, now: Millis) -> Result<u64, DatabaseError> {
     let (rows_max, key_lifetime) = (ROWS_MAX, whole_ms(EMAILS_KEY_LIFETIME));
-    let mut count = kept_changes::put_back(database, backup, now).await?;
-    for (put_back, drop_returned) in [
-        (
-            vec![
-                query!("backup/link_joined", rows_max, key_lifetime),
-                query!("backup/renew_joined", rows_max, key_lifetime),
-                query!("backup/resolve_joined", rows_max, key_lifetime, now),
-                query!("backup/cancel_displaced", rows_max, key_lifetime, now, cause = BY_APP),
-                query!("backup/mark_displaced", rows_max, key_lifetime, now),
-                query!("backup/return_keys", rows_max, key_lifetime),
-            ],
-            query!("backup/drop_returned_keys", rows_max),
-        ),
+    let mails = vec![
+        query!("backup/return_missing_mails", rows_max, now),
+        query!("backup/return_outcomes", rows_max),
+        query!("backup/return_id_states", rows_max),
+    ];
+    let keys = vec![
+        query!("backup/link_joined", rows_max, key_lifetime),
+        query!("backup/renew_joined", rows_max, key_lifetime),
+        query!("backup/resolve_joined", rows_max, key_lifetime, now),
+        query!("backup/cancel_displaced", rows_max, key_lifetime, now, cause = BY_APP),
+        query!("backup/mark_displaced", rows_max, key_lifetime, now),
+        query!("backup/return_keys", rows_max, key_lifetime),
+    ];
+    for (statements, drop_returned) in [
+        (mails, query!("backup/drop_returned_mails", rows_max)),
+        (keys, query!("backup/drop_returned_keys", rows_max)),
         (
             vec![query!("backup/return_recipients", rows_max)],
             query!("backup/drop_returned_recipients", rows_max),
         ),
     ] {
-        if count == 0 {
-            let mut transaction = while_running(Job::Restore, backup);
-            transaction.add_all(put_back);
-            let dropped = transaction.fetch(drop_returned);
-            count = transaction.run(database).await?.affected(&dropped)?;
+        let mut transaction = while_running(Job::Restore, backup);
+        transaction.add_all(statements);
+        let dropped = transaction.fetch(drop_returned);
+        let count = transaction.run(database).await?.affected(&dropped)?;
+        if count > 0 {
+            return Ok(count);
         }
     }
-    Ok(count)
+    Ok(0)
 }
 
 /// The operator log's line about an erasure that the backup lacks.

@@ -60,7 +60,7 @@ impl KeptChange {
 }
 
 /// Applies a batch of the kept changes, and returns how many. Safe to repeat: a second run takes the next batch.
-pub(super) async fn put_back(database: &impl Database, backup: &str, now: Millis) -> Result<u64, DatabaseError> {
+pub async fn apply(database: &impl Database, backup: &str, now: Millis) -> Result<u64, DatabaseError> {
     let next = query!("backup/next_kept_changes", rows_max = CHANGES_MAX);
     let rows = while_running(Job::Restore, backup).query(database, next).await?;
     let kept: Vec<KeptChange> = rows.decode()?;

@@ -9,7 +9,7 @@
 //! full to be migrated can still be backed up.
 
 pub mod kept;
-mod kept_changes;
+pub mod kept_changes;
 pub mod load;
 pub mod losses;
 pub mod moves;

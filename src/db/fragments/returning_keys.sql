@@ -17,12 +17,14 @@ returning_keys AS MATERIALIZED (
       OR loaded.via_emails AND abs(o.created_at - loaded.created_at) >= :key_lifetime
       THEN iif(o.created_at >= loaded.created_at, 'returns', NULL)
     WHEN coalesce(o.id_status, o.status) IN ('failed', 'suppressed', 'expired') OR o.cause = 'purged' THEN NULL
-    WHEN (o.fingerprint, o.revision) = (loaded.fingerprint, loaded.revision)
-      AND (o.committed_at IS NULL OR o.timing_hash IS loaded.timing_hash)
-      AND NOT EXISTS (SELECT 1 FROM outbox copy WHERE copy.copy_of = o.id) THEN 'joins'
-    WHEN loaded.id IS NOT change.mail_id THEN 'displaces'
+    -- The key's last change wants the backup's mail, and this one is another version.
+    WHEN loaded.id = change.mail_id AND o.status <> 'external'
+      AND (o.fingerprint <> loaded.fingerprint OR o.committed_at IS NOT NULL AND o.timing_hash <> loaded.timing_hash)
+      THEN NULL
+    WHEN o.revision > loaded.revision OR EXISTS (SELECT 1 FROM outbox copy WHERE copy.copy_of = o.id) THEN 'displaces'
+    ELSE 'joins'
   END AS fate
-  FROM (SELECT * FROM outbox_kept_keys ORDER BY key LIMIT :rows_max) kept
+  FROM {next_kept_keys} kept
   LEFT JOIN outbox_key_changes change ON change.key = kept.key
   -- The key of a dropped replacement goes to an equal mail, or back to the one that has left before it.
   CROSS JOIN outbox o

@@ -145,7 +145,7 @@ async fn a_key_that_both_databases_have_taken_keeps_one_mail() {
     assert_eq!(wanted(&world).await, ["newer", "marked"]);
     let expected = [
         "plain canceled",
-        "twin unknown",
+        "twin canceled",
         "older canceled",
         "newer pending",
         "marked pending",
@@ -156,32 +156,32 @@ async fn a_key_that_both_databases_have_taken_keeps_one_mail() {
     assert_eq!(states(&world).await, expected);
 }
 
-/// Hands the rows over again, and returns the id and the status of their mail.
+/// Hands the rows over again, and returns the id and the status of the mail with the key `a`.
 async fn repeat(world: &TestWorld, rows: &Value) -> (String, Value) {
-    let id = ok(world.post("/v1/outbox", APP, rows).await)["rows"][0]["id"].take();
-    let id = id.as_str().unwrap().to_owned();
-    let status = ok(world.get(&format!("/v1/intents/{id}"), APP).await)["status"].take();
-    (id, status)
+    ok(world.post("/v1/outbox", APP, rows).await);
+    let key = json!({ "family": "notice", "idempotencyKey": "a" });
+    let mut mail = ok(world.post("/v1/keys/status", APP, &key).await)["intents"][0].take();
+    (mail["id"].as_str().unwrap().to_owned(), mail["status"].take())
 }
 
 #[tokio::test]
 async fn a_request_that_both_databases_have_taken_reports_the_mail_that_got_further_and_goes_out_once() {
     // What the backup has, what the present database has, the operator's verdict on that, and the result.
     let cases = [
-        ("waiting", "sent", "", "sent", false),
-        ("waiting", "canceled", "", "unknown", false),
-        ("sent", "canceled", "", "sent", false),
-        ("failed", "sent", "", "sent", false),
-        ("waiting", "unknown", "", "unknown", false),
-        ("waiting", "unknown", "sent", "sent", false),
-        ("failed", "unknown", "sent", "sent", false),
-        ("waiting", "unknown", "not_sent", "unknown", true),
+        ("waiting", "sent", "", "sent"),
+        ("waiting", "canceled", "", "canceled"),
+        ("sent", "canceled", "", "sent"),
+        ("failed", "sent", "", "sent"),
+        ("waiting", "unknown", "", "unknown"),
+        ("waiting", "unknown", "sent", "sent"),
+        ("failed", "unknown", "sent", "sent"),
+        ("waiting", "unknown", "not_sent", "failed"),
     ];
     for (flag, case) in ["", "replace"]
         .into_iter()
         .flat_map(|flag| cases.map(|case| (flag, case)))
     {
-        let (in_backup, in_present, verdict, status, can_be_sent) = case;
+        let (in_backup, in_present, verdict, status) = case;
         let world = TestWorld::new().await;
         let bring = async |id: &str, state: &str| {
             match state {
@@ -214,12 +214,19 @@ async fn a_request_that_both_databases_have_taken_reports_the_mail_that_got_furt
             ok(resolve(&world, &second, &verdict).await);
         }
         assert_eq!(repeat(&world, &rows).await, (first.clone(), json!(status)), "{case:?}");
+        if in_present == "sent" {
+            let feed = ok(world.get("/v1/events", APP).await).to_string();
+            assert!(
+                !feed.contains("sealpost.unknown") && !feed.contains("sealpost.canceled"),
+                "{case:?}"
+            );
+        }
         let calls = world.mailer.call_count();
         resolve(&world, &first, &json!({ "verdict": "send_again", "note": "log" })).await;
         let retry = json!({ "scope": "failed" });
         ok(operator_post(&world, "/v1/queues/main/retry-dead", &retry).await);
         lift_pause_and_run(&world).await;
-        assert_eq!(world.mailer.call_count() > calls, can_be_sent, "{flag} {case:?}");
+        assert_eq!(world.mailer.call_count(), calls, "{flag} {case:?}");
     }
 }
 
@@ -262,5 +269,27 @@ async fn a_renewal_notice_stays_with_its_highest_revision_whichever_database_has
         );
         submit_notices(&world, &[notice(3, 25)]).await;
         assert_eq!(world.sql(waiting, vec![]).await.len(), 1, "{in_backup}");
+    }
+}
+
+#[tokio::test]
+async fn a_backfill_or_other_content_under_the_same_key_stops_the_backups_mail_too() {
+    for (flag, is_backfill) in [("", false), ("", true), ("replace", true)] {
+        let world = TestWorld::new().await;
+        let empty = snapshot(&world).await;
+        let rows = post(&world, json!("a"), flag, "At 9:00", None).await;
+        let backup = snapshot(&world).await;
+        lose_database(&world, &empty).await;
+        if is_backfill {
+            let replay = json!({ "batch": "b", "mode": "backfill", "intents": [notice_to("a", "ada@example.com")] });
+            ok(world.post("/v1/replays", APP, &replay).await);
+        } else {
+            post(&world, json!("a"), "", "At 9:05", None).await;
+            world.consume_all_once().await;
+        }
+        restore(&world, &backup).await;
+        assert_eq!(wanted(&world).await, [""; 0], "{flag} {is_backfill}");
+        let status = if is_backfill { "external" } else { "sent" };
+        assert_eq!(repeat(&world, &rows).await.1, status);
     }
 }
