@@ -10,10 +10,7 @@ use crate::invariant::Invariant::{
 };
 use crate::store::Rewrite;
 
-const INCLUDE_STOPPED_RECIPIENTS: Rewrite = (
-    "(counted.stopped_at IS NOT NULL OR recipient.position",
-    "(recipient.position",
-);
+const INCLUDE_STOPPED_RECIPIENTS: Rewrite = ("(counted.stopped_at IS NOT NULL OR outbox.doubts", "(outbox.doubts");
 
 const IGNORE_OTHER_CLAIMS: Rewrite = ("o.claim_token <> :token AND o.doubts = 0", "false");
 
