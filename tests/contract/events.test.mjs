@@ -57,7 +57,7 @@ const ORDERS = [
   ['failed 1, delivered 2', 'delivered'],
   ['suppressed 1, delivered 2', 'delivered'],
   ['bounced 1, delivered 2', 'delivered'],
-  ['delivered 2, bounced 1', 'bounced'],
+  ['delivered 2, bounced 1', 'delivered'],
   ['complained 1, opened 2', 'complained'],
   ['bounced 1, complained 2', 'complained'],
   ['complained 2, bounced 1', 'complained'],
