@@ -88,9 +88,9 @@ impl<D: Database> StepContext<'_, D> {
     ///
     /// It fails if another command has taken over the database. A backup that may be outdated needs these, in order:
     ///
-    /// 1. The kept mails and keys are put back.
+    /// 1. The kept mails are put back, with the keys of those that have gone out.
     /// 2. The backup's other waiting mails get the state `unknown` (possibly sent, so not retried).
-    /// 3. The kept changes are applied, and so cancel no mail that may have been sent. Their keys then take step 1.
+    /// 3. The kept changes are applied, and the other keys put back. These so cancel no mail that may have been sent.
     /// 4. The erasures are repeated. They come last, because they reach only mails that have ended.
     async fn settle_next(&self, view: &DatabaseView<'_>) -> Result<Option<Json>, Failure> {
         let (arguments, database) = (&self.arguments, self.database);
@@ -104,13 +104,16 @@ impl<D: Database> StepContext<'_, D> {
         if self.is_lossless(view) {
             return Ok(None);
         }
-        let mut kept_count = kept::put_back(database, id, self.by.now).await?;
+        let mut kept_count = kept::put_back(database, id, false, self.by.now).await?;
         if kept_count == 0 {
             let marked_count = load::mark_unknown(database, id, self.by.now, self.config.timing.skew).await?;
             if marked_count > 0 {
                 return Ok(Some(json!({ "unknown": marked_count })));
             }
             kept_count = kept_changes::apply(database, id, self.by.now).await?;
+        }
+        if kept_count == 0 {
+            kept_count = kept::put_back(database, id, true, self.by.now).await?;
         }
         if kept_count > 0 {
             self.require_below_ceiling().await?;

@@ -79,8 +79,14 @@ pub(super) fn release(table: &Table, columns: &[String], rows: &[Vec<Json>]) -> 
 
 /// Puts back a batch of the kept rows, and returns how many. Safe to repeat: a second run takes the next batch.
 ///
-/// The mails come first, because the other rows refer to them.
-pub async fn put_back(database: &impl Database, backup: &str, now: Millis) -> Result<u64, DatabaseError> {
+/// The mails come first, because the other rows refer to them. Some keys wait for a call with `takes_all`, which must
+/// follow the marking of the backup's mails as unknown, and the kept changes.
+pub async fn put_back(
+    database: &impl Database,
+    backup: &str,
+    takes_all: bool,
+    now: Millis,
+) -> Result<u64, DatabaseError> {
     let (rows_max, key_lifetime) = (ROWS_MAX, whole_ms(EMAILS_KEY_LIFETIME));
     let mails = vec![
         query!("backup/return_missing_mails", rows_max, now),
@@ -88,16 +94,23 @@ pub async fn put_back(database: &impl Database, backup: &str, now: Millis) -> Re
         query!("backup/return_id_states", rows_max),
     ];
     let keys = vec![
-        query!("backup/link_joined", rows_max, key_lifetime),
-        query!("backup/renew_joined", rows_max, key_lifetime),
-        query!("backup/resolve_joined", rows_max, key_lifetime, now),
-        query!("backup/cancel_displaced", rows_max, key_lifetime, now, cause = BY_APP),
-        query!("backup/mark_displaced", rows_max, key_lifetime, now),
-        query!("backup/return_keys", rows_max, key_lifetime),
+        query!("backup/link_joined", rows_max, takes_all, key_lifetime),
+        query!("backup/renew_joined", rows_max, takes_all, key_lifetime),
+        query!("backup/resolve_joined", rows_max, takes_all, key_lifetime, now),
+        query!(
+            "backup/cancel_displaced",
+            rows_max,
+            takes_all,
+            key_lifetime,
+            now,
+            cause = BY_APP
+        ),
+        query!("backup/mark_displaced", rows_max, takes_all, key_lifetime, now),
+        query!("backup/return_keys", rows_max, takes_all, key_lifetime),
     ];
     for (statements, drop_returned) in [
         (mails, query!("backup/drop_returned_mails", rows_max)),
-        (keys, query!("backup/drop_returned_keys", rows_max)),
+        (keys, query!("backup/drop_returned_keys", rows_max, takes_all)),
         (
             vec![query!("backup/return_recipients", rows_max)],
             query!("backup/drop_returned_recipients", rows_max),

@@ -10,15 +10,20 @@
 -- Also defines `mail`: the mails that give way, with those that operators sent in their place to the same address.
 returning_keys AS MATERIALIZED (
   SELECT kept.key, kept.secret_id, kept.fingerprint, o.id, loaded.id AS loaded_id, CASE
-    WHEN loaded.id IS NULL OR loaded.id IN (SELECT value FROM json_each(change.ended_ids)) THEN 'returns'
+    WHEN loaded.id IS NULL THEN 'returns'
+    -- The key's last change has ended the backup's mail, and this is another version, or has not left either.
+    WHEN loaded.id IN (SELECT value FROM json_each(change.ended_ids))
+      AND (o.id, o.fingerprint, o.timing_hash) IS NOT (change.left_id, loaded.fingerprint, loaded.timing_hash)
+      THEN 'returns'
     WHEN loaded.id = o.id OR loaded.revision > o.revision THEN NULL
     -- The key of a merged request, or one that has expired between them, can have two mails that are both wanted.
     WHEN coalesce(kept.fingerprint, known.fingerprint) IS NOT NULL
       OR loaded.via_emails AND abs(o.created_at - loaded.created_at) >= :key_lifetime
       THEN iif(o.created_at >= loaded.created_at, 'returns', NULL)
     WHEN coalesce(o.id_status, o.status) IN ('failed', 'suppressed', 'expired') OR o.cause = 'purged' THEN NULL
-    -- The key's last change wants the backup's mail, and this one is another version.
-    WHEN loaded.id = change.mail_id AND o.status <> 'external'
+    WHEN o.revision = loaded.revision AND o.recipient_hash <> loaded.recipient_hash THEN NULL
+    -- The key's last change wants the backup's mail, and this one is another version. A backfill names no version.
+    WHEN loaded.id = change.mail_id AND (o.status <> 'external' OR change.left_id IS NOT NULL)
       AND (o.fingerprint <> loaded.fingerprint OR o.committed_at IS NOT NULL AND o.timing_hash <> loaded.timing_hash)
       THEN NULL
     WHEN o.revision > loaded.revision OR EXISTS (SELECT 1 FROM outbox copy WHERE copy.copy_of = o.id) THEN 'displaces'

@@ -3,7 +3,7 @@
 use sealpost::db::backup::TABLES;
 use sealpost::mail::time::Millis;
 use sealpost::ports::World as _;
-use sealpost_testkit::{APP, DAY, MINUTE, TestWorld, notice_to, ok, operator_post, resolve, text};
+use sealpost_testkit::{APP, DAY, MINUTE, TestWorld, list_items, notice_to, ok, operator_post, resolve, text};
 use serde_json::{Value, json};
 
 use super::kept::{restore, restore_up_to};
@@ -169,13 +169,12 @@ async fn a_request_that_both_databases_have_taken_reports_the_mail_that_got_furt
     // What the backup has, what the present database has, the operator's verdict on that, and the result.
     let cases = [
         ("waiting", "sent", "", "sent"),
-        ("waiting", "canceled", "", "canceled"),
+        ("waiting", "canceled", "", "unknown"),
         ("sent", "canceled", "", "sent"),
         ("failed", "sent", "", "sent"),
         ("waiting", "unknown", "", "unknown"),
         ("waiting", "unknown", "sent", "sent"),
         ("failed", "unknown", "sent", "sent"),
-        ("waiting", "unknown", "not_sent", "failed"),
     ];
     for (flag, case) in ["", "replace"]
         .into_iter()
@@ -291,5 +290,58 @@ async fn a_backfill_or_other_content_under_the_same_key_stops_the_backups_mail_t
         assert_eq!(wanted(&world).await, [""; 0], "{flag} {is_backfill}");
         let status = if is_backfill { "external" } else { "sent" };
         assert_eq!(repeat(&world, &rows).await.1, status);
+    }
+}
+
+#[tokio::test]
+async fn the_backups_mail_takes_a_verdict_once_the_other_of_its_key_proves_unsent() {
+    for (verdict, sent) in [("sent", 0), ("send_again", 1)] {
+        let world = TestWorld::new().await;
+        let empty = snapshot(&world).await;
+        let rows = post(&world, json!("a"), "", "Monday", None).await;
+        let (first, _) = repeat(&world, &rows).await;
+        let backup = snapshot(&world).await;
+        lose_database(&world, &empty).await;
+        let (second, _) = repeat(&world, &rows).await;
+        world.mailer.fault_once("internal_error");
+        world.consume_all_once().await;
+        restore(&world, &backup).await;
+
+        ok(resolve(&world, &second, &json!({ "verdict": "not_sent", "note": "log" })).await);
+        let listed = list_items(&world, "/v1/unknown").await;
+        assert_eq!(json!([listed[0]["id"], listed[0]["cause"]]), json!([first, "restored"]));
+        let message_id = (verdict == "sent").then_some("from-the-log");
+        let verdict = json!({ "verdict": verdict, "messageId": message_id, "note": "log" });
+        assert!(resolve(&world, &first, &verdict).await.status < 300);
+        lift_pause_and_run(&world).await;
+        assert_eq!(world.mailer.accepted_count(), sent);
+        assert_eq!(repeat(&world, &rows).await.1, "sent");
+        let feed = ok(world.get("/v1/events", APP).await).to_string();
+        assert!(!feed.contains("email.failed"));
+    }
+}
+
+#[tokio::test]
+async fn the_backups_mail_stays_if_the_other_of_its_key_is_another_persons_or_an_earlier_version() {
+    for is_backfill in [false, true] {
+        let world = TestWorld::new().await;
+        let empty = snapshot(&world).await;
+        if is_backfill {
+            post(&world, json!("a"), "replace", "Monday", None).await;
+            world.consume_all_once().await;
+        }
+        let flag = if is_backfill { "replace" } else { "" };
+        post(&world, json!("a"), flag, "Tuesday", Some(world.now().plus(DAY))).await;
+        let backup = snapshot(&world).await;
+        lose_database(&world, &empty).await;
+        if is_backfill {
+            let replay = json!({ "batch": "b", "mode": "backfill", "intents": [notice_to("a", "ada@example.com")] });
+            ok(world.post("/v1/replays", APP, &replay).await);
+        } else {
+            world.record_one(notice_to("a", "bob@example.com")).await;
+            world.consume_all_once().await;
+        }
+        restore(&world, &backup).await;
+        assert_eq!(wanted(&world).await, ["Tuesday"], "{is_backfill}");
     }
 }
