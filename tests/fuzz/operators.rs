@@ -147,7 +147,8 @@ proptest! {
             ..Request::default()
         };
         let response = block_on(respond(&world, &config(), &request));
-        prop_assert!([404, 405, 422, 500, 503].contains(&response.status), "{}", response.status);
+        let is_too_large = response.status == 413 && body.len() > 64 * 1_024;
+        prop_assert!(is_too_large || [404, 405, 422, 500, 503].contains(&response.status), "{}", response.status);
         prop_assert_eq!(response.content_type, "application/problem+json");
         prop_assert!(!response.body.to_string().contains(MARK) && !world.logs.take().contains(MARK));
     }
