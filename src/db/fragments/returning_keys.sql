@@ -23,7 +23,8 @@ returning_keys AS MATERIALIZED (
     WHEN coalesce(o.id_status, o.status) IN ('failed', 'suppressed', 'expired') OR o.cause = 'purged' THEN NULL
     WHEN o.revision = loaded.revision AND o.recipient_hash <> loaded.recipient_hash THEN NULL
     -- The key's last change wants the backup's mail, and this one is another version. A backfill names no version.
-    WHEN loaded.id = change.mail_id AND (o.status <> 'external' OR change.left_id IS NOT NULL)
+    WHEN loaded.id = change.mail_id
+      AND (o.status <> 'external' OR change.left_id IS NOT NULL OR loaded.not_before > o.created_at)
       AND (o.fingerprint <> loaded.fingerprint OR o.committed_at IS NOT NULL AND o.timing_hash <> loaded.timing_hash)
       THEN NULL
     WHEN o.revision > loaded.revision OR EXISTS (SELECT 1 FROM outbox copy WHERE copy.copy_of = o.id) THEN 'displaces'

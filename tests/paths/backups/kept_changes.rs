@@ -323,10 +323,10 @@ async fn the_backups_mail_takes_a_verdict_once_the_other_of_its_key_proves_unsen
 
 #[tokio::test]
 async fn the_backups_mail_stays_if_the_other_of_its_key_is_another_persons_or_an_earlier_version() {
-    for is_backfill in [false, true] {
+    for (is_backfill, has_earlier_version) in [(false, false), (true, false), (true, true)] {
         let world = TestWorld::new().await;
         let empty = snapshot(&world).await;
-        if is_backfill {
+        if has_earlier_version {
             post(&world, json!("a"), "replace", "Monday", None).await;
             world.consume_all_once().await;
         }
