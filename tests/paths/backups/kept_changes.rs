@@ -322,6 +322,30 @@ async fn the_backups_mail_takes_a_verdict_once_the_other_of_its_key_proves_unsen
 }
 
 #[tokio::test]
+async fn a_resend_gets_a_key_of_its_own_even_if_the_kept_mails_id_ends_in_its_number() {
+    let world = TestWorld::new().await;
+    let empty = snapshot(&world).await;
+    let rows = post(&world, json!("a"), "", "Monday", None).await;
+    let (first, _) = repeat(&world, &rows).await;
+    let backup = snapshot(&world).await;
+    let second = loop {
+        lose_database(&world, &empty).await;
+        let (second, _) = repeat(&world, &rows).await;
+        if second.ends_with('2') {
+            break second;
+        }
+    };
+    world.mailer.fault_once("internal_error");
+    world.consume_all_once().await;
+    restore(&world, &backup).await;
+
+    ok(resolve(&world, &second, &json!({ "verdict": "not_sent", "note": "log" })).await);
+    resolve(&world, &first, &json!({ "verdict": "send_again", "note": "log" })).await;
+    lift_pause_and_run(&world).await;
+    assert_eq!(world.mailer.accepted_count(), 1);
+}
+
+#[tokio::test]
 async fn the_backups_mail_stays_if_the_other_of_its_key_is_another_persons_or_an_earlier_version() {
     for (is_backfill, has_earlier_version) in [(false, false), (true, false), (true, true)] {
         let world = TestWorld::new().await;
