@@ -14,7 +14,13 @@ const ownInsert = ({ id, intent }) =>
 const { setUp, backlog, keysLeft, keepYoung } = testSweepRules({
   settings: { db },
   run: async (sql) => (await db.prepare(sql).all()).results,
-  insert: (rows) => db.batch(rows.map(ownInsert)),
+  // One statement, because each `prepare` and `bind` blocks Node.js. After five seconds of that, workerd has closed the
+  // idle connection that the next call takes.
+  insert: (rows) =>
+    db
+      .prepare("INSERT INTO sealpost_outbox (id, intent) SELECT value ->> 'id', value ->> 'intent' FROM json_each(?)")
+      .bind(JSON.stringify(rows))
+      .run(),
   timeOf: String,
 });
 
