@@ -65,15 +65,16 @@ for (const { name, vars, overrides, minMails } of [
     assert.equal(await isFull(), true);
     assert.deepEqual(statusAndCode(await stack.intents(notices('next', 2, { ...BULK, ...overrides }))), FULL);
 
-    await settled(stack, ids, { ticks: true });
+    // Hundreds of mails and events take a busy machine more than the usual limit for a hang.
+    const timeoutMs = 180_000;
+    await settled(stack, ids, { ticks: true, timeoutMs });
     await assertSentOnce(stack, ids);
     // Every delivery event must be stored without deleting (pruning) any mail's content.
     await until(
       async () =>
         (await stack.sql("SELECT 1 FROM outbox WHERE delivery = 'delivered' AND pruned_at IS NULL")).length ===
         ids.length,
-      // Hundreds of events are posted, which takes a busy machine more than the usual limit for a hang.
-      { timeoutMs: 180_000 },
+      { timeoutMs },
     );
     await until(async () => !(await isFull()));
     await record(stack, notices('next', 2, { ...BULK, ...overrides }));

@@ -41,6 +41,8 @@ describe('a year-old database on the free plan', async () => {
   });
 
   test('a tick reads no old rows, whether it is idle or prunes', async () => {
+    // The set-up runs when the file is loaded, so its tick may be long past.
+    await stack.tick();
     const idle = await tick();
     assert.ok(idle.read < 375, `${idle.read}`);
     const contents = await count('letters');
