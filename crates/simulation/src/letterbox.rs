@@ -145,7 +145,7 @@ fn check_refusal(sim: &Sim, id: &str, fact: &str, code: &str) {
 /// quarantine after the retention. Nothing but discarding its entry empties a refused row, so that entry did exist.
 fn was_forgotten(sim: &Sim, id: &str) -> bool {
     const EMPTIED: &str = "SELECT count(*) FROM letterbox WHERE id = ?1 AND intent = ''";
-    sim.has_asked_to_forget.get() && sim.store.one_number(EMPTIED, id) == 1
+    sim.oracle.has_erasures() && sim.store.one_number(EMPTIED, id) == 1
 }
 
 /// Counts a letterbox row's entries in the quarantine (`parking`), where operators see refused input.

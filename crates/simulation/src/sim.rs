@@ -87,8 +87,6 @@ pub struct Sim {
     /// The letterbox is a table into which apps write mail requests. This maps each row's id to the name of its fact,
     /// the business event that the mail is for.
     pub letterbox_rows: RefCell<BTreeMap<String, String>>,
-    /// Whether an operator has asked to erase somebody's data.
-    pub has_asked_to_forget: Cell<bool>,
     pub faults_are_over: Cell<bool>,
     /// When the last pause is written that an operator has given up on.
     pub late_pause_at: Cell<i64>,
@@ -166,7 +164,6 @@ impl Sim {
             instances: RefCell::new(instances),
             excuses: Excuses::default(),
             letterbox_rows: Default::default(),
-            has_asked_to_forget: Cell::new(false),
             faults_are_over: Cell::new(false),
             late_pause_at: Cell::new(0),
             recovery: Recovery::default(),

@@ -108,7 +108,7 @@ async fn forget(sim: &Rc<Sim>, to: &str) {
     // The table `letters` holds each mail's content.
     const CONTENT: &str = "SELECT lower(body) FROM letters WHERE outbox_id = ?1";
     let rows = sim.oracle.rows();
-    sim.has_asked_to_forget.set(true);
+    sim.oracle.record_erasure(to);
     let (path, operation) = ("/v1/recipients/forget".to_owned(), json!({ "address": to }));
     if post_operation(sim, "operator: forgets", path, &operation, &[])
         .await

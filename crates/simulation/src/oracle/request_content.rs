@@ -3,6 +3,7 @@
 //!
 //! - The request has every attachment, and every recipient in the right field. A recipient may be left out only if they
 //!   are suppressed (blocked), over their limit of mails, or not on the allow list.
+//! - An operator's copy has the same recipients, except one in `cc` or `bcc` whom an operator has erased before.
 //! - With an allow list, the request names only allowed addresses.
 //! - No `bcc` address is visible to the other recipients.
 
@@ -45,6 +46,16 @@ impl Oracle {
         state.rows.values().filter(has_it).cloned().collect()
     }
 
+    /// Records that an operator asks to erase this person.
+    pub fn record_erasure(&self, address: &str) {
+        self.inner.borrow_mut().asked_to_erase.insert(address.to_lowercase());
+    }
+
+    /// Whether an operator has asked to erase anybody.
+    pub fn has_erasures(&self) -> bool {
+        !self.inner.borrow().asked_to_erase.is_empty()
+    }
+
     /// Checks that a request by a version with `ALLOWED_RECIPIENTS` contains only allowed addresses.
     pub fn check_allowed_recipients(&self, body: &str) {
         let mut state = self.inner.borrow_mut();
@@ -62,19 +73,27 @@ impl Oracle {
 impl State {
     pub(super) fn expected_mail_of(&self, row: &OutboxRow) -> Option<&ExpectedMail> {
         let of_fact = || self.facts.get(self.fact_of.get(&row.id)?);
-        self.copies_for_one.get(&row.id).or_else(of_fact)
+        self.expected_of_copy.get(&row.id).or_else(of_fact)
     }
 
-    /// Expects of a new copy for one person that it goes to that person alone, in `to`.
-    pub(super) fn narrow_recipients(&mut self, row: &OutboxRow) {
-        let Some(mut mail) = self.expected_mail_of(row).filter(|_| row.copy_for.is_some()).cloned() else {
+    /// Expects of a new copy for one person that it goes to that person alone, in `to`, and of any other copy that it
+    /// goes to everybody whom no erasure has taken out of its `content`.
+    pub(super) fn narrow_recipients(&mut self, row: &OutboxRow, content: &str) {
+        let is_copy = row.copy_of.is_some() || row.resend_of.is_some();
+        let Some(mut mail) = self.expected_mail_of(row).filter(|_| is_copy).cloned() else {
             return;
         };
-        mail.recipients.retain(|one| one.hash == row.recipient_hash);
-        for recipient in &mut mail.recipients {
-            recipient.field = "to";
+        if row.copy_for.is_some() {
+            mail.recipients.retain(|one| one.hash == row.recipient_hash);
+            for recipient in &mut mail.recipients {
+                recipient.field = "to";
+            }
         }
-        self.copies_for_one.insert(row.id.clone(), mail);
+        mail.recipients.retain(|one| {
+            let was_erased = self.asked_to_erase.contains(&one.address.to_lowercase());
+            one.field == "to" || !was_erased || content.contains(&one.address)
+        });
+        self.expected_of_copy.insert(row.id.clone(), mail);
     }
 
     /// Returns the facts that have a recipient's address in `text`.
@@ -91,7 +110,7 @@ impl State {
     /// Checks that a request body has this fact's attachments and recipients.
     pub(super) fn check_recipients_and_files(&mut self, fact: &str, key: &str, body: &str) {
         let row_id = self.row_of_fact_under_key(key, fact);
-        let of_copy = row_id.and_then(|id| self.copies_for_one.get(&id));
+        let of_copy = row_id.and_then(|id| self.expected_of_copy.get(&id));
         let expected_mail = of_copy.unwrap_or_else(|| &self.facts[fact]).clone();
         if expected_mail.recipients.len() == 1 && expected_mail.files.is_empty() {
             return;

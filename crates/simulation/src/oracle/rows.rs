@@ -95,7 +95,7 @@ impl State {
             );
         }
         self.fact_of.insert(row.id.clone(), fact);
-        self.narrow_recipients(row);
+        self.narrow_recipients(row, &content);
         self.row_by_key.insert(row.key.clone(), row.id.clone());
     }
 
