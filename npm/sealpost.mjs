@@ -31,8 +31,8 @@ const verbs = {
   suppress: verbOf('suppress', 'suppress'),
   suppressions: verbOf('suppress', 'exportSuppressions'),
   'lift-suppression': verbOf('suppress', 'undoImport'),
-  database: verbOf('local', 'runDatabase'),
-  provider: verbOf('local', 'runProvider'),
+  'dev database': verbOf('local', 'runDatabase'),
+  'dev provider': verbOf('local', 'runProvider'),
 };
 
 await main(() => {

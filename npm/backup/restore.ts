@@ -118,11 +118,11 @@ const unchangedNotice = ({ commands }: Worker, state: State) =>
 const stepsAfterDataLoss = ({
   command,
 }: Commands): string => `The database lacks some or all of what happened after the backup, so sending is paused.
-New emails of urgent families go out, unless ${command('pauses')} lists their family or *.
+New emails of urgent families go out, unless ${command('status --pauses')} lists their family or *.
 Emails that were accepted since are missing, except those that were canceled in this database or may have gone out from it. If another database has sent some, stop your apps from repeating those requests. Follow every step of "After a restore" in node_modules/sealpost/docs/backups.md. Otherwise emails are lost or sent twice.
 These commands help with some of those steps:
   ${command('unknown')} lists the emails that may have gone out since the backup.
-  ${command('resolve --restored --verdict send_again --note restored --dry-run')} counts them. That verdict repeats any that went out.
+  ${command('unknown resolve --restored --verdict send_again --note restored --dry-run')} counts them. That verdict repeats any that went out.
   ${command("lift-pause '*'")} is the last step.`;
 
 const alternativesToRestore = ({

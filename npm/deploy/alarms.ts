@@ -96,7 +96,7 @@ export function sayWhoGetsAlarms(environment: Environment, { hasAlarmUrl, troubl
   if (troubles?.includes('alarms_unheard'))
     sayPart(
       'alarms',
-      `reach nobody: ALARM_URL does not accept them. \`npx sealpost alarms --env ${environment.title}\` lists what you missed. ${howToSet(environment)}`,
+      `reach nobody: ALARM_URL does not accept them. \`npx sealpost status --env ${environment.title}\` lists what you missed. ${howToSet(environment)}`,
     );
   else if (hasAlarmUrl) sayPart('alarms', 'ALARM_URL is set; the check posts nothing to it');
   else sayPart('alarms', `reach nobody: ALARM_URL is not set. ${howToSet(environment)}`);

@@ -207,7 +207,7 @@ export async function followEvents(deployment: Deployment, id: string, waitMs: n
     if (Date.now() - started >= waitMs)
       throw new StageFailure(
         'app',
-        `The email's events have not reached the app's endpoint. \`npx sealpost undelivered-events --env ${environment.title}\` says why.`,
+        `The email's events have not reached the app's endpoint. \`npx sealpost events --env ${environment.title}\` says why.`,
       );
   }
 }
@@ -387,5 +387,5 @@ function handlerAdvice(environment: Environment, isMissing: boolean): string {
     ? `If it does, \`${environment.deployCommand}\` has not bound it yet: run that.`
     : `If it does, onEvent threw or took too long, and \`npx wrangler tail ${service}\` shows why. It must also accept events about emails that the app did not send, such as this one.`;
   return `The deployed Worker ${service} must export ${entrypoint} from its main module, with a method onEvent. ${hint}
-After that, \`npx sealpost retry-events --env ${title}\` sends the waiting events at once.`;
+After that, \`npx sealpost events retry --env ${title}\` sends the waiting events at once.`;
 }

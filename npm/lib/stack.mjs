@@ -65,7 +65,7 @@ async function startServer(name, { home, port, env = {} }, options) {
     name,
     program: pinnedNode,
     // Types are stripped by Node; that it says so at each start helps nobody.
-    args: ['--disable-warning=ExperimentalWarning', sealpostCommand, name, '--listen', `127.0.0.1:${port}`, ...options],
+    args: ['--disable-warning=ExperimentalWarning', sealpostCommand, 'dev', name, '--listen', `127.0.0.1:${port}`, ...options],
     env,
     logPath: join(home, 'logs', `${name}.log`),
   });

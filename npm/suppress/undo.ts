@@ -81,8 +81,8 @@ async function sendUndo(
   const lines = [
     `${formatCount(report.addresses)} in the file: ${formatCount(report.undone)} ${dryRun ? 'would be ' : ''}taken back, ${formatCount(report.stillSuppressed)} still suppressed for another reason`,
     report.undone > 0
-      ? `Emails that the import has stopped stay unsent. Find them with ${worker.commands.command('search --state suppressed')}, and use send-again.`
-      : 'No such import was found. If you have not taken it back before, use the file as it was imported, with the same name, --reason and --family.\nAn import without an id, such as a list that was pasted into the dashboard, cannot be taken back: check each address with `recipient`, and lift only those that it alone has suppressed.',
+      ? `Emails that the import has stopped stay unsent. Find them with ${worker.commands.command('find suppressed')}, and use send-again.`
+      : 'No such import was found. If you have not taken it back before, use the file as it was imported, with the same name, --reason and --family.\nAn import without an id, such as a list that was pasted into the dashboard, cannot be taken back: check each address with `explain ADDRESS`, and lift only those that it alone has suppressed.',
     ...otherImports.map(({ importId, addresses }) => {
       const command = `lift-suppression --file ${shellWord(options.file ?? '')} --import-id ${importId}`;
       return `The import ${importId} has ${formatCount(addresses)} of these addresses. If it was of this file, run ${worker.commands.command(command)}.`;

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { after, test } from 'node:test';
 import { pinnedNode, sealpostCommand } from '../../npm/lib/paths.mjs';
 
-const server = spawn(pinnedNode, [sealpostCommand, 'database', '--listen', '127.0.0.1:0', '--auth-token', 'secret'], { stdio: ['ignore', 'pipe', 'inherit'] });
+const server = spawn(pinnedNode, [sealpostCommand, 'dev', 'database', '--listen', '127.0.0.1:0', '--auth-token', 'secret'], { stdio: ['ignore', 'pipe', 'inherit'] });
 after(() => server.kill());
 const [line] = await once(server.stdout, 'data');
 const url = String(line).match(/http:\S+/)[0];

@@ -74,30 +74,31 @@ function argumentsOf(help) {
 
 /** In this order: the arguments, the exit code, and what people read. `{…}` stands for an id that `before` made. */
 const STEPS = [
-  ['alarms', 0, /^[^\n]*alarms? (is|are) raised\./],
-  ['causes', 0, /^[^\n]*(troubles? needs? you|alarm is raised)/],
+  ['status --json', 0, /^(?=.*"troubles":\[)(?=.*"alarms":\[)/],
+  ['status', 0, /^[^\n]*(troubles? needs? you|alarm is raised)/],
   ['queues', 0, /^ Name +/m],
   ['stats', 0, /^ Ready +\d+$/m],
-  ['mails --which unreached --family campaign', 0, /^There are no such emails\.\n$/],
+  ['find unreached --family campaign', 0, /^There are no such emails\.\n$/],
   ['dead-letters --class recipient --family campaign --limit 5', 0, /^There are no such emails\.\n$/],
   ['explain {sent}', 0, /^Sent: The provider has accepted it, and has not reported a delivery yet\.\n/],
-  ['intent {sent}', 0, /^ ID +{sent}$/m],
-  ['reveal {sent} --note test', 0, /command-sent-0@example\.org/],
-  ['search command-sent-0@example.org --recorded-from 7d', 0, /^ {sent} +Sent +notice /m],
+  ['explain {sent} --record', 0, /^ ID +{sent}$/m],
+  ['message {sent} --recipients --note test', 0, /command-sent-0@example\.org/],
+  ['find command-sent-0@example.org --exact --recorded-from 7d', 0, /^ {sent} +command-sent-0@example\.org .* Sent +notice /m],
+  ['find example.org command-sent', 0, /^Found 1 email.*{sent}/s],
   ['find AND-SENT-0@ --family notice --note test', 0, /^ {sent} +command-sent-0@example\.org .* Sent +notice /m],
   ['find and-sent-0@ --state waiting --json', 0, /"items":\[\]/],
   ['find \u200b', 3, /at least one word.*\(query_invalid\)/s],
-  ['file {withFile} --position 0 --note test', 0, /^ Content +AID\/$/m],
-  ['file {withFile} --position 1', 3, /\(no_such_letter\)/],
+  ['message {withFile} --position 0 --note test', 0, /^ Content +AID\/$/m],
+  ['message {withFile} --position 1', 3, /\(no_such_letter\)/],
   ['forget --address command-file-0@example.org --yes', 0, /^ Open +1$/m],
   ['forget --address command-file-0@example.org --cancel-waiting --dry-run', 0, /^ Canceled +1$/m],
-  ['intent {withFile}', 0, /^ Status +pending$/m],
+  ['explain {withFile} --record', 0, /^ Status +pending$/m],
   ['forget --address command-file-0@example.org --cancel-waiting --yes', 0, /^ Canceled +1$/m],
-  ['intent {withFile}', 0, /^ Status +canceled$/m],
-  ['file {withFile} --position 0', 3, /\(no_such_letter\)/],
+  ['explain {withFile} --record', 0, /^ Status +canceled$/m],
+  ['message {withFile} --position 0', 3, /\(no_such_letter\)/],
   ['find command-file --json', 0, /"items":\[\]/],
-  ['reveal-mails --ids {sent}', 0, /command-sent-0@example\.org/],
-  ['timeline {sent}', 0, /The provider accepted it\./],
+  ['message --ids {sent}', 0, /command-sent-0@example\.org/],
+  ['explain {sent} --timeline', 0, /The provider accepted it\./],
   ['message {sent}', 0, /^ To +.*command-sent-0@example\.org/m],
   ['send-again {sent} --to command-again@example.org --yes', 3, /\(whose_required\)/],
   ['send-again {sent} --to command-again@example.org --whose nobody --yes', 0, /^A new email was queued for command-again@example\.org\. It stands for none of the recipients.*\n.*explain ntc_/s],
@@ -105,14 +106,14 @@ const STEPS = [
   ['rates --days 2', 0, /^Since .* (were|was) sent( to \d+ recipients)?: .*\n notice +[1-9]/s],
   ['cancel {waiting}', 4, /--yes/],
   ['cancel {waiting} --dry-run', 0, /^The email will be canceled\.\n.*nothing was changed/s],
-  ['intent {waiting}', 0, /^ Status +pending$/m],
+  ['explain {waiting} --record', 0, /^ Status +pending$/m],
   ['cancel {waiting} --note test --yes', 0, /^The email was canceled\.\n$/],
   ['cancel {sent} --yes', 3, /\(too_late\)/],
   // The provider accepted this mail, and its answer was lost.
   ['cancel {doubtful} --yes', 6, /^The email was stopped, but it may have gone out already\./],
   ['unknown --limit 100', 0, /{doubtful}/],
-  ['look-up {doubtful} --yes', 0, /^ Result +sent$/m],
-  ['resolve {doubtful} --verdict not_sent --note test --yes', 3, /\(not_unknown\)/],
+  ['unknown look-up {doubtful} --yes', 0, /^ Result +sent$/m],
+  ['unknown resolve {doubtful} --verdict not_sent --note test --yes', 3, /\(not_unknown\)/],
   ['retry-dead --ids ntc_0123456789abcdefghjkmnpqrs --yes', 6, /not_found/],
   ['retry-dead --class pipeline --family campaign -y', 0, /\w/],
   ['purge --family campaign --note test --yes', 0, /^ Purged +0$/m],
@@ -121,36 +122,40 @@ const STEPS = [
   ['forget --address nobody@example.org --note test --yes', 0, /^ Removed: Letters +0$/m],
   ['suppress --address command@example.org --family campaign --until 3d --yes', 0, /\w/],
   ['suppressions', 0, /campaign/],
-  ['recipient --address command@example.org', 0, /^This recipient gets no emails of the family campaign\./],
+  ['explain command@example.org', 0, /^This recipient gets no emails of the family campaign\./],
   ['lift-suppression --address command@example.org --family campaign --yes', 0, /^The suppression for the family campaign was lifted\./],
-  ['parking', 0, /{parked}/],
-  ['parked {parked}', 0, /not an envelope/],
-  ['replay-parked {parked} --yes', 3, /\(still_not_understood\)/],
-  ['discard-parked {parked} --note test --yes', 0, /discarded/],
-  ['discard-many --source queue --reason none --note test --yes', 0, /\w/],
+  ['tick --yes', 0, /Queued +\d+/],
+  ['status', 0, /^\[Alarm\] .*npx sealpost quarantine --url.*alarms? (is|are) raised:.*^ +input_parked · raised /ms],
+  ['quarantine', 0, /{parked}/],
+  ['quarantine show {parked}', 0, /not an envelope/],
+  ['quarantine replay {parked} --yes', 3, /\(still_not_understood\)/],
+  ['quarantine discard {parked} --note test --yes', 0, /discarded/],
+  ['quarantine discard --source queue --reason none --note test --yes', 0, /\w/],
   ['pause --scope campaign --until 2h --reason manual --yes', 0, /^Sending was paused for the family campaign, until .* UTC\.\n.*lift-pause campaign --url/s],
-  ['pauses', 0, /^Sending is paused for .*the family campaign/],
+  ['status --pauses', 0, /^Sending is paused for .*the family campaign/],
   ['lift-pause campaign --yes', 0, /^The pause for the family campaign was lifted\./],
   ['lift-pause demo_request_team --yes', 3, /\(no_such_pause\)/],
-  ['undelivered-events', 0, /\w/],
-  ['retry-events --yes', 0, /^ Retried +0$/m],
-  ['undelivered --hours 168', 0, /\w/],
-  ['reconciliation', 0, /\w/],
-  ['differences 2020-01-01', 3, /\(no_such_day\)/],
-  ['mails --fault set_up --json', 0, /"items"/],
-  ['tick --yes', 0, /Queued +\d+/],
+  ['events', 0, /\w/],
+  ['events retry --yes', 0, /^ Retried +0$/m],
+  ['audit undelivered --hours 168', 0, /\w/],
+  ['audit reconciliation', 0, /\w/],
+  ['audit reconciliation 2020-01-01', 3, /\(no_such_day\)/],
+  ['find --fault set_up --json', 0, /"items"/],
   ['dismiss provider_fails --yes', 3, /\(nothing_to_dismiss\)/],
-  ['accept-missing 2020-01-01 --note test --yes', 3, /\(nothing_missing\)/],
+  ['audit accept-missing 2020-01-01 --note test --yes', 3, /\(nothing_missing\)/],
   ['audit --first newest --limit 5', 0, /pause_lifted/],
-  ['replays', 0, /\w/],
-  ['replay none', 3, /\(no_such_replay\)/],
+  ['audit replays', 0, /\w/],
+  ['audit replays none', 3, /\(no_such_replay\)/],
   // A Durable Object has no address, and migrates itself.
   ...(isObject ? [] : [
     ['migrate --url {database}', 0, /up to date/],
     ['migrate status --url {database}', 0, /applied/],
     ['migrate status --url "ws://{host}"', 0, /applied/],
   ]),
-  ['completions bash', 0, /lift-pause/],
+  ['token list --json', 0, /"rules":"role=admin"/],
+  ['completions bash', 0, /lift-pause.*accept-missing/s],
+  ['find ada --fault set_up', 2, /WORDS goes with/],
+  ['causes', 2, /unrecognized subcommand 'causes'/],
   ['purge --scope everything', 2, /--scope/],
   ['nothing-of-ours', 2, /nothing-of-ours/],
 ];
@@ -171,12 +176,13 @@ describe('the command', () => {
   });
 
   if (!isObject) test('its verbs, arguments and flags match their snapshot', async () => {
-    const { out } = await sealpost('--help', {});
-    const verbs = [...out.matchAll(/^ {2}([a-z][\w-]*) {2}/gm)].map(([, verb]) => verb).filter((verb) => verb !== 'help');
+    const { out } = await sealpost('help', {});
+    const verbs = [...new Set(out.match(/(?<=^ {2})[a-z][\w-]*( [a-z][\w-]*)?/gm))];
     const all = await Promise.all(verbs.map(async (verb) => [verb, argumentsOf((await sealpost(`${verb} --help`, {})).out)]));
     assertSnapshot('command', Object.fromEntries(all));
     // tests/clients runs the servers with this command; tests/package has a project's verbs, and tests/object the backups.
-    const used = new Set(['database', 'provider', 'init', 'dev', 'build', 'deploy', 'check', 'token', 'backup', 'restore', ...STEPS.map(([words]) => words.split(' ')[0])]);
+    const used = new Set(['dev database', 'dev provider', 'init', 'dev', 'build', 'deploy', 'check', 'token', 'backup', 'restore', 'audit verify']);
+    for (const [first, second] of STEPS.map(([words]) => words.split(' '))) used.add(first).add(`${first} ${second}`);
     assert.deepEqual(verbs.filter((verb) => !used.has(verb)), [], 'each verb is used here');
   });
 
@@ -294,7 +300,7 @@ describe('the command', () => {
     assert.deepEqual(JSON.parse(out).skipped.filter(({ id }) => [owed.id, canceled.id].includes(id)), [{ id: canceled.id, why: 'called_off' }]);
     const { out: again } = await sealpost(`send-again ${owed.id} --dry-run`);
     assert.match(again, /^Another copy/m);
-    await settled(JSON.parse((await sealpost(`timeline ${owed.id} --json`)).out).sentAgainAs, { ticks: true });
+    await settled(JSON.parse((await sealpost(`explain ${owed.id} --timeline --json`)).out).sentAgainAs, { ticks: true });
   });
 
   /** Runs the next step with this label, as it is printed. */
@@ -323,7 +329,7 @@ describe('the command', () => {
     assert.match((await follow(lifted, 'See which emails they have missed')).out, new RegExp(`^This recipient is not suppressed\\..*^ ${mail.id} `, 'ms'));
     const copy = await follow(await follow(explained, 'Then come back'), 'Send again', ' --yes');
     assert.match(copy.out, /^A new email was queued for the same recipient\./);
-    await settled(JSON.parse((await sealpost(`timeline ${mail.id} --json`)).out).sentAgainAs, { ticks: true });
+    await settled(JSON.parse((await sealpost(`explain ${mail.id} --timeline --json`)).out).sentAgainAs, { ticks: true });
     assert.match((await follow(copy, 'See whether it arrives')).out, new RegExp(`^Sent: .*^ Repeats +${mail.id}$`, 'ms'));
     const original = await follow(found, 'Look at it');
     assert.match(original.out, /^See whether its copy has arrived: /m);
@@ -356,7 +362,7 @@ describe('the command', () => {
     await settled([shared], { ticks: true });
     assert.equal((await sealpost(`lift-suppression --address ${ed} --yes`)).code, 0);
     assert.deepEqual((await sealpost(`explain ${shared}`)).out.match(/^Send again.*?(?=: npx)/gm), ['Send again to recipient 4 alone']);
-    await settled(JSON.parse((await sealpost(`timeline ${all.id} --json`)).out).sentAgainAs, { ticks: true });
+    await settled(JSON.parse((await sealpost(`explain ${all.id} --timeline --json`)).out).sentAgainAs, { ticks: true });
   });
 
   test('after the lift, the next step sends an email to everybody whom its suppressed addressee has kept it from', async () => {
@@ -367,12 +373,12 @@ describe('the command', () => {
     await follow(explained, 'Lift the suppression', ' --yes');
     const copy = await follow(await follow(explained, 'Then come back'), 'Send again', ' --yes');
     assert.match(copy.out, /^A new email was queued for 2 of its 2 recipients\./);
-    await settled(JSON.parse((await sealpost(`timeline ${mail.id} --json`)).out).sentAgainAs, { ticks: true });
+    await settled(JSON.parse((await sealpost(`explain ${mail.id} --timeline --json`)).out).sentAgainAs, { ticks: true });
   });
 
-  test('each view of personal data is logged, and --json, search and a viewer get none', async (context) => {
+  test('each view of personal data is logged, and --json and a viewer get none', async (context) => {
     const newest = async () => JSON.parse((await sealpost('audit --limit 1 --json')).out).items[0];
-    for (const words of [`explain ${ids.sent}`, 'mails --which sent --limit 100']) {
+    for (const words of [`explain ${ids.sent}`, 'find sent --limit 100']) {
       const before = await newest();
       assert.match((await sealpost(words)).out, /@/);
       assert.equal((await newest()).seq, before.seq + 1, words);
@@ -380,13 +386,13 @@ describe('the command', () => {
     await sealpost('find command-sent --note ticket-7');
     const before = await newest();
     assert.equal(before.note, 'ticket-7');
-    for (const words of [`explain ${ids.sent} --json`, 'mails --which sent --json', 'search command-sent-0@example.org']) assert.doesNotMatch((await sealpost(words)).out, /@/);
+    for (const words of [`explain ${ids.sent} --json`, 'find sent --json', 'find command-sent-0@example.org --exact --json']) assert.doesNotMatch((await sealpost(words)).out, /@/);
     assert.doesNotMatch((await asProcess(`explain ${ids.sent} --watch 1`, environment(), false)).out, /@/);
     await stack.configure({ OPERATOR_TOKENS: `vera:${createHash('sha256').update('viewer').digest('hex')}`, OPERATOR_RULES: 'vera: role=viewer' });
     context.after(() => stack.configure({}));
     const { code, out, err } = await sealpost(`explain ${ids.sent}`, { ...environment(), SEALPOST_OPERATOR_TOKEN: 'viewer' });
     assert.deepEqual([code, out.includes('@'), err], [0, false, `${named()}sealpost: Your role does not show recipients or content.\n`]);
-    assert.match(out, /^Sent: .*npx sealpost timeline ntc_/s);
+    assert.match(out, /^Sent: .*npx sealpost explain ntc_\w+ --timeline/s);
     await stack.configure({});
     assert.equal((await newest()).seq, before.seq);
   });
@@ -405,6 +411,38 @@ describe('the command', () => {
       const { code, out, err } = await sealpost(refused, env);
       assert.deepEqual([code, out], [3, '']);
       assert.match(err, new RegExp(`needs the role ${needed}\\. Ask an admin .*\\(role_too_low\\)`));
+    }
+  });
+
+  test('find lists by state for every role, and tells a viewer what it cannot do', async (context) => {
+    const [id] = await record(notices('command-state', 1));
+    await settled([id]);
+    const data = { email_id: (await stack.intent(id)).providerMessageId, bounce: { type: 'Permanent', message: '550 5.1.1 User unknown' } };
+    const event = JSON.stringify({ type: 'email.bounced', created_at: new Date().toISOString(), data });
+    assert.equal((await stack.receipt(event, signed(event))).status, 200);
+    assert.match((await sealpost('find bounced')).out, new RegExp(`^ ${id} +command-state-0@example\\.org .* Bounced`, 'm'));
+
+    await stack.configure({ OPERATOR_TOKENS: `vera:${createHash('sha256').update('viewer').digest('hex')}`, OPERATOR_RULES: 'vera: role=viewer' });
+    context.after(() => stack.configure({}));
+    const asViewer = (words) => sealpost(words, { ...environment(), SEALPOST_OPERATOR_TOKEN: 'viewer' });
+    for (const [words, isListed] of [
+      ['find', true],
+      ['find bounced', true],
+      ['find --bounce-type permanent --json', true],
+      ['find sent', true],
+      ['find failed', false],
+      ['find delivered', false],
+      ['find waiting', false],
+      ['find dead-letter', false],
+      ['find unknown', false],
+    ]) {
+      const { code, out } = await asViewer(words);
+      assert.deepEqual([code, out.includes(id), out.includes('@')], [0, isListed, false], words);
+    }
+    for (const words of ['find command state', 'find canceled', 'find bounced --app shop']) {
+      const { code, err } = await asViewer(words);
+      assert.equal(code, 3, words);
+      assert.match(err, /needs the role support or admin.*Your role can list emails by state/);
     }
   });
 
@@ -427,7 +465,7 @@ describe('the command', () => {
     const { host } = new URL(stack.settings.databaseUrl);
     const TMPDIR = mkdtempSync(join(stack.home, 'temporary-'));
     for (const verb of ['database', 'provider']) {
-      const { code, err } = await asProcess(`${verb} --listen ${host}`, { TMPDIR });
+      const { code, err } = await asProcess(`dev ${verb} --listen ${host}`, { TMPDIR });
       assert.equal(code, 1);
       assert.match(err.trim(), /^error: [\d.:]+ is in use by another program: end it, .*--listen$/);
     }
@@ -497,6 +535,12 @@ describe('the command', () => {
       server.close();
     }
   }
+
+  test('status shows an alarm that has outlasted its trouble, and that its post has failed', async () => {
+    const alarm = { alarm: 'provider_fails', since: new Date().toISOString(), unheard: true, text: 'The provider is down.' };
+    const { out } = await between((answer) => (answer.troubles ? { troubles: [], items: [] } : { items: [alarm] }), (env) => sealpost('status', env));
+    assert.match(out, /^No trouble is found now.*1 alarm is raised:\n {2}provider_fails · raised .* its post has reached nobody\n {2}The provider is down\./s);
+  });
 
   test('an operation whose answer is lost is sent again, and carried out once', async () => {
     const [id, other] = await record(notices('command-lost', 2, SCHEDULED));

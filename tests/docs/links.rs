@@ -6,7 +6,7 @@ use std::path::Path;
 use crate::text::{files, read, root};
 
 /// Returns the Markdown files of the repository's root, of `docs/` and of the client.
-fn documents() -> Vec<String> {
+pub(crate) fn documents() -> Vec<String> {
     let mut list = files("docs", "md");
     list.push("client/README.md".to_owned());
     for entry in std::fs::read_dir(root()).unwrap() {
@@ -92,7 +92,7 @@ fn every_page_has_a_line_in_the_index_or_among_the_internals() {
 }
 
 /// The folders whose source files have messages for users, each with the extension of those files.
-const SOURCES: [(&str, &str); 8] = [
+pub(crate) const SOURCES: [(&str, &str); 8] = [
     ("src", "rs"),
     ("crates/command/src", "rs"),
     ("crates/templates/src", "rs"),

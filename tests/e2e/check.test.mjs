@@ -115,7 +115,7 @@ const BROKEN = [
   [{ mail: { delivery: null } }, /stopped at "delivered".*no event came/],
   [{ mail: { delivery: 'bounced' } }, /stopped at "delivered". The email is bounced/],
   [appEvent('refused'), /stopped at "app". http_500/],
-  [appEvent('on_its_way'), /stopped at "app".*undelivered-events --env staging`/],
+  [appEvent('on_its_way'), /stopped at "app".*sealpost events --env staging`/],
   [appEvent('in_feed'), /\napp +no endpoint takes/],
   [{ timeline: { http: 503 } }, /\ndelivered .*\n.*stopped at "worker".*cannot be read/],
   [{ health: { sweeps: [] } }, /\nsweep +no app has reported one/],

@@ -175,7 +175,7 @@ test('two targets, or a local stack that does not run, reach nothing', async () 
 test('an advised command reaches the same Sealpost', async () => {
   const pause = 'pause --scope notice --until 2h --reason manual';
   const paused = { scope: 'notice', until: '2030-01-01T00:00:00.000Z', reason: 'manual' };
-  const listed = await run(DEPLOYED, 'pauses', {}, { items: [{ ...paused, state: 'in_force' }] });
+  const listed = await run(DEPLOYED, 'status --pauses', {}, { items: [{ ...paused, state: 'in_force' }] });
   assert.match(listed.out, /npx sealpost lift-pause notice --env local$/m);
   const set = await run(DEPLOYED, `${pause} --yes --env staging`, {}, paused);
   assert.match(set.out, /npx sealpost lift-pause notice --env staging$/m);

@@ -32,7 +32,7 @@ async function signIn() {
   return request;
 }
 
-/** Runs `sealpost file`, and returns its exit code and its output. */
+/** Runs `sealpost message --position`, and returns its exit code and its output. */
 async function runFileCommand(id, position, ...extraArgs) {
   const variables = {
     HOME: stack.home,
@@ -45,7 +45,7 @@ async function runFileCommand(id, position, ...extraArgs) {
     variable: (name) => variables[name],
     write: (_, text) => output.push(text) > 0,
   });
-  const code = await sealpost(machine, ['file', id, '--position', String(position), ...extraArgs]);
+  const code = await sealpost(machine, ['message', id, '--position', String(position), ...extraArgs]);
   return { code, output: output.join('') };
 }
 

@@ -227,10 +227,10 @@ async function assertDryRunAndClose() {
 /** A restore marks the due mails as `unknown`, because they may have been sent since the backup. */
 async function resolveUnknownMails(output) {
   assert.match(await assertCommand(OK, suggestedCommand(output, 'resolve')), /mails\s+2\b/i);
-  await assertCommand(NOT_CONFIRMED, 'resolve --restored --verdict send_again --note asked');
+  await assertCommand(NOT_CONFIRMED, 'unknown resolve --restored --verdict send_again --note asked');
   /** Decides all unknown mails with this verdict, and returns their number. `send_again` creates a replacement mail. */
   const resolveAndCount = async (args) => {
-    const json = await assertCommand(OK, `resolve --restored --note decided --yes --json --verdict ${args}`);
+    const json = await assertCommand(OK, `unknown resolve --restored --note decided --yes --json --verdict ${args}`);
     return /"resolved": ?(\d+)/.exec(json)[1];
   };
   assert.equal(await resolveAndCount('not_sent --family report'), '0');

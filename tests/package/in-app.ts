@@ -141,7 +141,7 @@ async function retryEarlyEvents({ edge, assertCommand, readSaved, check }: Scena
   const getAsOperator = async (path: string) =>
     (await request(edge.url + path, { headers: { authorization: `Bearer ${operatorToken}` } })).body;
   // The failed check printed its mail's id and a command that retries the events.
-  const [, id, retry] = /^recorded +(\w+).*`(npx sealpost retry-events.*?)`/ms.exec(earlyCheckOutput) ?? [];
+  const [, id, retry] = /^recorded +(\w+).*`(npx sealpost events retry.*?)`/ms.exec(earlyCheckOutput) ?? [];
   await assertCommand(`unset SEALPOST_OPERATOR_TOKEN; ${retry} --yes`, 0, /\d/);
   await assertCommand(check, 0, /^app +The app's endpoint accepted/m);
   // The app must accept both events of that mail: sent and delivered.

@@ -70,7 +70,7 @@ function commandsIn(text) {
   );
 }
 
-/** Returns what the installed command prints for `--help` after these words, or nothing if it does not know them. */
+/** Returns what the installed command prints for `help` before these words, or nothing if it does not know them. */
 async function helpOf(words) {
   const { Machine, sealpost } = await import(pathToFileURL(join(folder, 'node_modules/sealpost/npm/lib/machine.mjs')));
   const machine = new Machine(assert.fail);
@@ -79,7 +79,7 @@ async function helpOf(words) {
     if (!isError) help += text;
     return true;
   };
-  await sealpost(machine, [...words, '--help']);
+  await sealpost(machine, ['help', ...words]);
   return help;
 }
 

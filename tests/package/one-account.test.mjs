@@ -200,7 +200,7 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     // `check` follows the delivery event to the app, and passes only once the app accepts it.
     await assertCommand('npx sealpost check', 1, /stopped at "app".*http_401.*APP_WEBHOOK_SECRETS/);
     appStatus = 200;
-    await assertCommand('npx sealpost retry-events --env production --yes', 0);
+    await assertCommand('npx sealpost events retry --env production --yes', 0);
     await assertCommand(
       'npx sealpost check',
       0,

@@ -17,7 +17,10 @@ async fn a_refusal_and_an_undo_name_the_environment() {
         )
         .await;
         let detail = refused.body["detail"].as_str().unwrap();
-        assert!(detail.contains(&format!("`npx sealpost recipient {flag}`")), "{detail}");
+        assert!(
+            detail.contains(&format!("`npx sealpost explain ADDRESS {flag}`")),
+            "{detail}"
+        );
 
         world.record_one(notice_with_key("ada")).await;
         let arguments = json!({ "family": "notice", "note": "wrong content" });

@@ -261,7 +261,7 @@ async fn a_full_mailbox_among_three_is_shown_for_the_person_whom_the_reply_names
     .await;
     for (line, state) in [
         ("find grace@example.com", "Bounced: Mailbox full"),
-        ("mails --which unreached", "Bounced: Mailbox full"),
+        ("find unreached", "Bounced: Mailbox full"),
         ("find alan@example.com", "1 sent."),
     ] {
         let (_, printed) = run(&world, line, &[]).await;

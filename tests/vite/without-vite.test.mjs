@@ -53,7 +53,7 @@ test('a plain Worker sends and gets events, with no secret in its folder', async
   const { id } = await (await fetch(`http://127.0.0.1:${port}/`)).json();
   // The event handler that `init` added to the app prints this line.
   await waitForOutput(worker, 'An email bounced:');
-  assert.match((await runCommand('intent', id)).stdout, /bounced/);
+  assert.match((await runCommand('explain', id, '--record')).stdout, /bounced/);
   assert.deepEqual(['mail/.sealpost', 'mail/.dev.vars'].map(app.path).filter(existsSync), []);
 });
 

@@ -8,7 +8,7 @@
 //! notes the last link and passes it to the next run as `--since`. A rewritten chain no longer contains it.
 
 use anyhow::Context as _;
-use clap::Arg;
+use clap::Command;
 use serde_json::{Map, Value};
 
 use super::args::option;
@@ -18,23 +18,20 @@ use super::invocation::Invocation;
 use sealpost::mail::proof::chain::{BEGINNING, Line, link};
 use sealpost::mail::time::Millis;
 
-pub(super) const VERIFY: &str = "verify";
+/// The words of the subcommand.
+pub(super) const VERIFY: &str = "audit verify";
 const SINCE: &str = "since";
 /// The largest page size that the endpoint allows.
 const PAGE_LINES: u32 = 100;
 
-pub(super) fn arguments() -> [Arg; 2] {
-    [
-        Arg::new(VERIFY)
-            .value_parser([VERIFY])
-            .help("Follow the chain through the whole log, and say where it breaks"),
-        option(
+pub(super) fn with_arguments(command: Command) -> Command {
+    command
+        .about("Follows the chain through the whole log, and says where it breaks")
+        .arg(option(
             SINCE,
             "LINK",
             "The last link (hash) that an earlier run printed; the log must still contain it",
-        )
-        .requires(VERIFY),
-    ]
+        ))
 }
 
 /// Verifies the whole log, and returns the exit code.

@@ -1,4 +1,4 @@
-//! `sealpost file`: downloads one attachment of a mail, and saves it (`--output`) or prints it in base64.
+//! `sealpost message ID --position N`: downloads an attachment, and saves it (`--output`) or prints it in base64.
 
 use anyhow::Context as _;
 use base64::Engine as _;
@@ -13,7 +13,8 @@ use super::host::Host;
 use super::invocation::Invocation;
 use sealpost::operate::catalogue::Call;
 
-const OUTPUT: &str = "output";
+pub(super) const OPERATION: &str = "file";
+pub(super) const OUTPUT: &str = "output";
 const CONTENT: &str = "content";
 const UNEXPECTED_FORMAT: &str = "the response has an unexpected format";
 
@@ -21,7 +22,7 @@ pub(super) fn output() -> Arg {
     option(
         OUTPUT,
         "FILE",
-        "Save it as this new file, instead of printing it in base64",
+        "With --position, save the attachment as this new file, instead of printing it in base64",
     )
     .short('o')
 }

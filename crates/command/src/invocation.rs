@@ -16,8 +16,8 @@ use sealpost::db::hrana::Reply;
 use sealpost::operate::catalogue::{Call, Effect, ORDER_ID, Operation};
 use sealpost::operate::wording::mail::ROLE_SHOWS_NO_CONTENT;
 
-/// The timeout of one request, including its body. It allows for `look-up`, which may spend 90 seconds querying the
-/// provider.
+/// The timeout of one request, including its body. It allows for `unknown look-up`, which may spend 90 seconds
+/// querying the provider.
 const TIMEOUT_MS: u32 = 120_000;
 /// The size limit for a response. A full page of a hundred entries is far smaller.
 pub(super) const RESPONSE_BYTES_MAX: u32 = 4 * 1024 * 1024;
@@ -47,6 +47,8 @@ pub(super) struct Invocation<'a, H> {
     pub(super) settings: Settings,
     /// The endpoint that the subcommand calls.
     pub(super) operation: &'a Operation,
+    /// The catalogue's arguments, as they were typed.
+    pub(super) typed: Map<String, Value>,
     pub(super) matches: &'a ArgMatches,
 }
 
@@ -57,11 +59,7 @@ impl<H: Host> Invocation<'_, H> {
 
     /// The text of an argument; empty if it is not given, or the subcommand has none of this name.
     pub(super) fn argument(&self, name: &str) -> &str {
-        self.matches
-            .try_get_one::<String>(name)
-            .ok()
-            .flatten()
-            .map_or("", |value| value)
+        self.typed.get(name).and_then(Value::as_str).unwrap_or_default()
     }
 
     /// The seconds between two requests of `--watch`.

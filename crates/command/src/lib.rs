@@ -4,16 +4,19 @@
 mod answers;
 mod args;
 mod audit;
+mod choice;
 mod command_line;
 mod deployment;
 mod exit;
 mod export;
 mod file;
-mod groups;
+mod forms;
+mod help;
 mod host;
 mod invocation;
 mod layout;
 mod lift_bounces;
+mod merged;
 mod migrate;
 mod operate;
 mod pages;
@@ -31,13 +34,16 @@ mod whose;
 use clap::error::Error;
 use clap::{ArgMatches, Command};
 use exit::{DONE, FAILED, WRONG_ARGUMENTS};
-pub use groups::GROUPS;
+pub use forms::{Form, GROUPS};
 pub use host::{Host, NoReply, Request, Stream};
 use serde_json::{Map, Value};
 
 /// Runs the command with these arguments, the first of which is its own name. Returns the exit code.
 pub async fn run(host: &impl Host, arguments: Vec<String>) -> u8 {
-    let command = command_line::command(|name| host.non_empty_variable(name));
+    let mut command = command_line::command(|name| host.non_empty_variable(name));
+    if arguments.get(1..).is_some_and(|words| words == ["help"]) {
+        command = help::with_all_commands(command);
+    }
     match command.clone().try_get_matches_from(arguments) {
         Err(error) => print_usage(host, &error),
         Ok(matches) => match dispatch(host, &matches, command).await {
@@ -55,20 +61,18 @@ pub async fn run(host: &impl Host, arguments: Vec<String>) -> u8 {
     }
 }
 
-/// Runs the chosen subcommand (`verb`).
+/// Runs the chosen subcommand.
 ///
 /// This crate implements `migrate`, `completions` and the *operations*, which call the Worker's operator API. The
 /// Node.js host runs all others, and also an operation that is given a `--file` of addresses.
 async fn dispatch(host: &impl Host, matches: &ArgMatches, mut command: Command) -> anyhow::Result<u8> {
-    let Some((verb, matches)) = matches.subcommand() else {
-        return Ok(DONE);
-    };
-    if let Some(operation) = command_line::operation(verb)
-        && !command_line::has_suppression_file(verb, matches)
+    let (words, matches) = command_line::subcommand(matches);
+    if !command_line::has_suppression_file(&words, matches)
+        && let Some(choice) = choice::choose(&words, matches, host.now())?
     {
-        return operate::run(host, operation, matches).await;
+        return operate::run(host, &words, choice, matches).await;
     }
-    match verb {
+    match words.as_str() {
         tools::MIGRATE => migrate::run(host, matches).await,
         tools::COMPLETIONS => {
             if let Some(shell) = matches.get_one::<clap_complete::Shell>(tools::SHELL) {
@@ -78,17 +82,13 @@ async fn dispatch(host: &impl Host, matches: &ArgMatches, mut command: Command) 
             }
             Ok(DONE)
         }
-        _ => run_in_host(host, verb, matches).await,
+        _ => run_in_host(host, &words, matches).await,
     }
 }
 
 /// Passes a subcommand and its options to the Node.js host.
-async fn run_in_host(host: &impl Host, verb: &str, matches: &ArgMatches) -> anyhow::Result<u8> {
-    // A nested command is passed to the host with both words, as in `token add`.
-    let (words, matches) = match matches.subcommand() {
-        Some((second, matches)) => (format!("{verb} {second}"), matches),
-        None => (verb.to_owned(), matches),
-    };
+async fn run_in_host(host: &impl Host, words: &str, matches: &ArgMatches) -> anyhow::Result<u8> {
+    let verb = words.split(' ').next().unwrap_or(words);
     let option_entry = |id: &clap::Id| {
         let value = matches.get_raw(id.as_str())?.next()?.to_str()?;
         Some((id.to_string(), value.into()))
@@ -114,7 +114,7 @@ async fn run_in_host(host: &impl Host, verb: &str, matches: &ArgMatches) -> anyh
                 (tools::TOKEN.to_owned(), worker.token.into()),
             ]);
         }
-        _ => return Ok(host.run(&words, options).await),
+        _ => return Ok(host.run(words, options).await),
     }
     // For the host, `env` is always a deployment.
     if options
@@ -124,7 +124,7 @@ async fn run_in_host(host: &impl Host, verb: &str, matches: &ArgMatches) -> anyh
     {
         options.remove(settings::ENV);
     }
-    Ok(host.run(&words, options).await)
+    Ok(host.run(words, options).await)
 }
 
 /// Shows the help or a usage error.

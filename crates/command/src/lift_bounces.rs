@@ -1,40 +1,16 @@
 //! `sealpost lift-suppression --bounced-from`: lifts all blocks that bounces have set in a span of time.
 
-use clap::{ArgMatches, Command};
 use serde_json::{Value, json};
 
-use super::command_line::arg;
 use super::host::Host;
 use super::invocation::Invocation;
 use super::pages::Total;
 use super::response::{list, text};
-use sealpost::operate::catalogue::Operation;
 
 /// The operation that lifts one page.
 pub(super) const OPERATION: &str = "lift_bounces";
-const FROM: &str = "bouncedFrom";
 /// The most people whom the preview names, which is as many as one view of personal data may have.
 const NAMED_MAX: usize = 100;
-
-/// Gives `lift-suppression` the operation's arguments.
-pub(super) fn with_arguments(command: Command, others: &[&'static str]) -> Command {
-    let Some(operation) = Operation::named(OPERATION) else {
-        return command;
-    };
-    let own = operation.arguments.iter().filter(|argument| argument.name != "note");
-    command.args(own.map(|argument| {
-        let arg = arg(operation, argument).required(false).conflicts_with_all(others);
-        match argument.name {
-            FROM => arg,
-            name => arg.requires(FROM).hide(name == "after"),
-        }
-    }))
-}
-
-/// The operation that a subcommand's arguments ask for in place of its own, if any.
-pub(super) fn requested(operation: &Operation, matches: &ArgMatches) -> Option<&'static Operation> {
-    Operation::named(OPERATION).filter(|_| operation.name == "lift_suppression" && matches.contains_id(FROM))
-}
 
 /// The blocks of all pages.
 #[derive(Default)]

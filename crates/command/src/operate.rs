@@ -8,13 +8,14 @@ use core::time::Duration;
 use clap::ArgMatches;
 use serde_json::{Map, Value};
 
+use super::choice::Choice;
 use super::command_line::{DRY, JSON, YES};
 use super::exit::{DONE, NO_EFFECT, NOT_CONFIRMED};
 use super::host::{Host, Stream};
 use super::invocation::{Invocation, Outcome};
 use super::response::{Response, list};
-use super::{audit, command_line, file, lift_bounces, pages, restored, settings, target, undo, whose};
-use sealpost::operate::catalogue::{DRY_RUN, Effect, Operation};
+use super::{audit, file, lift_bounces, merged, pages, restored, settings, target, undo, whose};
+use sealpost::operate::catalogue::{DRY_RUN, Effect};
 use sealpost::operate::confirm::confirmed_part;
 
 const CLEAR_SCREEN: &str = "\x1b[H\x1b[2J";
@@ -23,24 +24,22 @@ const CLEAR_SCREEN: &str = "\x1b[H\x1b[2J";
 ///
 /// # Errors
 /// The Worker cannot be reached, or the response does not come from Sealpost.
-pub(super) async fn run(host: &impl Host, operation: &Operation, matches: &ArgMatches) -> anyhow::Result<u8> {
-    let operation = lift_bounces::requested(operation, matches).unwrap_or(operation);
+pub(super) async fn run(host: &impl Host, words: &str, choice: Choice, matches: &ArgMatches) -> anyhow::Result<u8> {
+    let (operation, arguments) = (choice.operation, choice.arguments());
     let invocation = &Invocation {
         host,
         settings: settings::read(host, matches, operation.effect == Effect::Changes).await?,
         operation,
+        typed: choice.typed,
         matches,
     };
-    if operation.name == "audit" && matches.contains_id(audit::VERIFY) {
-        return audit::verify(invocation).await;
-    }
-    let arguments = command_line::arguments(operation, matches, host.now())?;
     match operation.name {
+        _ if words == audit::VERIFY => audit::verify(invocation).await,
         "resolve" if matches.get_flag(restored::RESTORED) => restored::resolve(invocation, arguments).await,
         "retry_dead" if undo::is_requested(&arguments) => pages::run::<undo::Retries>(invocation, arguments).await,
         lift_bounces::OPERATION => pages::run::<lift_bounces::Lifts>(invocation, arguments).await,
         "send_again" => change(invocation, &whose::ask(invocation, arguments).await?).await,
-        "file" => file::download(invocation, &operation.call(&arguments)?).await,
+        file::OPERATION => file::download(invocation, &operation.call(&arguments)?).await,
         _ if operation.effect == Effect::Changes => change(invocation, &arguments).await,
         _ => read(invocation, &arguments).await,
     }
@@ -50,7 +49,7 @@ pub(super) async fn run(host: &impl Host, operation: &Operation, matches: &ArgMa
 async fn read(invocation: &Invocation<'_, impl Host>, arguments: &Map<String, Value>) -> anyhow::Result<u8> {
     let host = invocation.host;
     loop {
-        let response = invocation.request(arguments).await?;
+        let response = merged::request(invocation, arguments).await?;
         let watch_seconds = invocation.watch_seconds();
         if watch_seconds.is_some() && host.columns(Stream::Output).is_some() && !invocation.has_flag(JSON) {
             host.write(Stream::Output, CLEAR_SCREEN);

@@ -1,4 +1,4 @@
-//! `sealpost resolve --restored`: applies one decision to all mails whose outcome is unknown because of a restore.
+//! `sealpost unknown resolve --restored`: applies one decision to all mails that a restore has made unknown.
 //!
 //! A mail that was still waiting in a backup may have been sent since, so a restore can leave it `unknown`. The
 //! operator's *verdict* is then `not_sent` or `send_again`. Each mail is resolved by its own request, which is checked

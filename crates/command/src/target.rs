@@ -10,7 +10,7 @@ use super::host::Host;
 use super::settings::ENV;
 use super::tools::ENVIRONMENT;
 
-/// The arguments name no target, or two.
+/// The arguments name no target, or two, or they do not fit each other.
 #[derive(Debug, thiserror::Error)]
 #[error("{0}")]
 pub(super) struct Unclear(pub(super) String);

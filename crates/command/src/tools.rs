@@ -8,7 +8,7 @@ use clap::{Arg, Command, value_parser};
 use clap_complete::Shell;
 
 use super::args::{flag, option};
-use super::command_line::DRY;
+use super::command_line::{DRY, JSON};
 use super::settings;
 
 /// The names of the options `--url` and `--token`, which refer to the database in `migrate`, and to the Worker
@@ -37,14 +37,15 @@ const PROVIDER_LATENCY_MS_MAX: u64 = 600_000;
 const WAIT_SECONDS_MAX: u64 = 3_600;
 
 /// The subcommands. The host runs all of them but `migrate` and `completions`.
-pub(super) fn tools() -> [Command; 12] {
+pub(super) fn tools() -> [Command; 10] {
     [
         init(),
         Command::new("dev")
             .about("Runs Worker, queues, database, inbox and preview on this machine until Ctrl-C")
             .after_help(
                 "SEALPOST_PORT (8787), SEALPOST_PROVIDER_PORT (8025) and SEALPOST_DB_PORT (8023) set the ports.",
-            ),
+            )
+            .subcommands([database(), provider()]),
         Command::new("build").about("Checks families, templates and samples, and writes the Worker and their types"),
         Command::new(DEPLOY)
             .about("Deploys the project to Cloudflare step by step; run it again at any point")
@@ -91,8 +92,6 @@ pub(super) fn tools() -> [Command; 12] {
             ])
             .args(settings::arguments()),
         migrate(),
-        database(),
-        provider(),
         Command::new(COMPLETIONS)
             .about("Prints a completion script for a shell")
             .arg(
@@ -171,7 +170,12 @@ fn token() -> Command {
                 .conflicts_with("role"),
             wait.clone(),
         ]);
-    let list = Command::new("list").about("Lists the tokens with their ids and rules; needs the role admin");
+    // With `--json` it is an operation, which also works outside a project.
+    let [url, token, config, _] = settings::arguments();
+    let list = Command::new("list")
+        .about("Lists the tokens with their ids and rules; needs the role admin")
+        .arg(flag(JSON, "Print the Worker's response as JSON"))
+        .args([url, token, config].map(|argument| argument.requires(JSON)));
     let remove = Command::new("remove")
         .about("Removes one token; needs the role admin")
         .arg(name.help("The token's name, or its id from `token list`"))

@@ -64,6 +64,6 @@ export async function retryEvents({ environment, url, secrets }: Deploying): Pro
   const { status } = await requestWithTokens(`${url}/v1/webhook/retry`, adminTokens(secrets.nextFile), {
     note: 'deploy has bound the app',
   });
-  const byHand = `those that have waited for more than a day need \`npx sealpost retry-events --env ${environment.title}\``;
+  const byHand = `those that have waited for more than a day need \`npx sealpost events retry --env ${environment.title}\``;
   sayPart('events', status === 200 ? 'any that have waited for the app are on their way' : byHand);
 }

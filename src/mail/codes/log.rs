@@ -105,7 +105,7 @@ codes! {
             ProviderRateLimited = "provider_rate_limited";
         /// The app's endpoint did not accept an event about the email `outboxId`, and `error` says why. It is retried.
         "warn" => EventNotDelivered = "event_not_delivered";
-        /// Sealpost has given up on an event for the app after its last retry. Only `sealpost retry-events` sends it again.
+        /// Sealpost has given up on an event for the app after its last retry. Only `sealpost events retry` sends it again.
         "alarm" => EventGivenUp = "event_given_up";
         /// An unknown email was looked up at the provider, with this `result`. `pages` and `candidates` say how much was searched.
         "info" => LookedUp = "looked_up";

@@ -9,7 +9,7 @@ codes! {
     /// The kind of error in a provider's response. The list is closed, so that no text from outside gets into the
     /// database, the log or a metric label.
     pub enum ProviderCode {
-        /// Something is wrong with the provider account or the [set-up](providers.md#mistakes-in-the-set-up). Sending is paused, and no retry is used up. `sealpost causes` says what to do.
+        /// Something is wrong with the provider account or the [set-up](providers.md#mistakes-in-the-set-up). Sending is paused, and no retry is used up. `sealpost status` says what to do.
         // The API key is absent.
         MissingApiKey = "missing_api_key",
         // The API key is not known.

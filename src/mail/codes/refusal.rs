@@ -103,14 +103,14 @@ codes! {
         409 => OperationKnown = "order_known";
         /// The confirmation has expired, or something has changed since you looked. Look again, and then decide.
         409 => ConfirmationInvalid = "confirmation_invalid", SuppressionChanged = "suppression_changed";
-        /// This [unreadable input](runbook.md#unreadable-input) cannot be replayed: it is still not understood, its body is truncated or deleted, or it has been dealt with. `nothing_missing` means that the day of an `accept-missing` has no missing rows to accept.
+        /// This [unreadable input](runbook.md#unreadable-input) cannot be replayed: it is still not understood, its body is truncated or deleted, or it has been dealt with. `nothing_missing` means that the day of an `audit accept-missing` has no missing rows to accept.
         409 =>
             StillNotUnderstood = "still_not_understood",
             BodyWasCut = "body_was_cut",
             BodyGone = "body_gone",
             EntryClosed = "entry_closed",
             NothingMissing = "nothing_missing";
-        /// No [stall](monitoring.md#stalled-email) or loss with this code is reported. Other alarms end only with their cause; `sealpost alarms` says what to do.
+        /// No [stall](monitoring.md#stalled-email) or loss with this code is reported. Other alarms end only with their cause; `sealpost status` says what to do.
         409 => NothingToDismiss = "nothing_to_dismiss";
         /// Some events after this cursor have been deleted. Ask without `after`.
         410 => CursorExpired = "cursor_expired";

@@ -1,5 +1,5 @@
-//! The list of all operations that operators can run. The HTTP routes, the command, the dashboard, `/mcp` and OpenAPI
-//! are generated from it. Each entry has, in this order:
+//! The list of all operations that operators can run. The HTTP routes, the command's arguments, the dashboard, `/mcp` and
+//! OpenAPI are generated from it. Each entry has, in this order:
 //!
 //! - `shows` for a read (GET), or `changes` for a write (POST, in one transaction);
 //! - the lowest role that may run it;
@@ -8,7 +8,7 @@
 //! - a one-sentence description;
 //! - its arguments, path parameters first.
 //!
-//! For example, the first entry lets a viewer call `GET /v1/alarms` or run `sealpost alarms`, and `alarms::list`
+//! For example, the first entry lets a viewer call `GET /v1/alarms` or the MCP tool `alarms`, and `alarms::list`
 //! handles both.
 //!
 //! `parts.rs` defines the shared arguments in capitals, such as `MAIL_ID`, and `choice`, whose first value is the

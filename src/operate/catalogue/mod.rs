@@ -29,7 +29,7 @@ pub const ORDER_ID: &str = "orderId";
 /// One thing that an operator can do.
 #[derive(Debug)]
 pub struct Operation {
-    /// Its name, in snake case; the command writes hyphens.
+    /// Its name, in snake case.
     pub name: &'static str,
     /// What it does, in one sentence.
     pub about: &'static str,

@@ -223,7 +223,7 @@ pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Suppressio
         )),
         Lifted::NotThere => Err(Failure::refused(
             RefusalCode::NoSuchSuppression,
-            "No suppression of this recipient and family is in force. Leave the family out for a bounce or a complaint, and name with-unsubscribe for an imported unsubscriber. `sealpost recipient` shows the command for each suppression.",
+            "No suppression of this recipient and family is in force. Leave the family out for a bounce or a complaint, and name with-unsubscribe for an imported unsubscriber. `sealpost explain ADDRESS` shows the command for each suppression.",
         )),
     }
 }

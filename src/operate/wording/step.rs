@@ -5,7 +5,7 @@
 pub struct Step {
     /// What it does, as in "Lift the pause".
     pub label: String,
-    /// The dashboard's page below `/dashboard/`, with its query. Pages and commands are both named after operations.
+    /// The dashboard's page below `/dashboard/`, with its query. Pages are named after operations.
     pub page: String,
 }
 

@@ -16,35 +16,30 @@ use sealpost::operate::wording::{Step, counted};
 /// `explain` has the whole subject.
 const SUBJECT_CHARS_MAX: usize = 60;
 
-/// Answers `find`, `search`, `mails`, `dead-letters` and `unknown`.
+/// Answers `find`, `dead-letters` and `unknown`.
 pub(super) async fn list(invocation: &Invocation<'_, impl Host>, body: &Value, answer: &mut Answer) {
     let name = invocation.operation.name;
     // The entries of these two lists have no status, because all have the same.
     let status = match name {
         "dead_letters" => "dead_letter",
         "unknown" => "unknown",
-        _ => "",
+        // A viewer's `find` may have read one of them.
+        _ => invocation.argument("state"),
     };
     let mails = Vec::from_iter(entries(body, "items").map(|entry| Mail { entry, status }));
     let next = text(body, "next");
-    let lists_waiting = ["which", "fault", "bounceType"].map(|name| invocation.argument(name)) == ["waiting", "", ""];
+    let lists_waiting = invocation.argument("which") == "waiting";
     answer.say(&match name {
         _ if !mails.is_empty() => summary(&mails),
         _ if entries(body, "refused").next().is_some() => "No email to this address was recorded.".to_owned(),
         _ if !next.is_empty() => NONE_SO_FAR.to_owned(),
         "find" => NO_MAIL_WITH_WORDS.to_owned(),
         "mails" if lists_waiting => {
-            "No such email is waiting. For the others, add --which sent or --which unreached.".to_owned()
+            "No such email is waiting. For the others, use find sent or find unreached.".to_owned()
         }
         _ => NO_SUCH_MAILS.to_owned(),
     });
-    // `search` is the way to look without personal data, and without a line in the log.
-    let revealed = if name == "search" {
-        None
-    } else {
-        reveal(invocation, &mails).await
-    };
-    table(&mails, revealed.as_ref(), answer);
+    table(&mails, reveal(invocation, &mails).await.as_ref(), answer);
     refused(body, answer);
     if !next.is_empty() {
         let reach = match answer.when(body, "lookedBackTo") {

@@ -30,8 +30,7 @@ pub(super) async fn text(invocation: &Invocation<'_, impl Host>, body: &Value, s
         "explain" => mail::explain(invocation, body, &mut answer).await?,
         "recipient" => controls::recipient(invocation, body, &mut answer).await,
         "pauses" => controls::pauses(body, &mut answer),
-        "causes" => troubles::causes(invocation, body, &mut answer).await,
-        "alarms" => troubles::alarms(invocation, body, &mut answer).await,
+        "causes" => troubles::status(invocation, body, &mut answer).await,
         "rates" => rates::rates(body, &mut answer),
         // The counts are shown as fields, below what they mean for other people.
         "forget" => {

@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 use super::answer::Answer;
 use crate::host::Host;
 use crate::invocation::Invocation;
+use crate::merged::ALARMS;
 use crate::response::{is_set, list, number, parsed, text, texts, time};
 use sealpost::mail::explain::Remedy;
 use sealpost::mail::phrase::phrase;
@@ -16,8 +17,8 @@ use sealpost::operate::wording::{Step, counted};
 
 const NO_ALARM: &str = "No alarm is raised.";
 
-/// Answers `causes`: the troubles, the gravest first, and then the held-up mails that are none.
-pub(super) async fn causes(invocation: &Invocation<'_, impl Host>, body: &Value, answer: &mut Answer) {
+/// Answers `status`: the troubles, the gravest first, their alarms, and then the held-up mails that are no trouble.
+pub(super) async fn status(invocation: &Invocation<'_, impl Host>, body: &Value, answer: &mut Answer) {
     let (troubles, entries) = (Vec::from_iter(list(body, "troubles")), entries(body));
     answer.say(&verdict(invocation, body, &entries).await);
     // Entries with the same title arrive next to each other, and are shown together.
@@ -41,6 +42,7 @@ pub(super) async fn causes(invocation: &Invocation<'_, impl Host>, body: &Value,
             holdup_card(group, answer);
         }
     }
+    alarms(body, answer);
     if has_troubles {
         answer.say(UNTIL_OVER);
     }
@@ -64,46 +66,28 @@ async fn unreached(invocation: &Invocation<'_, impl Host>, answer: &mut Answer) 
     }
 }
 
-/// Answers `alarms`. Some troubles cannot be posted, so a list without alarms does not mean that all is well.
-pub(super) async fn alarms(invocation: &Invocation<'_, impl Host>, body: &Value, answer: &mut Answer) {
-    let alarms = Vec::from_iter(list(body, "items"));
-    let see_causes = [Step::new("See all that needs you, with the next steps", "causes", &[])];
+/// Lists the raised alarms by their codes, which the posts name and `dismiss` takes.
+fn alarms(body: &Value, answer: &mut Answer) {
+    let alarms = Vec::from_iter(list(body, ALARMS));
     if alarms.is_empty() {
-        let Some(causes) = invocation.also_ask("causes", json!({})).await else {
-            return answer.say(NO_ALARM);
-        };
-        let (has_troubles, entries) = (list(&causes, "troubles").next().is_some(), entries(&causes));
-        let verdict = verdict(invocation, &causes, &entries).await;
-        answer.say(&if has_troubles {
-            format!("{NO_ALARM} {verdict}")
-        } else {
-            verdict
-        });
-        if !has_troubles {
-            unreached(invocation, answer).await;
-        }
-        if has_troubles || !entries.is_empty() {
-            answer.next(&see_causes);
-        }
         return;
     }
     let verb = if alarms.len() == 1 { "is" } else { "are" };
-    answer.say(&format!("{} {verb} raised.", counted(alarms.len(), "alarm")));
+    answer.say(&format!("{} {verb} raised:", counted(alarms.len(), "alarm")));
     for alarm in alarms {
+        let (code, since) = (text(alarm, "alarm"), answer.when(alarm, "since"));
         let unheard = if is_set(alarm, "unheard") {
             " · its post has reached nobody"
         } else {
             ""
         };
-        answer.say(&format!(
-            "{} · raised {}{unheard}",
-            text(alarm, "alarm"),
-            answer.when(alarm, "since")
-        ));
-        answer.detail(&with_manual(text(alarm, "text")));
-        answer.next_for_last(mail_step(alarm, "See one of the emails").as_slice());
+        answer.detail(&format!("{code} · raised {since}{unheard}"));
+        // An alarm outlasts its trouble until a tick ends it, and then nothing above says what it is about.
+        if list(body, "troubles").all(|listed| text(listed, "trouble") != code) {
+            answer.detail(&with_manual(text(alarm, "text")));
+            answer.next_for_last(mail_step(alarm, "See one of the emails").as_slice());
+        }
     }
-    answer.next(&see_causes);
 }
 
 /// Says in a sentence or two what a response of `causes` amounts to.
@@ -112,6 +96,9 @@ async fn verdict(invocation: &Invocation<'_, impl Host>, causes: &Value, entries
     match troubles.as_slice() {
         [only] => format!("1 trouble needs you: {only}."),
         [gravest, ..] => format!("{} troubles need you. The gravest: {gravest}.", troubles.len()),
+        [] if list(causes, ALARMS).next().is_some() => {
+            "No trouble is found now, but an alarm has not ended yet.".to_owned()
+        }
         [] if !entries.iter().all(|entry| entry.held().is_harmless()) => {
             "Some emails are held up, but no alarm is raised.".to_owned()
         }
