@@ -858,13 +858,13 @@ CREATE TABLE alarms (
   since INTEGER NOT NULL,
   seen_at INTEGER NOT NULL,
   -- When it was last said in the log; NULL where it was not yet.
-  told_at INTEGER,
+  reported_at INTEGER,
   -- The lowest figure since then: one that has doubled is news.
-  told_figure INTEGER NOT NULL,
+  reported_size INTEGER NOT NULL,
   -- 1 where the other system did not take it, then the time of the tick that brings it there once more.
-  unheard INTEGER NOT NULL DEFAULT 0
+  post_state INTEGER NOT NULL DEFAULT 0
 ,
-  apps TEXT,
+  causes TEXT,
   began_at INTEGER, stops TEXT) STRICT;
 
 CREATE TABLE reconciliations (
@@ -1195,12 +1195,12 @@ CREATE TABLE outbox_refused_mails (
   count INTEGER NOT NULL,
   last_at INTEGER NOT NULL,
   field TEXT NOT NULL DEFAULT '',
-  is_failure INTEGER NOT NULL DEFAULT 0,
+  kind INTEGER NOT NULL DEFAULT 0,
   fault TEXT NOT NULL DEFAULT 'unclear', first_at INTEGER,
   PRIMARY KEY (recipient_hash, app, family, code)
 ) STRICT;
 
-CREATE INDEX outbox_refused_failures ON outbox_refused_mails (is_failure, fault, last_at) WHERE is_failure > 0;
+CREATE INDEX outbox_refused_failures ON outbox_refused_mails (kind, fault, last_at) WHERE kind > 0;
 
 CREATE INDEX outbox_refused_mails_by_age ON outbox_refused_mails (last_at);
 
@@ -1327,7 +1327,7 @@ CREATE TABLE outbox_stalls (
   found_at INTEGER NOT NULL,
   mails INTEGER NOT NULL,
   is_seen_by_checks INTEGER,
-  proven_after INTEGER,
+  recent_until INTEGER,
   ended_at INTEGER,
   ending TEXT,
   has_returned INTEGER NOT NULL DEFAULT 0,
@@ -1345,7 +1345,9 @@ CREATE TABLE outbox_ended_alarms (
   expired INTEGER NOT NULL,
   failed INTEGER NOT NULL,
   unknown INTEGER NOT NULL,
-  is_to_be_posted INTEGER NOT NULL, stops TEXT,
+  is_to_be_posted INTEGER NOT NULL,
+  stops TEXT,
+  missing INTEGER NOT NULL DEFAULT 0,
   PRIMARY KEY (until, code)
 ) STRICT, WITHOUT ROWID;
 
@@ -1452,3 +1454,15 @@ CREATE TRIGGER outbox_store_result INSTEAD OF INSERT ON outbox_new_results BEGIN
   WHERE NEW.person IS NULL AND outbox_id = NEW.id AND unclear IS NOT NEW.delivery
     AND NEW.delivery IN ('delivered', 'suppressed', 'bounced', 'complained');
 END;
+
+CREATE TABLE outbox_sweeps (
+  app TEXT NOT NULL PRIMARY KEY,
+  -- When it first announced or reported a sweep. NULL if its sweeps are not watched.
+  watched_since INTEGER,
+  swept_at INTEGER,
+  -- The usual time between two of its reports.
+  interval_ms INTEGER,
+  -- The first and the last time that the mark of a table has shut it out.
+  shut_out_since INTEGER,
+  shut_out_at INTEGER
+) STRICT, WITHOUT ROWID;

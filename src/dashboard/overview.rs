@@ -129,7 +129,7 @@ pub(super) async fn show(context: &PageContext<'_, impl World>) -> Response {
                     (table(&["Family", "Emails", "Longest wait"], &stats.families, "", &family_row))
                 }
             }
-            @for sweep in &troubles.sweeps {
+            @for sweep in troubles.sweeps.iter().filter(|sweep| sweep.watched_since.is_some()) {
                 p { small {
                     "The app " (sweep.app)
                     @match sweep.swept_at {

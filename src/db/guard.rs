@@ -6,7 +6,7 @@ use crate::ports::database::{Database, DatabaseError, Guard, Statement, Transact
 
 /// The oldest schema version that this Worker works with. A newer schema works too, unless its `serves_from`, the
 /// lowest `SCHEMA_VERSION` that it still supports, is above this number.
-pub const SCHEMA_VERSION: i64 = 41;
+pub const SCHEMA_VERSION: i64 = 42;
 
 /// Whether a program may use a database's schema. `schema_guard.sql` applies the same rule inside each write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -117,6 +117,9 @@ pub static MIGRATIONS: &[Migration] = migrations! {
         40: "0040_key_changes",
         41: "0041_recipients",
     }
+    serves_from 42 {
+        42: "0042_alarms",
+    }
 };
 
 /// `SCHEMA_VERSION` must be that of the newest migration.

@@ -26,7 +26,8 @@ pub(crate) async fn list(context: Context<'_, impl World>) -> Result<Items<Raise
         let (entry, findings) = (alarm.code.entry(), posted_as(alarm.code, &list.findings));
         // An operator who has dismissed an alarm or lifted its pause need not wait for the tick that ends it.
         let may_dismiss = |trouble: &Trouble| *trouble == alarm.code.as_str() && trouble.entry().may_dismiss;
-        if findings.is_empty() && (Trouble::ALL.iter().any(may_dismiss) || entry.groups.contains(&"paused")) {
+        let may_be_gone = Trouble::ALL.iter().any(may_dismiss) || entry.groups.contains(&"paused");
+        if may_be_gone && !findings.iter().any(|finding| finding.is_posted) {
             continue;
         }
         let mail = main_finding(&findings).and_then(|main| main.outbox_id.as_ref());
@@ -35,7 +36,7 @@ pub(crate) async fn list(context: Context<'_, impl World>) -> Result<Items<Raise
             figure: alarm.figure,
             since: time(alarm.since),
             told_at: alarm
-                .told_at
+                .reported_at
                 .filter(|_| !(has_alarm_url && alarm.is_to_be_posted()))
                 .map(time),
             unheard: has_alarm_url && alarm.post_state == PostState::Failed,

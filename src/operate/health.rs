@@ -90,11 +90,18 @@ async fn details(
         unknown: stored.unknown,
         has_alarm_url: config.alarm_url.is_some(),
         project: templates().digests(),
-        sweeps: Vec::from_iter(measured.facts.sweeps.into_iter().map(|sweep| AppSweep {
-            is_overdue: sweep.is_overdue(findings),
-            swept_at: sweep.swept_at.map(time),
-            app: sweep.app,
-        })),
+        sweeps: Vec::from_iter(
+            measured
+                .facts
+                .sweeps
+                .into_iter()
+                .filter(|sweep| sweep.watched_since.is_some())
+                .map(|sweep| AppSweep {
+                    is_overdue: sweep.is_overdue(findings),
+                    swept_at: sweep.swept_at.map(time),
+                    app: sweep.app,
+                }),
+        ),
     })
 }
 

@@ -80,13 +80,9 @@ fn health_problems_and_log_lines_are_documented() {
     let troubles = rows(trouble_cells);
     let mut sorted = Vec::from_iter(troubles.split_inclusive('\n'));
     sorted.sort_by_key(|row| row.split('`').nth(1));
-    assert_tables(
-        "monitoring.md",
-        &[
-            ("## Troubles", sorted.concat()),
-            ("## Log lines", rows(|code: LogCode| Some(code.levels().to_owned()))),
-        ],
-    );
+    assert_tables("monitoring.md", &[("## Troubles", sorted.concat())]);
+    let lines = rows(|code: LogCode| Some(code.levels().to_owned()));
+    assert_tables("log.md", &[("## Log lines", lines)]);
 }
 
 #[test]

@@ -20,6 +20,19 @@ const HOUR_MS = 3_600_000;
 /** What migration 41 makes of a backup's columns: `copy_of` becomes the only link to an original. */
 const MIGRATED = { copy_of: 'coalesce(resend_of, copy_of)', resend_of: 'NULL' };
 
+/** The columns that migration 42 renames. */
+const RENAMED = {
+  apps: 'causes',
+  unheard: 'post_state',
+  told_at: 'reported_at',
+  told_figure: 'reported_size',
+  proven_after: 'recent_until',
+  is_failure: 'kind',
+};
+/** It also moves the sweeps out of `tallies`, and names the figures in `stops`. `tests/stored/` checks both. */
+const ROWS = { tallies: "name NOT IN ('sweep', 'shut_out')" };
+const STOPS = { stops: 'json_array_length(stops)' };
+
 const readStored = (name) => readFileSync(join(root, 'tests', 'stored', name));
 
 for (const schema of [15, 21, 27, 31, 32, '32-0.9.0', '35-0.10.0', '35-0.11.0'])
@@ -52,7 +65,7 @@ async function testRestore(schema, context) {
     let restoredTables;
     // After the last step, sending resumes and changes rows.
     const proxy = await startRestoreProxy(stack, async () => {
-      restoredTables = await readTables(released, async (sql) => (await stack.sql(sql)).map(Object.values));
+      restoredTables = await readTables(released, async (sql) => (await stack.sql(sql)).map(Object.values), RENAMED);
     });
     context.after(proxy.close);
     const args = [
@@ -125,8 +138,8 @@ async function readTables(released, read, expressions = {}) {
     // Schema 36 has no `own_tick_at`, which only repeated `last_tick_at`.
     const columns = released.column(`SELECT name FROM pragma_table_info('${table}') WHERE name <> 'own_tick_at'`);
     // `quote` turns each value into an SQL literal, so that both databases return comparable strings.
-    const cells = columns.map((name) => `quote(${expressions[name] ?? name})`).join(',');
-    tables[table] = await read(`SELECT ${cells} FROM ${table} ORDER BY ${cells}`);
+    const cells = columns.map((name) => `quote(${expressions[name] ?? STOPS[name] ?? name})`).join(',');
+    tables[table] = await read(`SELECT ${cells} FROM ${table} WHERE ${ROWS[table] ?? 'true'} ORDER BY ${cells}`);
   }
   return tables;
 }

@@ -1,4 +1,4 @@
-//! Tests the rule that looks at the result alone: half of the latest mails have not arrived, whatever the cause.
+//! Tests the rule that looks at the result alone: many of the latest mails have not arrived, whatever the cause.
 
 use sealpost_testkit::{
     DAY, HOUR, MINUTE, SECOND, TestWorld, click_unsubscribe_link, config_with, copy_rows, message_ids, notice_to, ok,
@@ -48,7 +48,7 @@ async fn a_block_of_the_teams_own_address_is_posted_shown_and_ends_when_its_mail
                 "6 of the last 6 emails to example.com",
                 "a spam report has blocked",
                 "Blocked recipients",
-                "mails_dropped",
+                "not_arriving",
             ],
         ),
     ] {
@@ -70,7 +70,7 @@ async fn a_block_of_the_teams_own_address_is_posted_shown_and_ends_when_its_mail
     assert_eq!(operator_get(&world, "/health").await.status, 200);
 
     ok(sealpost_testkit::lift_suppression(&world, TEAM).await);
-    for (arrivals, parts) in [(9, &[][..]), (1, &["mails_dropped is over"])] {
+    for (arrivals, parts) in [(9, &[][..]), (1, &["not_arriving is over"])] {
         for _ in 0..arrivals {
             send_and_report(&world, TEAM, "delivered").await;
         }
@@ -79,34 +79,34 @@ async fn a_block_of_the_teams_own_address_is_posted_shown_and_ends_when_its_mail
 }
 
 #[tokio::test]
-async fn the_commonest_outcome_at_a_domain_chooses_the_code_and_the_advice() {
+async fn the_commonest_outcome_at_a_domain_chooses_the_advice() {
     for (domain, event, parts) in [
         (
             "gmail.com",
             DEAD,
-            ["6 of the last 6 emails to Gmail", "good addresses", "mails_bounced"],
+            ["6 of the last 6 emails to Gmail", "good addresses", "not_arriving"],
         ),
         (
             "customer.example",
             DEAD,
-            ["to one domain", "All of them bounced for the address", "mails_bounced"],
+            ["to one domain", "All of them bounced for the address", "not_arriving"],
         ),
         (
             "gmail.com",
             "listed",
-            ["to Gmail", "own suppression list", "mails_dropped"],
+            ["to Gmail", "own suppression list", "not_arriving"],
         ),
         (
             "gmail.com",
             "suppressed",
-            ["to Gmail", "own suppression list", "mails_dropped"],
+            ["to Gmail", "own suppression list", "not_arriving"],
         ),
         (
             "gmail.com",
             "delivery_delayed",
-            ["to Gmail", "try again later", "mails_deferred"],
+            ["to Gmail", "try again later", "not_arriving"],
         ),
-        ("gmail.com", "sent", ["to Gmail", "no result", "results_missing"]),
+        ("gmail.com", "sent", ["to Gmail", "no result", "not_arriving"]),
     ] {
         let world = world_with(|_| {}).await;
         send_to_people(&world, 1, Some(domain), "delivered").await;
@@ -256,7 +256,7 @@ async fn a_post_about_one_mailbox_provider_does_not_stand_for_the_mail_to_others
 async fn a_fault_of_all_mail_has_one_post_and_one_end_and_a_second_domain_has_its_own() {
     let world = world_with(|_| {}).await;
     for event in ["listed", "delivered"] {
-        for _ in 0..8 {
+        for _ in 0..15 {
             send_to_people(&world, 1, Some("gmail.com"), event).await;
             send_to_people(&world, 1, None, event).await;
         }
@@ -276,12 +276,14 @@ async fn a_subject_that_fails_again_is_posted_again_while_another_keeps_the_alar
     send_to_people(&world, 1, Some("one.example"), "delivered").await;
     among_deliveries(&world, "one.example", 6, "suppressed").await;
     assert_says(&posts_within(&world, IN_TIME).await, &["to one domain"]);
-    let posted = &["6 of the last 6 emails to Gmail"][..];
-    for (parts, good_minutes) in [(posted, 30), (&[], 75), (posted, 0)] {
+    for _ in 0..2 {
         among_deliveries(&world, "gmail.com", 6, "suppressed").await;
-        assert_says(&posts_within(&world, IN_TIME).await, parts);
+        assert_says(
+            &posts_within(&world, IN_TIME).await,
+            &["6 of the last 6 emails to Gmail"],
+        );
         send_to_people(&world, 12, Some("gmail.com"), "delivered").await;
-        assert_says(&posts_within(&world, good_minutes * MINUTE).await, &[]);
+        assert_says(&posts_within(&world, 30 * MINUTE).await, &[]);
     }
 }
 
@@ -329,7 +331,11 @@ async fn a_mail_of_two_subjects_counts_once_for_their_alarm() {
     let posts = posts_within(&world, 20 * MINUTE).await;
     assert_says(
         &posts,
-        &["of the family notice", "to Gmail", "In all, this affects 29 emails."],
+        &[
+            "notice (on_providers_list)",
+            "to Gmail",
+            "In all, this affects 22 emails.",
+        ],
     );
     let causes = operator_get(&world, "/v1/causes").await.body;
     assert_eq!(causes["troubles"][0]["size"], "12 of the last 12 emails");
@@ -429,7 +435,7 @@ async fn a_mailing_to_blocked_people_does_not_end_the_alarm() {
 #[tokio::test]
 async fn a_dismissal_takes_all_outcomes_of_its_subject() {
     let world = world_with_a_blocked_team().await;
-    ok(operator_post(&world, "/v1/alarms/mails_dropped/dismiss", &json!({})).await);
+    ok(operator_post(&world, "/v1/alarms/not_arriving/dismiss", &json!({})).await);
     assert_says(&posts_within(&world, MINUTE).await, &["dismissed"]);
     for (requests, parts) in [(5, &[][..]), (1, &["6 of the last 6"])] {
         for _ in 0..requests {
@@ -446,8 +452,8 @@ async fn an_earlier_dismissal_does_not_end_a_later_alarm() {
     let world = world_with(|_| {}).await;
     send_and_report(&world, TEAM, DEAD).await;
     send_to_people(&world, 6, Some("gmail.com"), "suppressed").await;
-    assert_says(&posts_within(&world, 20 * MINUTE).await, &["mails_dropped"]);
-    ok(operator_post(&world, "/v1/alarms/mails_dropped/dismiss", &json!({})).await);
+    assert_says(&posts_within(&world, 20 * MINUTE).await, &["not_arriving"]);
+    ok(operator_post(&world, "/v1/alarms/not_arriving/dismiss", &json!({})).await);
     assert_says(&posts_within(&world, MINUTE).await, &["dismissed"]);
     for _ in 0..6 {
         send(&world, TEAM).await;
@@ -460,14 +466,80 @@ async fn an_earlier_dismissal_does_not_end_a_later_alarm() {
 }
 
 #[tokio::test]
-async fn the_dismissal_of_another_alarm_about_the_same_mails_does_not_end_it() {
-    let world = world_with_a_blocked_team().await;
-    send_to_people(&world, 12, None, DEAD).await;
-    assert_says(&posts_within(&world, 20 * MINUTE).await, &["mails_bounced"]);
-    ok(operator_post(&world, "/v1/alarms/mails_bounced/dismiss", &json!({})).await);
-    assert_says(&posts_within(&world, MINUTE).await, &["mails_bounced is over"]);
-    send(&world, TEAM).await;
-    assert_says(&posts_within(&world, HOUR).await, &[]);
+async fn a_dismissal_silences_only_the_subjects_that_its_alarm_lists() {
+    let world = world_with(|_| {}).await;
+    send_to_people(&world, 3, Some("gmail.com"), "suppressed").await;
+    send_to_people(&world, 6, None, "suppressed").await;
+    let posts = posts_within(&world, IN_TIME).await;
+    assert!(posts.contains("all email") && !posts.contains("Gmail"), "{posts}");
+    ok(operator_post(&world, "/v1/alarms/not_arriving/dismiss", &json!({})).await);
+    assert_says(&posts_within(&world, MINUTE).await, &["dismissed", "no result: 9."]);
+    send_to_people(&world, 3, Some("gmail.com"), "suppressed").await;
+    let posts = posts_within(&world, IN_TIME).await;
+    assert!(
+        posts.contains("6 of the last 6 emails to Gmail") && !posts.contains("all email"),
+        "{posts}"
+    );
+}
+
+#[tokio::test]
+async fn a_quarter_of_all_mail_is_trouble_until_at_most_two_of_32_are_missing() {
+    let world = world_with(|_| {}).await;
+    for (people, parts) in [(7, &[][..]), (1, &["8 of the last 32 emails have not", "not_arriving"])] {
+        for _ in 0..people {
+            send_to_people(&world, 1, None, "suppressed").await;
+            send_to_people(&world, 3, None, "delivered").await;
+        }
+        assert_says(&posts_within(&world, IN_TIME).await, parts);
+    }
+    send_to_people(&world, 20, None, "delivered").await;
+    assert_says(&posts_within(&world, 20 * MINUTE).await, &[]);
+    assert!(
+        Browser::sign_in(&world)
+            .await
+            .page
+            .contains("The latest 23 have arrived.")
+    );
+    send_to_people(&world, 1, None, "delivered").await;
+    assert_says(
+        &posts_within(&world, 20 * MINUTE).await,
+        &["not_arriving is over", "no result: 8."],
+    );
+}
+
+#[tokio::test]
+async fn an_hour_of_bounces_takes_three_posts_whatever_they_blame() {
+    for (event, code) in [(DMARC, "mails_bounced"), ("suppressed", "not_arriving")] {
+        let world = world_with(|_| {}).await;
+        send_to_people(&world, 50, None, "delivered").await;
+        let mut posts = posts_within(&world, IN_TIME).await;
+        for minute in 0..50 {
+            send_to_people(&world, 1, (minute % 3 == 0).then_some("gmail.com"), event).await;
+            posts += &posts_within(&world, MINUTE).await;
+        }
+        send_to_people(&world, 32, Some("gmail.com"), "delivered").await;
+        posts += &posts_within(&world, 20 * MINUTE).await;
+        world.clock.advance(2 * DAY);
+        posts += &posts_within(&world, 2 * MINUTE).await;
+        assert_eq!(posts.matches("Sealpost (test)").count(), 3, "{posts}");
+        assert_says(
+            &posts,
+            &["at least 32 emails", &format!("{code} is over"), "no result: 50."],
+        );
+    }
+}
+
+#[tokio::test]
+async fn the_end_counts_the_mails_that_never_got_a_result() {
+    let world = world_with_a_delivery().await;
+    send_to_people(&world, 15, None, "").await;
+    assert_says(&posts_within(&world, IN_TIME).await, &["results_missing"]);
+    send_to_people(&world, 32, None, "delivered").await;
+    world.clock.advance(4 * HOUR);
+    assert_says(
+        &posts_within(&world, 2 * MINUTE).await,
+        &["results_missing is over", "no result: 15."],
+    );
 }
 
 #[tokio::test]
@@ -482,12 +554,13 @@ async fn a_dismissal_ends_the_alarm_about_mails_that_the_provider_has_dropped() 
 }
 
 #[tokio::test]
-async fn it_is_posted_again_once_three_times_as_many_are_missing() {
+async fn it_is_posted_again_once_32_are_missing() {
     let world = world_with(|_| {}).await;
     for (people, parts) in [
         (6, &["6 of the last 6"][..]),
-        (11, &[]),
-        (1, &["this affects 18 emails"]),
+        (25, &[]),
+        (1, &["this affects at least 32 emails"]),
+        (40, &[]),
     ] {
         send_to_people(&world, people, None, "suppressed").await;
         assert_says(&posts_within(&world, 20 * MINUTE).await, parts);
@@ -515,7 +588,7 @@ async fn bots_in_all_mail_do_not_hide_a_blocked_address() {
     let world = world_with(|_| {}).await;
     send_and_report(&world, TEAM, "complained").await;
     send_to_people(&world, 33, None, DEAD).await;
-    assert_says(&posts_within(&world, 20 * MINUTE).await, &["mails_bounced"]);
+    assert_says(&posts_within(&world, 20 * MINUTE).await, &["not_arriving"]);
     for _ in 0..6 {
         send(&world, TEAM).await;
         send_to_people(&world, 3, None, DEAD).await;
@@ -527,7 +600,7 @@ async fn bots_in_all_mail_do_not_hide_a_blocked_address() {
 async fn bots_do_not_hide_a_mailbox_provider_that_denies_most_people_in_the_same_words() {
     let world = world_with(|_| {}).await;
     for (domain, rounds, parts) in [
-        (None, 20, &["mails_bounced"][..]),
+        (None, 20, &["not_arriving"][..]),
         (Some("gmail.com"), 6, &["6 of the last 8 emails to Gmail"]),
     ] {
         for round in 0..rounds {
@@ -585,8 +658,9 @@ async fn many_mails_to_one_blocked_person_do_not_hide_the_others_at_their_mailbo
             send_to_people(&world, 3, None, "delivered").await;
         }
     }
+    // All mail is posted first, and a second subject ten minutes later.
     assert_says(
-        &posts_within(&world, IN_TIME).await,
+        &posts_within(&world, 25 * MINUTE).await,
         &["6 of the last 6 emails to Gmail"],
     );
 }
@@ -596,7 +670,7 @@ async fn a_dismissal_lasts_until_six_more_are_missing_and_silence_ends_it_only_a
     let world = world_with(|_| {}).await;
     send_to_people(&world, 6, None, "listed").await;
     assert_says(&posts_within(&world, IN_TIME).await, &["6 of the last 6"]);
-    ok(operator_post(&world, "/v1/alarms/mails_dropped/dismiss", &json!({})).await);
+    ok(operator_post(&world, "/v1/alarms/not_arriving/dismiss", &json!({})).await);
     send_to_people(&world, 5, None, "listed").await;
     assert_says(&posts_within(&world, IN_TIME).await, &["dismissed"]);
     send_to_people(&world, 1, None, "listed").await;
@@ -655,21 +729,21 @@ async fn the_blocked_mails_of_a_large_request_count_although_they_end_before_the
     world.clock.advance(SECOND);
     world.deliver_all_due().await;
     let posts = posts_within(&world, HOUR).await;
-    assert_says(&posts, &["of the family notice have not arrived", "has blocked"]);
+    assert_says(&posts, &["32 of the last 54", "notice (blocked)"]);
     assert!(!posts.contains("is over"), "{posts}");
 }
 
 #[tokio::test]
-async fn a_flood_elsewhere_does_not_end_the_alarm_and_the_same_person_gets_it_no_reminder() {
+async fn a_flood_elsewhere_does_not_end_the_alarm_and_new_mails_get_it_a_daily_reminder() {
     let world = world_with(|_| {}).await;
     send_and_report(&world, TEAM, "complained").await;
     for _ in 0..6 {
         send(&world, TEAM).await;
     }
-    assert_says(&posts_within(&world, IN_TIME).await, &["mails_dropped"]);
+    assert_says(&posts_within(&world, IN_TIME).await, &["not_arriving"]);
     world.clock.advance(DAY);
     send(&world, TEAM).await;
-    assert_says(&posts_within(&world, IN_TIME).await, &[]);
+    assert_says(&posts_within(&world, IN_TIME).await, &["7 of the last 7"]);
 
     send_to_people(&world, 1, Some("gmail.com"), DEAD).await;
     copy_rows(&world, "outbox", "'id', 'idempotency_key', 'provider_message_id'", 300).await;
@@ -710,7 +784,7 @@ async fn an_idle_tick_reads_none_of_the_missing_mails() {
         let world = world_with(|_| {}).await;
         for _ in 0..typos {
             send_to_people(&world, 1, None, "listed").await;
-            send_to_people(&world, 2, None, "delivered").await;
+            send_to_people(&world, 4, None, "delivered").await;
         }
         // Another rule reads the last day's.
         world.clock.advance(DAY);

@@ -597,7 +597,24 @@ async fn refused_rows_stay_trouble_beside_later_mail_to_their_people_until_they_
     let text = list_items(&world, "/v1/alarms").await[0]["text"].to_string();
     assert_says(&text, &["refused 2 emails"]);
     hand_over(&world, 3 * DAY, &rows(&|_| json!({}))).await;
-    assert_says(&posts_within(&world, 2 * MINUTE).await, &["requests_refused is over"]);
+    assert_says(
+        &posts_within(&world, 2 * MINUTE).await,
+        &["requests_refused is over", "has since accepted"],
+    );
+}
+
+#[tokio::test]
+async fn the_end_counts_the_rows_that_are_still_refused() {
+    let world = world_with(|_| ()).await;
+    hand_over(
+        &world,
+        SECOND,
+        &[0, 1, 2].map(|person| mail(person, &json!({ "family": "unheard" }))),
+    )
+    .await;
+    assert_says(&posts_within(&world, 4 * MINUTE).await, &["refused 3 emails"]);
+    operator_post(&world, "/v1/alarms/requests_refused/dismiss", &json!({})).await;
+    assert_says(&posts_within(&world, MINUTE).await, &["is over", "still refused: 3."]);
 }
 
 #[tokio::test]
@@ -695,7 +712,7 @@ async fn rows_that_move_canceled_mails_under_their_keys_are_posted_and_repetitio
 async fn what_a_later_release_has_stored_under_a_new_code_is_skipped_and_kept() {
     let world = world_with(like_a_code).await;
     for insert in [
-        "INSERT INTO alarms (code, figure, since, seen_at, told_at, told_figure) VALUES ('later', 1, ?1, ?1, ?1, 1)",
+        "INSERT INTO alarms (code, figure, since, seen_at, reported_at, reported_size) VALUES ('later', 1, ?1, ?1, ?1, 1)",
         "INSERT INTO outbox_stalls (scope, app, code, family, reason, since, found_at, mails)
          VALUES ('notice', '', 'later', 'notice', 'later', ?1, ?1, 1)",
         // As many as one post takes.

@@ -113,7 +113,7 @@ async fn a_stall_takes_more_people_where_their_addresses_may_be_to_blame() {
             world.clock.advance(HOUR);
             world.tick().await;
             // Silence ends no stall. Without one, half of the latest mails are missing by now.
-            let code = if is_stall { "mails_failing" } else { "mails_dropped" };
+            let code = if is_stall { "mails_failing" } else { "not_arriving" };
             let alarms = list_items(&world, "/v1/alarms").await;
             assert_eq!(Vec::from_iter(alarms.iter().map(|alarm| &alarm["alarm"])), [code]);
             let status = operator_get(&world, "/health").await.status;

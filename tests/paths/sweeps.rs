@@ -12,13 +12,8 @@ use crate::app_outbox::hand_over;
 use crate::browser::Browser;
 use crate::silence::{ALARM_URL, assert_says, mail, posts_within, world_with};
 
-const STOPPED: &[&str] = &[
-    "has stopped reporting",
-    "(last sweep 20",
-    "cron trigger",
-    "hand_over_late",
-];
-const OVER: &[&str] = &["hand_over_late is over"];
+const STOPPED: &[&str] = &["has stopped reporting", "(since 20", "cron trigger", "sweep_stopped"];
+const OVER: &[&str] = &["sweep_stopped is over"];
 
 async fn say(world: &TestWorld, token: &str, word: &str, rows: Json) {
     let (headers, body) = ([("sealpost-sweep", word)], json!({ "rows": rows }));
@@ -41,7 +36,7 @@ async fn assert_posted_after(world: &TestWorld, time: Duration, parts: &[&str]) 
 }
 
 async fn dismiss(world: &TestWorld) {
-    ok(operator_post(world, "/v1/alarms/hand_over_late/dismiss", &json!({})).await);
+    ok(operator_post(world, "/v1/alarms/sweep_stopped/dismiss", &json!({})).await);
     assert_says(&posts_within(world, MINUTE).await, &["dismissed"]);
 }
 
@@ -53,7 +48,7 @@ async fn a_silence_of_15_minutes_is_posted_and_shown_until_the_next_report() {
         report(&world).await;
     }
     let (swept_at, mut browser) = (world.now().to_string(), Browser::sign_in(&world).await);
-    assert!(browser.page.contains("last swept its outbox") && !browser.page.contains("hand_over_late"));
+    assert!(browser.page.contains("last swept its outbox") && !browser.page.contains("sweep_stopped"));
     assert_posted_after(&world, 15 * MINUTE, STOPPED).await;
     assert_says(&posts_within(&world, 3 * HOUR).await, &[]);
 
@@ -149,14 +144,20 @@ async fn the_rows_that_have_waited_for_the_cure_do_not_keep_the_alarm_standing_b
 }
 
 #[tokio::test]
-async fn each_silence_is_posted_while_earlier_late_rows_keep_the_alarm_standing() {
+async fn a_gap_that_was_posted_is_not_the_apps_interval_unless_it_was_dismissed() {
     let world = world_with(|_| {}).await;
-    hand_over(&world, 15 * MINUTE, &[mail(0, &json!({}))]).await;
-    assert_says(&posts_within(&world, MINUTE).await, &["1 email waited"]);
+    report(&world).await;
+    world.clock.advance(MINUTE);
+    report(&world).await;
     for _ in 0..2 {
+        assert_says(&posts_within(&world, 16 * MINUTE).await, STOPPED);
+        world.clock.advance(3 * HOUR);
         report(&world).await;
-        assert_says(&posts_within(&world, MINUTE).await, &[]);
-        report(&world).await;
-        assert_posted_after(&world, 15 * MINUTE, STOPPED).await;
+        assert_says(&posts_within(&world, MINUTE).await, OVER);
     }
+    assert_says(&posts_within(&world, 16 * MINUTE).await, STOPPED);
+    dismiss(&world).await;
+    report(&world).await;
+    assert_says(&posts_within(&world, 30 * MINUTE).await, &[]);
+    assert_says(&posts_within(&world, 10 * MINUTE).await, STOPPED);
 }

@@ -10,7 +10,7 @@ use crate::silence::{ALARM_URL, assert_says, mail, posts_within};
 
 const NO_MARK: &str = "none";
 const SHUT_OUT: &[&str] = &["cannot hand over any email", "the app blog", "table_taken"];
-const OVER: &[&str] = &["hand_over_late is over"];
+const OVER: &[&str] = &["sweep_stopped is over"];
 const BOTH_ISOLATED: (&str, &str) = ("PRODUCER_RULES", "shop: mails=own; blog: mails=own");
 
 /// A production with the apps `shop` and `blog`, unless these settings say otherwise.

@@ -68,8 +68,13 @@ pub const TABLES: &[Table] = &[
     table("operator_orders", "id"),
     // The counts of each request with which an app submitted a backlog.
     table("replays", "seq"),
-    // Each family's counters, and each app's last sweep.
+    // Each family's counters.
     table("tallies", "name,family"),
+    // When each app last swept its outbox.
+    Table {
+        since: 42,
+        ..table("outbox_sweeps", "app")
+    },
     // These five tables hold the records of the built-in web forms and invitations.
     table("leads", "email"),
     table("form_submissions", "id").with_bytes("length(t.fields)"),

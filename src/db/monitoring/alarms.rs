@@ -1,5 +1,6 @@
 //! Stores the alarms (`mail::trouble::alarm`), and the results of their posts.
 
+use serde::Deserialize as _;
 use serde_json::Value;
 
 use super::ended_alarms::{self, EndedAlarm};
@@ -8,10 +9,9 @@ use crate::config::Config;
 use crate::db::query::json;
 use crate::db::row::{Column, FromRow, Row, text_of};
 use crate::db::transaction::TransactionBuilder;
-use crate::mail::blame::Blame;
 use crate::mail::time::Millis;
 use crate::mail::trouble::alarm::{Alarm, Plan, PostState};
-use crate::mail::trouble::results::{Outcome, Tally};
+use crate::mail::trouble::results::Tally;
 use crate::mail::trouble::stall::Stall;
 use crate::mail::trouble::{Level, Stop, Subject, Trouble};
 use crate::ports::database::{Database, DatabaseError};
@@ -31,15 +31,15 @@ pub(super) fn known_codes() -> libsql::Value {
 
 impl FromRow for Alarm {
     fn from_row(row: Row<'_>) -> Result<Self, DatabaseError> {
-        let causes = row.get::<Option<String>>("apps")?;
+        let causes = row.get::<Option<String>>("causes")?;
         Ok(Self {
             code: row.get("code")?,
             figure: row.get("figure")?,
             since: row.get("since")?,
             began_at: row.get("began_at")?,
-            told_at: row.get("told_at")?,
-            told_figure: row.get("told_figure")?,
-            post_state: match row.get::<i64>("unheard")? {
+            reported_at: row.get("reported_at")?,
+            reported_size: row.get("reported_size")?,
+            post_state: match row.get::<i64>("post_state")? {
                 1 => PostState::Failed,
                 2 => PostState::Pending,
                 _ => PostState::Done,
@@ -50,8 +50,7 @@ impl FromRow for Alarm {
     }
 }
 
-/// The column `stops`: a JSON list, whose items are `[scope, app, level, since, until, counted_at]`, and then the
-/// tally if there is one.
+/// The column `stops`: a JSON list, whose items are `[scope, app, level, since, until, counted_at, tally]`.
 pub(super) struct Stops(pub(super) Vec<Stop>);
 
 impl FromRow for Stops {
@@ -67,56 +66,26 @@ impl FromRow for Stops {
                 until: item.get(4)?.as_i64(),
                 // The alarms that had ended before this member was stored have counted up to the end of their stops.
                 counted_at: item.get(5).unwrap_or(item.get(4)?).as_i64(),
-                tally: item.get(6).and_then(tally_of),
+                tally: item.get(6).and_then(|tally| Tally::deserialize(tally).ok()),
             })
         };
         Ok(Self(list.as_array().into_iter().flatten().filter_map(stop).collect()))
     }
 }
 
-fn tally_of(stored: &Value) -> Option<Tally> {
-    let (number, text) = (|at| stored.get(at)?.as_i64(), |at| stored.get(at)?.as_str());
-    Some(Tally {
-        missing: number(0)?,
-        of: number(1)?,
-        in_all: number(2)?,
-        alike: number(3)?,
-        last_at: number(4)?,
-        news_at: number(5)?,
-        posted_until: number(6)?,
-        commonest: Outcome::of(text(7)?)?,
-        outbox_id: text(8)?.to_owned(),
-        fault: text(9).and_then(Blame::of),
-        causes: text(10)?.split(' ').filter_map(Outcome::of).collect(),
-    })
-}
-
 /// The value for the column `stops`.
 pub(super) fn stops_of(alarm: &Alarm) -> Option<String> {
     let item = |stop: &Stop| {
         let (scope, app) = stop.subject.stored();
-        let mut item = serde_json::json!([scope, app, stop.level.as_str(), stop.since, stop.until, stop.counted_at]);
-        if let (Some(members), Some(own)) = (item.as_array_mut(), &stop.tally) {
-            let numbers = [
-                own.missing,
-                own.of,
-                own.in_all,
-                own.alike,
-                own.last_at,
-                own.news_at,
-                own.posted_until,
-            ]
-            .map(Value::from);
-            let causes = Vec::from_iter(own.causes.iter().map(|cause| cause.as_str())).join(" ");
-            let texts = [
-                own.commonest.as_str(),
-                &own.outbox_id,
-                own.fault.map_or("", Blame::as_str),
-                &causes,
-            ];
-            members.push(numbers.into_iter().chain(texts.map(Value::from)).collect());
-        }
-        item
+        let Stop {
+            level,
+            since,
+            until,
+            counted_at,
+            tally,
+            ..
+        } = stop;
+        serde_json::json!([scope, app, level.as_str(), since, until, counted_at, tally])
     };
     (!alarm.stops.is_empty()).then(|| Value::from_iter(alarm.stops.iter().map(item)).to_string())
 }
@@ -140,16 +109,16 @@ pub async fn store(
             figure = alarm.figure,
             since = alarm.since,
             began_at = alarm.began_at,
-            told_at = alarm.told_at,
-            told_figure = alarm.told_figure,
-            unheard = alarm.post_state as i64,
+            reported_at = alarm.reported_at,
+            reported_size = alarm.reported_size,
+            post_state = alarm.post_state as i64,
             causes = &Some(alarm.causes.join(", ")).filter(|causes| !causes.is_empty()),
             stops = &stops_of(alarm),
             is_reported = plan.reported.contains(&alarm.code)
         ));
     }
     for (alarm, ending) in &plan.ended {
-        transaction.add(ended_alarms::keep(alarm, *ending, config, now));
+        ended_alarms::keep(&mut transaction, alarm, *ending, config, now);
         transaction.add(query!("troubles/end_alarm", code = alarm.code.as_str(), now));
     }
     transaction.query(database, ended_alarms::to_post(now)).await?.decode()

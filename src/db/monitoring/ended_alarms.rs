@@ -5,14 +5,15 @@ use core::time::Duration;
 use libsql::Value;
 
 use super::alarms::{known_codes, stops_of};
+use super::results;
 use crate::config::Config;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
-use crate::db::transaction::read_all;
+use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::time::Millis;
 use crate::mail::trouble::alarm::Alarm;
 use crate::mail::trouble::stall::{Ending, SENDER_CODES};
-use crate::mail::trouble::{Level, Subject, Trouble};
+use crate::mail::trouble::{LATE_MAX, Level, Subject, Trouble};
 use crate::ports::database::{Database, DatabaseError, Statement};
 
 /// How long an alarm or a stall is kept after its end.
@@ -47,32 +48,31 @@ pub struct EndedAlarm {
     pub failed: i64,
     /// Those of which nobody knows whether they went out.
     pub unknown: i64,
+    /// Those that had still not arrived at its end, or were still refused, if it is about such mails.
+    pub missing: i64,
 }
 
 /// Keeps an alarm that was reported, before it is deleted.
-pub(super) fn keep(alarm: &Alarm, ending: Ending, config: &Config, now: Millis) -> Statement {
+pub(super) fn keep(transaction: &mut TransactionBuilder, alarm: &Alarm, ending: Ending, config: &Config, now: Millis) {
     // Its counts are those of its families, if it has stopped nothing else.
-    let families = alarm.stops.iter().map(|stop| match &stop.subject {
-        Subject::Family(family) => Some(family),
-        Subject::AllMail
-        | Subject::Provider(_)
-        | Subject::InDoubtAt(_)
-        | Subject::Sender(_)
-        | Subject::App(_)
-        | Subject::Domain(_)
-        | Subject::Requests { .. } => None,
+    let families = alarm.stops.iter().map(|stop| {
+        let Subject::Family(family) = &stop.subject else {
+            return None;
+        };
+        Some(family)
     });
     let families = families
         .collect::<Option<Vec<_>>>()
         .filter(|families| !families.is_empty());
-    query!(
+    let (code, since) = (alarm.code.as_str(), alarm.began_at.saturating_sub(LATE_MS));
+    transaction.add(query!(
         "troubles/keep_ended_alarm",
         now,
-        code = alarm.code.as_str(),
+        code,
         began_at = alarm.began_at,
         ending = ending.as_str(),
         stops = &stops_of(alarm),
-        counts = alarm.code.entry().level > Level::Apart && alarm.code != Trouble::RequestsRefused,
+        counts = alarm.code.entry().level > Level::Result && alarm.code != Trouble::RequestsRefused,
         families = families.map_or(Value::Null, |families| json(&families)),
         reasons = if alarm.code == Trouble::SenderRefused {
             json(&SENDER_CODES)
@@ -81,7 +81,22 @@ pub(super) fn keep(alarm: &Alarm, ending: Ending, config: &Config, now: Millis) 
         },
         late_ms = LATE_MS,
         has_alarm_url = config.alarm_url.is_some()
-    )
+    ));
+    if alarm.code == Trouble::RequestsRefused {
+        transaction.add(query!("troubles/count_still_refused", code, since, until = now));
+    } else if alarm.code.is_about_arrival() {
+        transaction.add(query!(
+            "troubles/count_missing",
+            code,
+            since,
+            until = now,
+            late_since = now.minus(LATE_MAX),
+            providers = json(&Vec::from_iter(config.providers.in_use())),
+            domains = json(&results::named_domains(config)),
+            entries_max = results::SCANNED_MAILS_MAX,
+            missing_max = results::SCANNED_MAILS_MAX
+        ));
+    }
 }
 
 /// Forgets the alarms and the stalls that ended long ago.

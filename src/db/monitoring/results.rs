@@ -15,7 +15,7 @@ use crate::mail::trouble::{LATE_MAX, SAMPLE_MAILS};
 use crate::ports::database::{Database, DatabaseError, Statement};
 
 /// How many entries of each index are read in search of missing mails.
-const SCANNED_MAILS_MAX: i64 = 2_000;
+pub(super) const SCANNED_MAILS_MAX: i64 = 2_000;
 /// How many of those are sorted into subjects.
 const MISSING_MAILS_MAX: i64 = 1_000;
 /// On the free plan, so many times fewer count for both, not counting bulk mails. Its day has few rows.
@@ -31,7 +31,7 @@ const COUNTED_MAILS_MAX: i64 = 10_000;
 
 words!(Outcome);
 #[rustfmt::skip]
-row!(Latest { subject, id, family, own_app, person, domain, at, ended_at, is_accepted, result, fault, is_fresh });
+row!(Latest { subject, id, family, own_app, person, domain, at, ended_at, is_accepted, result, fault });
 
 /// A row of `latest_results.sql`.
 pub(super) enum SampleRow {

@@ -12,7 +12,7 @@ use crate::mail::trouble::{Subject, Trouble};
 use crate::ports::database::{Database, DatabaseError};
 use crate::provider;
 
-/// The scope of a dismissal; see `dismiss_losses.sql`.
+/// Starts the scope of a dismissal; see `dismiss_losses.sql`.
 const DISMISSED: &str = "dismissed:";
 
 words!(Ending);
@@ -30,15 +30,18 @@ impl Member for Subject {
 /// A row of `outbox_stalls`.
 pub(super) enum StoredStall {
     Stall(Stall),
-    /// A code, and when it was last dismissed (Unix ms).
-    Dismissal(Trouble, i64),
+    /// A code or one of its subjects, and when it was last dismissed (Unix ms).
+    Dismissal(Trouble, Option<Subject>, i64),
 }
 
 impl FromRow for StoredStall {
     fn from_row(row: Row<'_>) -> Result<Self, DatabaseError> {
-        Ok(match row.get::<String>("scope")? == DISMISSED {
-            true => Self::Dismissal(row.get("code")?, row.get("ended_at")?),
-            false => Self::Stall(Stall::from_row(row)?),
+        Ok(match row.get::<String>("scope")?.strip_prefix(DISMISSED) {
+            Some(scope) => {
+                let subject = (!scope.is_empty()).then_some(Subject::of(scope, &row.get::<String>("app")?));
+                Self::Dismissal(row.get("code")?, subject, row.get("ended_at")?)
+            }
+            None => Self::Stall(Stall::from_row(row)?),
         })
     }
 }

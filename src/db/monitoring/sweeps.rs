@@ -2,10 +2,10 @@
 
 use core::time::Duration;
 
-use crate::db::row::{derive_with, row};
+use crate::db::row::row;
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
-use crate::mail::trouble::sweeps::{SILENT_MS_MAX, ShutOut, Sweep};
+use crate::mail::trouble::sweeps::{SILENT_MS_MAX, Sweep};
 use crate::ports::database::{Database, DatabaseError, Statement};
 
 /// The most apps that are read.
@@ -14,35 +14,8 @@ const APPS_MAX: i64 = 1_000;
 /// from shortening its interval.
 const BETWEEN_REPORTS_MIN: Duration = Duration::from_secs(45);
 
-/// A [`Sweep`] or a [`ShutOut`].
-#[derive_with(row)]
-pub(super) struct SweepRow {
-    app: String,
-    is_shut_out: bool,
-    last_at: i64,
-    earlier_at: i64,
-}
-
-/// Sorts the rows of [`all`] into their two kinds.
-pub(super) fn sorted(rows: Vec<SweepRow>) -> (Vec<Sweep>, Vec<ShutOut>) {
-    let (mut sweeps, mut shut_out) = (Vec::new(), Vec::new());
-    for row in rows {
-        if row.is_shut_out {
-            shut_out.push(ShutOut {
-                app: row.app,
-                since: row.earlier_at,
-                last_at: row.last_at,
-            });
-        } else {
-            sweeps.push(Sweep {
-                app: row.app,
-                swept_at: (row.last_at > 0).then_some(row.last_at),
-                earlier_at: row.earlier_at,
-            });
-        }
-    }
-    (sweeps, shut_out)
-}
+#[rustfmt::skip]
+row!(Sweep { app, watched_since, swept_at, interval_ms, shut_out_since, shut_out_at });
 
 /// The statement that reads them.
 pub(super) fn all() -> Statement {

@@ -16,6 +16,7 @@ use crate::mail::rates::first_alarm_day;
 use crate::mail::time::{DAY_MS, HOUR_MS, Millis, whole_ms};
 use crate::mail::trouble::alarm::Alarm;
 use crate::mail::trouble::stall::SENDER_CODES;
+use crate::mail::trouble::sweeps::Sweep;
 use crate::mail::trouble::{
     Acceptance, AppLimit, BRIEF_MS, Count, DayRates, Facts, Fate, LATE_MAX, LateHandOver, RecipientLimit, RefusalKind,
     SAMPLE_MAILS, STALL_MS, StoredPause, Subject, Trouble, Unsent,
@@ -162,7 +163,7 @@ pub(in crate::db) struct Measuring {
     stalls: Handle<StoredStall>,
     alarms: Handle<Alarm>,
     past_stops: Handle<Stops>,
-    sweeps: Handle<sweeps::SweepRow>,
+    sweeps: Handle<Sweep>,
     arrivals: Option<arrivals::Reading>,
     late_hand_overs: Option<Handle<LateHandOver>>,
     counts: Option<Handle<Count>>,
@@ -248,7 +249,6 @@ impl Measuring {
 
     pub(in crate::db) fn read(self, results: &Results, config: &Config) -> Result<Measured, DatabaseError> {
         let service = results.one(&self.service)?;
-        let (sweeps, shut_out) = sweeps::sorted(results.all(&self.sweeps)?);
         let mut facts = Facts {
             late_hand_overs: results.all_or_empty(self.late_hand_overs)?,
             counts: results.all_or_empty(self.counts)?,
@@ -257,8 +257,7 @@ impl Measuring {
             recipient_limits: results.all_or_empty(self.recipient_limits)?,
             pauses: results.all(&self.pauses)?,
             alarms: results.all(&self.alarms)?,
-            sweeps,
-            shut_out,
+            sweeps: results.all(&self.sweeps)?,
             past_stops: results
                 .all(&self.past_stops)?
                 .into_iter()
@@ -284,7 +283,7 @@ impl Measuring {
         for stored in results.all(&self.stalls)? {
             match stored {
                 StoredStall::Stall(stall) => facts.stalls.push(stall),
-                StoredStall::Dismissal(code, at) => facts.dismissals.push((code, at)),
+                StoredStall::Dismissal(code, subject, at) => facts.dismissals.push((code, subject, at)),
             }
         }
         for handle in &self.mails {

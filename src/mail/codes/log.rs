@@ -1,6 +1,6 @@
 //! The codes that identify the lines of the Worker's JSON log.
 //!
-//! The doc comment of each row is printed in `docs/monitoring.md`. Its words in backticks are mostly fields of the log
+//! The doc comment of each row is printed in `docs/log.md`. Its words in backticks are mostly fields of the log
 //! line.
 
 use super::codes;

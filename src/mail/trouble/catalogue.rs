@@ -299,7 +299,7 @@ troubles! {
         may_dismiss: true,
     }
     /// An app's outbox has [the mark](outbox.md#productions-table) of a production or an app with other keys, so this app's rows stay there. Give it its own table, or take that one over.
-    SweepShutOut = "hand_over_late" {
+    SweepShutOut = "sweep_stopped" {
         title: "An app is shut out of its outbox",
         health: Health::Passes, post: Post::AtOnce, unit: Unit::None,
         advice: "Read the error table_taken in the app's log, and delete no row. If this is production, check its ENVIRONMENT and ALLOWED_RECIPIENTS, and the app's binding. Otherwise give the app a table of its own.",
@@ -307,7 +307,7 @@ troubles! {
         level: Level::Sweep, may_dismiss: true,
     }
     /// An app has [stopped reporting its sweeps](outbox.md#monitoring-the-sweep). Check its cron trigger, and read its log.
-    SweepStopped = "hand_over_late" {
+    SweepStopped = "sweep_stopped" {
         title: "An app's sweep has stopped",
         health: Health::Passes, post: Post::AtOnce, unit: Unit::None,
         advice: "Read the log of the app's scheduled job, and fix the error or warning there, such as a wrong token or binding. If the job does not run, restore its cron trigger, and its handler that calls outbox.sweep(). Dismiss this alarm only if each app that it names is retired or renamed, or now has watchSweep: false.",
@@ -315,7 +315,7 @@ troubles! {
         level: Level::Sweep, may_dismiss: true,
     }
     /// An app has handed emails over for 30 minutes, and has [never reported a sweep](outbox.md#monitoring-the-sweep). Give it a scheduled job that sweeps.
-    SweepNeverRan = "hand_over_late" {
+    SweepNeverRan = "sweep_stopped" {
         title: "An app has never swept its outbox",
         health: Health::Passes, post: Post::AtOnce, unit: Unit::None,
         advice: "Give the app a cron trigger and a scheduled handler that calls outbox.sweep(), as in docs/guide/outbox.md, and deploy it. If it has both, read that job's log, and check that Cloudflare has taken the trigger: a free account has only five. Dismiss this alarm only if each app that it names is a Preview, which runs no cron trigger, or now has watchSweep: false.",
@@ -386,9 +386,8 @@ troubles! {
         news: "Nobody knows whether {} arrived, which the provider accepted more than ten minutes ago.",
         page: WITHOUT_RESULT, may_dismiss: true,
     }
-    /// [Half of the latest emails](monitoring.md#email-that-does-not-arrive) of an app, of a family or to a domain have not arrived. The post says what became of most, and what to do.
-    HalfBounced = "mails_bounced", HalfPutOff = "mails_deferred", HalfWithoutResult = "results_missing",
-    HalfDropped = "mails_dropped" {
+    /// [Many of the latest emails](monitoring.md#email-that-does-not-arrive) have not arrived. The post says which, what became of most, and what to do.
+    NotArriving = "not_arriving" {
         title: "Much email does not arrive",
         health: Health::Passes, post: Post::AtOnce, unit: Unit::Count("email"),
         advice: "Open an email's page to see what became of it.",

@@ -97,11 +97,6 @@ fn judge(count: Count, rules: &Rules<'_>, now: i64) -> Option<Finding> {
         ..Finding::new(trouble, figure, if is_delay { now.saturating_sub(figure) } else { now })
     };
     is_trouble.then(|| match count.subject == Subject::AllMail {
-        // The rule about results has this code too, and only a finding with a name is news to an alarm that stands.
-        true if trouble == Trouble::MailsDropped => Finding {
-            name: "email that the provider has dropped".to_owned(),
-            ..finding
-        },
         true => finding,
         false => finding.about(count.subject, &count.reason, rules),
     })

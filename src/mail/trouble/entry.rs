@@ -63,7 +63,7 @@ string_enum! {
         Apart = "apart",
         /// An app's sweep is overdue. Its alarm stores it like a stop, and it stands only for that app's late rows.
         Sweep = "sweep",
-        /// Half of the latest mails are missing. Its alarm stores it like a stop, but it stands for no other trouble.
+        /// Many of the latest mails are missing. Its alarm stores it like a stop, but it stands for no other trouble.
         Result = "result",
         /// What is left of a stall or a partial pause. It keeps its alarm standing, and raises none.
         Remainder = "remainder",
@@ -159,6 +159,11 @@ impl Trouble {
     /// Whether email arrives in spite of it, by its place in the catalogue.
     pub fn is_warning(self) -> bool {
         self >= Self::ProviderDown
+    }
+
+    /// Whether it is about mails that have not arrived, although most were accepted.
+    pub fn is_about_arrival(self) -> bool {
+        (Self::MailsDropped..=Self::NotArriving).contains(&self)
     }
 
     /// The trouble that stands for the alarm with this code: the gravest that is posted under it.

@@ -4,7 +4,7 @@ use super::alarm::Alarm;
 use super::arrival::Arrivals;
 use super::results::Latest;
 use super::stall::Stall;
-use super::sweeps::{ShutOut, Sweep};
+use super::sweeps::Sweep;
 use super::{Stop, Subject, Trouble};
 use crate::mail::blame::Blame;
 use crate::mail::codes::{Cause, FieldCode};
@@ -37,7 +37,7 @@ string_enum! {
     }
 }
 
-/// What one of Sealpost's own refusals means. The column `is_failure` has its number.
+/// What one of Sealpost's own refusals means. The column `kind` has its number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RefusalKind {
     /// It is about an address, a repetition, or another mail of its request.
@@ -266,10 +266,8 @@ pub struct Facts {
     pub mails: Vec<Unsent>,
     /// A sample of the last day's late rows.
     pub late_hand_overs: Vec<LateHandOver>,
-    /// The apps whose sweeps are watched.
+    /// The apps that use an outbox.
     pub sweeps: Vec<Sweep>,
-    /// The apps that the mark of an outbox has ever shut out.
-    pub shut_out: Vec<ShutOut>,
     /// The last mails that have gone out.
     pub acceptances: Vec<Acceptance>,
     /// Whether those have arrived.
@@ -281,8 +279,8 @@ pub struct Facts {
     pub latest_read_from: Option<i64>,
     /// The open stalls, and those that have ended.
     pub stalls: Vec<Stall>,
-    /// When an operator has last dismissed each code.
-    pub dismissals: Vec<(Trouble, i64)>,
+    /// When an operator has last dismissed each code, and each subject whose mail does not arrive.
+    pub dismissals: Vec<(Trouble, Option<Subject>, i64)>,
     /// The alarms that stand. No rule looks at them.
     pub alarms: Vec<Alarm>,
     /// The stops of those that have ended.
@@ -314,7 +312,12 @@ impl Facts {
     /// Whether an operator has dismissed this trouble's code at this time or later.
     pub(super) fn is_dismissed(&self, trouble: Trouble, since: i64) -> bool {
         let mut dismissals = self.dismissals.iter();
-        dismissals.any(|(code, at)| *code == trouble.as_str() && since <= *at)
+        dismissals.any(|(code, _, at)| *code == trouble.as_str() && since <= *at)
+    }
+
+    /// The same for a subject whose mail does not arrive.
+    pub(super) fn is_subject_dismissed(&self, subject: &Subject, since: i64) -> bool {
+        (self.dismissals.iter()).any(|(_, own, at)| own.as_ref() == Some(subject) && since <= *at)
     }
 
     /// The pauses that nobody has lifted, and that mails of this family may have to wait for.

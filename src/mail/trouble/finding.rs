@@ -126,9 +126,9 @@ pub struct Finding {
     pub fails_health: bool,
     /// Whether it may raise an alarm, or add to one.
     pub is_news: bool,
-    /// Whether its alarm has spoken of most of its mails already, so that it joins that without a post.
+    /// Whether posts have spoken of most of its mails already, so that it needs none of its own.
     pub is_known: bool,
-    /// Whether it is part of an alarm: it is news, or its alarm stands already.
+    /// Whether it is part of an alarm that is reported: it is news, or that stands already.
     pub is_posted: bool,
     /// The scope of its pause, if it has one.
     pub pause: Option<String>,
@@ -181,7 +181,7 @@ impl Finding {
             Subject::AllMail | Subject::Provider(_) | Subject::InDoubtAt(_) => "all email".to_owned(),
             Subject::Family(name) | Subject::App(name) => name.clone(),
             Subject::Domain(name) if is_mailbox_provider(name) || name.contains('.') => format!("email to {name}"),
-            Subject::Domain(_) => "email to one domain".to_owned(),
+            Subject::Domain(hash) => format!("email to one domain [{}]", hash.get(..4).unwrap_or(hash)),
             Subject::Sender(_) => self.family.clone().unwrap_or_default(),
             Subject::Requests { app, family } if family.is_empty() => {
                 format!("an invalid family name from the app {app}")

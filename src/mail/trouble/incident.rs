@@ -5,11 +5,11 @@
 //! Alertmanager calls that inhibition.
 
 use super::alarm::PostState;
-use super::results::Tally;
+use super::results::{Outcome, Tally};
 use super::told::Posts;
 use super::{
-    Facts, Fate, Finding, Health, LATE_MS, Level, Rules, Subject, Trouble, Unsent, arrival, counts, late, lost, pauses,
-    results, stall, sweeps,
+    Facts, Fate, Finding, Health, LATE_MS, Level, Rules, SAMPLE_MAILS, Subject, Trouble, Unsent, arrival, counts, late,
+    lost, pauses, results, stall, sweeps,
 };
 use crate::mail::sorting::StableSort;
 
@@ -129,7 +129,7 @@ pub fn judge(facts: &mut Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
     }
     let mut stops = facts.past_stops.clone();
     stops.extend(facts.alarms.iter().flat_map(|alarm| alarm.stops.clone()));
-    let result_stops = Vec::from_iter(stops.extract_if(.., |stop| stop.level == Level::Result));
+    let watches = Vec::from_iter(stops.extract_if(.., |stop| stop.level == Level::Result));
     let silences = Vec::from_iter(stops.extract_if(.., |stop| stop.level == Level::Sweep));
 
     let mut found = admit(pauses::find(facts, rules, now), &mut stops, facts, rules);
@@ -167,7 +167,7 @@ pub fn judge(facts: &mut Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
     found.extend(late::find_hand_overs(facts, &silences, rules));
     found.extend(sweeps::find(facts, rules, now));
     found.extend(arrival::find(facts, rules, now));
-    stops.extend(result_stops);
+    stops.extend(watches);
     let posts = Posts {
         stops: &stops,
         found: &found,
@@ -175,7 +175,10 @@ pub fn judge(facts: &mut Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
         rules,
     };
     found.extend(results::find(&posts, facts, rules, now));
-    found.extend(counts::find_rates(facts, now).filter(|rate| rate.is_news || facts.alarm(rate.trouble).is_some()));
+    for mut rate in counts::find_rates(facts, now) {
+        rate.is_news &= !found.iter().any(|other| stands_for_rate(other, &rate));
+        found.extend((rate.is_news || facts.alarm(rate.trouble).is_some()).then_some(rate));
+    }
     let has_failed_post = facts.alarms.iter().any(|alarm| alarm.post_state == PostState::Failed);
     found.extend((rules.has_alarm_url && has_failed_post).then(|| Finding::new(Trouble::AlarmsNotDelivered, 1, now)));
     let mut counted = Vec::new();
@@ -184,6 +187,13 @@ pub fn judge(facts: &mut Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
     }
     found.order_by_key(Finding::rank);
     found
+}
+
+/// Whether this finding is about at least half of the bounces that make the rate too high.
+fn stands_for_rate(finding: &Finding, rate: &Finding) -> bool {
+    let are_bounces = finding.trouble == Trouble::MailsBounced || finding.reason == Outcome::Bounced.as_str();
+    let are_most = 2 * finding.mails >= rate.figure || finding.mails >= SAMPLE_MAILS;
+    rate.trouble == Trouble::BouncesHigh && are_bounces && are_most
 }
 
 /// The stall that has ended, and whose alarm stands because this mail still waits.
@@ -235,8 +245,12 @@ fn admit(mut found: Vec<Finding>, stops: &mut Vec<Stop>, facts: &Facts, rules: &
 /// mail once, although two of its pauses may hold it.
 fn complete(finding: &mut Finding, counted: &mut Vec<(Trouble, usize)>, facts: &Facts, rules: &Rules<'_>, now: i64) {
     let alarm = facts.alarm(finding.trouble).filter(|_| finding.trouble.is_posted());
+    finding.is_known |= finding.tally.is_some() && alarm.is_some_and(|alarm| alarm.knows(finding));
     // An alarm that was there first must not be called over.
-    finding.is_posted = finding.is_news || alarm.is_some();
+    finding.is_posted = match finding.is_known {
+        true => alarm.is_some_and(|alarm| alarm.reported_at.is_some()),
+        false => finding.is_news || alarm.is_some(),
+    };
     finding.fails_health |=
         finding.is_news && alarm.is_some_and(|alarm| alarm.is_told_by_health(rules.has_alarm_url, now));
     if let Some(alarm) = alarm.filter(|_| finding.since == now) {

@@ -40,10 +40,10 @@
 //!   bounced (`mails_bounced`) or are put off for ten minutes (`mails_deferred`) and the set-up is blamed, or a provider
 //!   that used to report has no result for them (`results_missing`). Colleagues mostly count as one person, and a large
 //!   family has its 1 % here too.
-//! - Whatever the cause, it is trouble if half of the latest mails of an app, a family or a domain have not arrived
-//!   (`results.rs`). The commonest outcome chooses the code. Neither rule is a stop, or fails `/health`.
-//! - An app's *sweep* (`sweeps.rs`) is `hand_over_late` too if its reports have stopped or have never begun, or if
-//!   its table's mark shuts it out.
+//! - Whatever the cause, it is `not_arriving` if too many of the latest mails of an app, a family or a domain are missing
+//!   (`results.rs`). Neither rule is a stop, or fails `/health`.
+//! - An app's *sweep* (`sweeps.rs`) is `sweep_stopped` if its reports have stopped or have never begun, or if its
+//!   table's mark shuts it out.
 //! - `counts.rs` has the rest, such as one dead letter, one unknown mail that needs a decision, or a stuck queue.
 //!   `recipient_limit` takes twelve stopped mails or three people within an hour.
 //!
@@ -56,8 +56,7 @@
 //! are listed and not posted (`incident.rs`): their lateness, their loss, and a stall under a pause. The post of its
 //! end counts what was lost, and those losses are not posted afterwards. The mails that it has delayed get ten more
 //! minutes. Dead letters and unknown mails that need a decision are always posted. The rule about results posts only
-//! the mails that no other alarm has spoken of (`told.rs`). `alarm.rs` posts each code when it begins and ends, for each
-//! new family or cause, when it has grown severalfold, and once a day while new mails come to it.
+//! the mails that no other alarm has spoken of (`told.rs`). `alarm.rs` groups the posts of each code.
 //! An operator can dismiss the alarm of a stall or a loss, which ends it. Without `ALARM_URL`, whatever would be posted
 //! fails `/health` for 15 minutes.
 

@@ -1,8 +1,8 @@
-//! Says which missing mails the team has heard of already. The rule about results is a lesser trouble than all others,
-//! and posts only the rest.
+//! Says which missing mails the team has heard of. The rule about results is a lesser trouble than all others, so a
+//! subject whose mails they have posted is listed, and gets no post of its own.
 
-use super::results::{Latest, Outcome, Told, Watch};
-use super::{Facts, Finding, LATE_MS, Level, Rules, Stop, Subject, Trouble};
+use super::results::{Latest, Outcome, Tally};
+use super::{Facts, Finding, Level, Rules, Stop, Subject, Trouble};
 use crate::mail::blame::Blame;
 
 /// The stops of all alarms, also of those that have ended, and the other rules' findings.
@@ -14,26 +14,17 @@ pub(super) struct Posts<'a> {
 }
 
 impl Posts<'_> {
-    fn is_covered(&self, mail: &Latest, stop: &Stop) -> bool {
-        if stop.level == Level::Result {
-            // One that lasts is judged anew.
-            let judged_until = stop.until.map(|until| until.saturating_sub(LATE_MS));
-            return Some(mail.at) <= judged_until && mail.is_of(&stop.subject, self.rules);
-        }
-        let is_for_its_sender = matches!(stop.subject, Subject::Sender(_)) && mail.result == Outcome::Failed;
-        // No stop says anything of a mail that was accepted, or that a block has kept from being tried.
-        (is_for_its_sender || mail.is_of(&stop.subject, self.rules))
-            && !mail.is_accepted
-            && mail.result != Outcome::Blocked
-            && mail.ended_at.is_none_or(|at| stop.since <= at)
-            && stop.until.is_none_or(|until| mail.at <= until)
+    fn has(&self, subject: &Subject, mail: &Latest) -> bool {
+        *subject == Subject::App(mail.own_app.clone())
+            || *subject == Subject::Domain(mail.domain.clone())
+            || subject.has_family(&mail.family, self.rules)
     }
 
-    /// The other rules' findings for this mail and what has become of it. None is about an address or a block.
-    fn findings_about(&self, mail: &Latest) -> impl Iterator<Item = &Finding> {
+    /// The other rule that may speak of this mail. None is about an address or a block.
+    fn rule_for(&self, mail: &Latest) -> Option<Trouble> {
         let blames_set_up = mail.fault.is_some_and(Blame::is_set_up);
         let is_urgent = self.rules.family(&mail.family).is_some_and(|family| family.urgent);
-        let trouble = match mail.result {
+        match mail.result {
             _ if mail.fault.is_some_and(Blame::is_address) => None,
             Outcome::Arrived | Outcome::AddressRefused | Outcome::Blocked | Outcome::OnProvidersList => None,
             Outcome::Bounced => blames_set_up.then_some(Trouble::MailsBounced),
@@ -42,65 +33,59 @@ impl Posts<'_> {
             Outcome::Dropped => Some(Trouble::MailsDropped),
             Outcome::Failed => Some(Trouble::MailsFailed),
             Outcome::Expired => Some(Trouble::MailsExpired),
-        };
-        let found = self.found.iter();
-        found.filter(move |finding| {
-            finding.is_news
-                && trouble.is_some_and(|own| finding.trouble == own.as_str())
-                && mail.is_of(&finding.subject, self.rules)
-        })
-    }
-}
-
-impl Told for Posts<'_> {
-    fn watches(&self) -> Vec<Watch<'_>> {
-        let mut watches = Vec::new();
-        for alarm in &self.facts.alarms {
-            let is_its = |own: &Trouble| *own == alarm.code.as_str() && own.entry().level == Level::Result;
-            watches.extend(alarm.stops.iter().filter_map(|stop| {
-                Some(Watch {
-                    trouble: Trouble::ALL.into_iter().find(is_its)?,
-                    subject: &stop.subject,
-                    since: stop.since,
-                    tally: stop.tally.as_ref()?,
-                })
-            }));
         }
-        watches
     }
 
-    fn covers(&self, mail: &Latest) -> bool {
-        let is_loss = |finding: &Finding| finding.level > Level::Result;
-        let losses = [
-            (Outcome::Failed, Trouble::MailsFailed),
-            (Outcome::Expired, Trouble::MailsExpired),
-        ];
-        let is_dismissed = |(result, trouble)| mail.result == result && self.facts.is_dismissed(trouble, mail.at);
-        self.stops.iter().any(|stop| self.is_covered(mail, stop))
-            || self.findings_about(mail).any(is_loss)
-            || losses.into_iter().any(is_dismissed)
-    }
-
-    fn has_posted(&self, mail: &Latest) -> bool {
-        self.findings_about(mail).any(|finding| {
-            let told_at = self.facts.alarm(finding.trouble).and_then(|alarm| alarm.told_at);
-            // A post names only what most servers object to.
-            Some(mail.at) <= told_at && finding.fault.is_none_or(|named| mail.fault == Some(named))
+    fn findings_about(&self, mail: &Latest) -> impl Iterator<Item = &Finding> {
+        let rule = self.rule_for(mail);
+        self.found.iter().filter(move |own| {
+            own.is_news && rule.is_some_and(|rule| own.trouble == rule.as_str()) && self.has(&own.subject, mail)
         })
     }
 
-    fn has_dismissed(&self, mail: &Latest) -> bool {
-        // A subject's alarm has had one code for all outcomes, and its watch has ended soon after the dismissal.
-        let has_ended_its_watch = |at: i64| {
-            let mut stops = self.stops.iter();
-            stops.any(|stop| {
-                let ended = stop
-                    .until
-                    .is_some_and(|until| (at..at.saturating_add(LATE_MS)).contains(&until));
-                stop.level == Level::Result && ended && mail.is_of(&stop.subject, self.rules)
-            })
+    /// The subjects that are in trouble so far, and were not dismissed.
+    pub(super) fn watches(&self) -> impl Iterator<Item = (&Stop, &Tally)> {
+        let watches = self.stops.iter().filter_map(|stop| Some((stop, stop.tally.as_ref()?)));
+        watches.filter(|(stop, tally)| !self.facts.is_subject_dismissed(&stop.subject, tally.last_at))
+    }
+
+    /// Whether this missing mail does not count: a stop or a loss stands for it, or it was dismissed.
+    pub(super) fn cover(&self, mail: &Latest) -> bool {
+        // No stop says anything of a mail that was accepted, or that a block has kept from being tried.
+        let is_stopped = |stop: &Stop| {
+            let is_for_its_sender = matches!(stop.subject, Subject::Sender(_)) && mail.result == Outcome::Failed;
+            (stop.level > Level::Result && !mail.is_accepted && mail.result != Outcome::Blocked)
+                && (is_for_its_sender || self.has(&stop.subject, mail))
+                && mail.ended_at.is_none_or(|at| stop.since <= at)
+                && stop.until.is_none_or(|until| mail.at <= until)
         };
-        let mut dismissals = self.facts.dismissals.iter().filter(|(_, at)| mail.at <= *at);
-        dismissals.any(|(code, at)| *code == mail.result.trouble().as_str() || has_ended_its_watch(*at))
+        self.stops.iter().any(is_stopped)
+            || self.findings_about(mail).any(|finding| finding.level > Level::Result)
+            || (self.rule_for(mail)).is_some_and(|rule| self.facts.is_dismissed(rule, mail.at))
+            || self.facts.is_subject_dismissed(&mail.subject, mail.at)
+    }
+
+    /// Whether posts have spoken of at least half of these missing mails, which are listed with the newest first.
+    ///
+    /// Another rule's alarm stands for a day, so it speaks only of trouble that has gone on since its post. All mail and
+    /// an app only add up the other subjects, whose alarm goes on counting.
+    pub(super) fn have_told_most(&self, missing: &[&Latest]) -> bool {
+        let reported_at = |trouble| self.facts.alarm(trouble).and_then(|alarm| alarm.reported_at);
+        let since = missing.last().map_or(0, |first| first.at);
+        let is_told = |mail: &&&Latest| {
+            let watches = || {
+                self.watches()
+                    .filter(|(stop, own)| own.commonest == mail.result && self.has(&stop.subject, mail))
+            };
+            let is_sum = matches!(mail.subject, Subject::AllMail | Subject::App(_));
+            (watches().next().is_some() && (is_sum || Some(mail.at) <= reported_at(Trouble::NotArriving)))
+                || self.findings_about(mail).any(|other| {
+                    // A post names only what most servers object to.
+                    other.fault.is_none_or(|named| mail.fault == Some(named))
+                        && (watches().any(|(_, own)| own.is_half)
+                            || reported_at(other.trouble).is_none_or(|at| since <= at))
+                })
+        };
+        2 * missing.iter().filter(is_told).count() >= missing.len()
     }
 }

@@ -30,7 +30,7 @@ const MESSAGE_CHARS_MAX: usize = 2_000;
 /// Logs the alarms that are over, and those that are reported now.
 pub(crate) fn log(world: &impl World, plan: &Plan, findings: &[Finding]) {
     let code = |alarm: &Alarm| ("alarm", Field::Code(alarm.code.as_str()));
-    for (alarm, _) in plan.ended.iter().filter(|(alarm, _)| alarm.told_at.is_some()) {
+    for (alarm, _) in plan.ended.iter().filter(|(alarm, _)| alarm.reported_at.is_some()) {
         world.log().write(Level::Info, LogCode::AlarmOver, &[code(alarm)]);
     }
     for alarm in plan.standing.iter().filter(|alarm| plan.reported.contains(&alarm.code)) {
@@ -57,7 +57,8 @@ pub(crate) async fn post(
     missed_ticks: i64,
 ) {
     let Some(url) = &config.alarm_url else { return };
-    let (alarms, known): (Vec<_>, Vec<_>) = raised.iter().partition(|alarm| alarm.is_to_be_posted());
+    let reported = raised.iter().filter(|alarm| alarm.reported_at.is_some());
+    let (alarms, known): (Vec<_>, Vec<_>) = reported.partition(|alarm| alarm.is_to_be_posted());
     if (alarms.is_empty() && ended.is_empty()) || !subrequests.try_take(ALARMS_COST) {
         return;
     }
@@ -123,7 +124,7 @@ fn body(
         listed_ends.push(json!({
             "alarm": alarm.code, "since": time(alarm.since), "until": time(alarm.until), "how": alarm.ending.as_str(),
             "late": alarm.late, "waiting": alarm.waiting, "expired": alarm.expired, "failed": alarm.failed,
-            "unknown": alarm.unknown, "text": text, "link": link,
+            "unknown": alarm.unknown, "missing": alarm.missing, "text": text, "link": link,
         }));
     }
     if !ended.is_empty() && !known.is_empty() {

@@ -1,21 +1,38 @@
 //! Words the findings of the rule about results: how many of how many, what became of most, and what to do.
 
-use crate::mail::blame::Blame;
+use crate::mail::sorting::StableSort;
 use crate::mail::trouble::results::{Outcome, Tally};
 use crate::mail::trouble::{Finding, Subject};
 
+/// The results of so many subjects get sentences of their own.
+const SUBJECTS_MAX: usize = 3;
+/// So many arrivals in a row may show a cure.
+const CURED_MAILS_MIN: i64 = 6;
+
+/// The sentences about all mail and the newest other subjects, the worst first. Equal figures are said once.
+pub(super) fn news(findings: &[&Finding]) -> String {
+    let mut shown = findings.to_vec();
+    shown.order_by_key(|finding| {
+        (
+            finding.subject != Subject::AllMail,
+            -finding.since,
+            finding.outbox_id.clone(),
+        )
+    });
+    shown.dedup_by_key(|finding| (finding.figure, finding.out_of, finding.outbox_id.clone()));
+    shown.truncate(SUBJECTS_MAX);
+    shown.order_by_key(|finding| -1_000 * finding.figure / finding.out_of.max(1));
+    Vec::from_iter(shown.into_iter().filter_map(sentences)).join(" ")
+}
+
 /// Such as `8 of the last 12 emails to Gmail have not arrived. 7 of them bounced.`
-pub(super) fn news(finding: &Finding) -> Option<String> {
+fn sentences(finding: &Finding) -> Option<String> {
     let (name, tally) = (&finding.name, finding.tally.as_ref()?);
     let whose = match finding.subject {
         Subject::Domain(_) => name.trim_start_matches("email").to_owned(),
         Subject::Family(_) => format!(" of the family {name}"),
         Subject::App(_) => format!(" from the app {name}"),
-        Subject::AllMail
-        | Subject::Provider(_)
-        | Subject::InDoubtAt(_)
-        | Subject::Sender(_)
-        | Subject::Requests { .. } => String::new(),
+        _ => String::new(),
     };
     let Tally { missing, of, alike, .. } = tally;
     let (how_many, fate) = (
@@ -26,8 +43,12 @@ pub(super) fn news(finding: &Finding) -> Option<String> {
         },
         words(tally).0,
     );
+    let cure = match tally.arrived_since {
+        arrived @ CURED_MAILS_MIN.. => format!(" The latest {arrived} have arrived."),
+        _ => String::new(),
+    };
     Some(format!(
-        "{missing} of the last {of} emails{whose} have not arrived. {how_many} of them {fate}."
+        "{missing} of the last {of} emails{whose} have not arrived. {how_many} of them {fate}.{cure}"
     ))
 }
 
@@ -38,7 +59,7 @@ pub(super) fn advice(tally: &Tally) -> &'static str {
 
 fn words(tally: &Tally) -> (&'static str, &'static str) {
     match tally.commonest {
-        Outcome::Bounced if tally.fault.is_some_and(Blame::is_address) => (
+        Outcome::Bounced if tally.blames_address => (
             "bounced for the address",
             "Open an email's page to see whether its address is good. If it is, follow Bounces for good addresses in docs/runbook.md. If bots enter such addresses, protect the app's form.",
         ),

@@ -14,9 +14,9 @@ use crate::mail::numbers::{counted, duration, exact_duration, grouped};
 use crate::mail::phrase::phrase;
 use crate::mail::providers::PAUSE_PREFIX;
 use crate::mail::rates::{as_percent, is_bounce_or_complaint_reason, per_million};
-use crate::mail::sorting::{StableSort, distinct};
+use crate::mail::sorting::distinct;
 use crate::mail::time::Millis;
-use crate::mail::trouble::alarm::{causes_of, figure_of};
+use crate::mail::trouble::alarm::{causes_of, figure_of, mails_of};
 use crate::mail::trouble::arrival::NO_EVENTS;
 use crate::mail::trouble::stall::Ending;
 use crate::mail::trouble::{Finding, Level, SAMPLE_MAILS, Subject, Trouble, Unit, mail_page};
@@ -29,8 +29,6 @@ const MANY_MAILS: i64 = 500;
 const MISSED_TICKS_MIN: i64 = 3;
 /// More causes or fields than these are only counted.
 const NAMES_MAX: usize = 8;
-/// The results of so many subjects get sentences of their own.
-const RESULTS_MAX: usize = 3;
 
 /// The one of a trouble's findings that its text advises on. A pause that needs a person comes first. Among equals it
 /// is the newest, since the earlier ones have had their posts.
@@ -58,8 +56,7 @@ fn naming(start: &str, names: &[&str]) -> String {
 /// What has happened to how many mails, and the cause that was seen.
 pub fn event(main: &Finding, findings: &[&Finding]) -> String {
     let entry = main.trouble.entry();
-    let sum = |of: fn(&Finding) -> i64| findings.iter().map(|finding| of(finding)).sum::<i64>();
-    let (count, expired) = (sum(|finding| finding.mails), sum(|finding| finding.expired));
+    let (count, expired) = (mails_of(findings), findings.iter().map(|finding| finding.expired).sum());
     let mails = match count {
         0 if main.level >= Level::Queue => Some("New emails".to_owned()),
         0 => size(main.trouble, findings),
@@ -67,14 +64,7 @@ pub fn event(main: &Finding, findings: &[&Finding]) -> String {
     };
     let rate = as_percent(per_million(main.figure, main.out_of) / 100);
     let mut text = match (entry.news, mails) {
-        _ if main.level == Level::Result => {
-            // All mail always has a sentence, since it stands for the subjects that get none.
-            let mut shown = findings.to_vec();
-            shown.order_by_key(|finding| (finding.subject != Subject::AllMail, -finding.since));
-            shown.truncate(RESULTS_MAX);
-            shown.order_by_key(|finding| -finding.since);
-            Vec::from_iter(shown.into_iter().filter_map(results::news)).join(" ")
-        }
+        _ if main.level == Level::Result => results::news(findings),
         ("", None) => format!("{}.", entry.title),
         ("", Some(size)) => format!("{}: {size}.", entry.title),
         (news, mails) => news
@@ -265,9 +255,7 @@ pub fn size(trouble: Trouble, findings: &[&Finding]) -> Option<String> {
             let largest = findings.iter().max_by_key(|finding| finding.figure)?;
             format!("{} of the last {} emails", largest.figure, largest.out_of)
         }
-        _ if entry.may_dismiss && trouble != Trouble::MailsDropped => {
-            sampled(findings.iter().map(|finding| finding.mails).sum())
-        }
+        _ if entry.may_dismiss && trouble != Trouble::MailsDropped => sampled(mails_of(findings)),
         Unit::Count(thing) => counted(figure, thing),
         Unit::Rate => counted(figure, "email"),
         Unit::Families => format!("{figure} {}", if figure == 1 { "family" } else { "families" }),
@@ -311,35 +299,44 @@ pub fn outcome(alarm: &EndedAlarm) -> String {
         (Ending::Cleared, Trouble::RowsLate | Trouble::QueueStuck | Trouble::QueueRefuses) => {
             "No email is overdue for it any more. If the emails have only expired, the fault may still be there."
         }
-        (Ending::Cleared, Trouble::MailsBounced | Trouble::MailsDropped) => {
-            "Little or no email has been lost that way lately, or those emails were sent again or are no longer wanted. Sealpost sends none again by itself, and blocked recipients stay blocked."
-        }
-        (Ending::Cleared, Trouble::MailsDeferred | Trouble::DeliveriesLate) => {
-            "Those emails have their results now, or later email has been delivered. A server may still be putting some of the earlier ones off."
-        }
-        (Ending::Cleared, Trouble::HandOverLate) => {
-            "No app's sweep is overdue any more, and the rows that came late from an outbox have reached Sealpost."
-        }
+        (Ending::Cleared, code) if code.is_about_arrival() => "Few or none of the latest emails are missing that way.",
+        (Ending::Cleared, Trouble::HandOverLate) => "No row has come late from an outbox within the last day.",
+        (Ending::Cleared, Trouble::SweepShutOut) => "No app's sweep is overdue any more.",
         (Ending::Cleared, Trouble::OutcomesUnknown) => "No unknown email needs a decision any more.",
         (Ending::Cleared, _) => "Its condition no longer holds.",
     };
-    if alarm.code == Trouble::RequestsRefused {
-        let mails = counted(alarm.failed, "request");
-        return format!(
-            "{how} Sealpost had refused {mails}. Rows that are still in an app's outbox need correcting, unless deploying mail/ was the cure. Other emails go out only if the app sends them again."
-        );
+    let [late, waiting, expired, failed, unknown, missing] = [
+        alarm.late,
+        alarm.waiting,
+        alarm.expired,
+        alarm.failed,
+        alarm.unknown,
+        alarm.missing,
+    ]
+    .map(|count| {
+        format!(
+            "{}{}",
+            if count < MANY_MAILS { "" } else { "at least " },
+            grouped(count)
+        )
+    });
+    let (is_refusal, is_arrival) = (alarm.code == Trouble::RequestsRefused, alarm.code.is_about_arrival());
+    match alarm.missing {
+        0 if is_refusal => return format!("{how} Sealpost has since accepted the emails that it had refused."),
+        0 if is_arrival => return format!("{how} No email from that time is known to be still missing."),
+        _ if is_refusal => {
+            return format!(
+                "{how} Emails that are still refused: {missing}. Rows of an app's outbox stay there until you correct them, and other emails go out only if the app sends them again."
+            );
+        }
+        _ if is_arrival => {
+            return format!(
+                "{how} Emails from that time that have still not arrived, or have no result: {missing}. Sealpost sends none again by itself, and blocked recipients stay blocked."
+            );
+        }
+        _ if alarm.code.entry().level <= Level::Result => return how.to_owned(),
+        _ => {}
     }
-    if alarm.code.entry().level == Level::Apart {
-        return how.to_owned();
-    }
-    let [late, waiting, expired, failed, unknown] =
-        [alarm.late, alarm.waiting, alarm.expired, alarm.failed, alarm.unknown].map(|count| {
-            if count < MANY_MAILS {
-                grouped(count)
-            } else {
-                format!("at least {}", grouped(count))
-            }
-        });
     format!(
         "{how} Emails meanwhile: {late} sent late, {waiting} still on their way, {expired} expired, {failed} failed, {unknown} unknown."
     )

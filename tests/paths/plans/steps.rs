@@ -100,6 +100,8 @@ async fn cover_operators(tour: &mut Tour) {
 impl Tour {
     async fn cover_arrival(&mut self) {
         let world = Box::pin(crate::arrival::world_after_an_incident()).await;
+        world.clock.advance(MINUTE);
+        world.tick().await;
         let usual = std::mem::replace(&mut self.world, world);
         self.collect_statements().await;
         self.world = usual;

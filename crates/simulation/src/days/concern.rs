@@ -10,8 +10,8 @@ const BEFORE_PROVIDER: [&str; 3] = ["through", "provider", "fallback"];
 /// These may stand within a list of providers.
 const AMONG_PROVIDERS: [&str; 3] = ["amazon", "and", "or"];
 
-/// The codes under which a post may say how many of the latest mails have not arrived.
-const RESULT_CODES: [&str; 4] = ["mails_bounced", "mails_deferred", "results_missing", "mails_dropped"];
+/// The code under which a post says how many of the latest mails have not arrived.
+const NOT_ARRIVING: &str = "not_arriving";
 
 /// Where a recipient has their mailbox.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -197,10 +197,18 @@ impl Alarm {
         let text = text.to_lowercase();
         let subjects = text.split("\n\n").flat_map(|paragraph| {
             let shares = Vec::from_iter(paragraph.split(". ").map(Subject::read).filter(Subject::is_share));
-            let mut subjects = if shares.len() > 1 {
-                shares
-            } else {
-                vec![Subject::read(paragraph)]
+            // Each subject of a share is listed, also where it has no sentence.
+            let listed = paragraph.split_once("this concerns:").into_iter();
+            let listed = listed.flat_map(|(_, list)| list.split("), "));
+            let mut subjects = match shares.first() {
+                Some(first) => {
+                    let listed = listed.map(|name| Subject {
+                        size: first.size,
+                        ..Subject::read(&format!("concerns {name}"))
+                    });
+                    Vec::from_iter(shares.iter().cloned().chain(listed))
+                }
+                None => vec![Subject::read(paragraph)],
             };
             let in_all = paragraph
                 .split_once("in all,")
@@ -222,18 +230,14 @@ impl Alarm {
         }
     }
 
+    /// Whether it tells of this mail. A share of the latest mails has all fates in it.
     pub fn concerns(&self, mail: &Missing) -> bool {
-        mail.is_meant_by(&self.code) && self.subjects.iter().any(|subject| subject.covers(mail))
-    }
-
-    /// Like `concerns`, but a share of the latest mails has all fates in it, and only the commonest gives it its code.
-    pub fn counts(&self, mail: &Missing) -> bool {
         self.sizes_about(mail).next().is_some()
     }
 
     /// The size that each subject gives, of those that count this mail.
     pub fn sizes_about(&self, mail: &Missing) -> impl Iterator<Item = Size> {
-        let (is_meant, is_result) = (mail.is_meant_by(&self.code), RESULT_CODES.contains(&self.code.as_str()));
+        let (is_meant, is_result) = (mail.is_meant_by(&self.code), self.code == NOT_ARRIVING);
         let subjects = self.subjects.iter();
         subjects
             .filter(move |subject| (is_meant || (is_result && subject.is_share())) && subject.covers(mail))

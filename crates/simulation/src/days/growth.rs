@@ -30,7 +30,7 @@ fn mails_of<'a>(record: &Record, all: &'a [Wanted], alarm: &Alarm) -> Vec<&'a Wa
     let mails = all
         .iter()
         .filter(|mail| earlier.is_none_or(|(at, _)| mail.asked_at >= *at));
-    Vec::from_iter(mails.filter(|mail| alarm.counts(&mail.missing(record))))
+    Vec::from_iter(mails.filter(|mail| alarm.concerns(&mail.missing(record))))
 }
 
 /// Those that have been missing for so long at this time.

@@ -24,6 +24,8 @@ const HARMLESS_WAIT_MS: i64 = 90_000;
 const UNKNOWN_MAILS: &str = "outcomes_unknown";
 /// Sealpost learns of an acceptance after the provider, and posts after it has counted. Both take less than this.
 const LAG_MS_MAX: i64 = SECOND_MS;
+/// A further post of an alarm comes with the first tick that is ten minutes after its last.
+const GROUPED_MS: Range<i64> = 10 * MINUTE_MS..11 * MINUTE_MS + LAG_MS_MAX;
 
 /// What the chat and an uptime monitor got, each with its time.
 #[derive(Default)]
@@ -63,6 +65,16 @@ impl Reports {
         })
     }
 
+    /// The same, where a post that had to wait ten minutes for the last one of its alarm counts from that one.
+    pub fn standing_grouped(&self) -> impl Iterator<Item = (&Alarm, Range<i64>)> {
+        self.standing().map(|(alarm, time)| {
+            let last = self.standing().find(|(last, stood)| {
+                last.code == alarm.code && stood.end == time.end && GROUPED_MS.contains(&(alarm.at - last.at))
+            });
+            (alarm, last.map_or(time.start, |(last, _)| last.at)..time.end)
+        })
+    }
+
     pub fn standing_at(&self, at: i64) -> impl Iterator<Item = &str> {
         self.standing()
             .filter_map(move |(alarm, time)| time.contains(&at).then_some(alarm.code.as_str()))
@@ -71,7 +83,7 @@ impl Reports {
     /// The longest part of this time in which no posted alarm stood that concerns this mail.
     pub fn longest_silence_ms(&self, mail: &Missing, time: Range<i64>) -> i64 {
         let (mut silent_from, mut longest) = (time.start, 0);
-        for (_, stood) in self.standing().filter(|(alarm, _)| alarm.concerns(mail)) {
+        for (_, stood) in self.standing_grouped().filter(|(alarm, _)| alarm.concerns(mail)) {
             longest = longest.max(stood.start.min(time.end) - silent_from);
             silent_from = silent_from.max(stood.end.min(time.end));
         }

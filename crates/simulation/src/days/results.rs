@@ -1,4 +1,5 @@
-//! The promise that knows no cause: if half of the latest mails have not arrived, the team hears of it.
+//! The promise that knows no cause: if half of the latest mails have not arrived, or a quarter of all, the team hears
+//! of it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -18,6 +19,9 @@ const AGE_MS_MAX: i64 = 7 * DAY_MS;
 const MISSING_MIN: usize = 6;
 /// Trouble is over when at most one in so many is missing.
 const MAILS_PER_MISSING_AT_END: usize = 6;
+/// For all mail, a quarter of so many is trouble too, until at most two are missing.
+const QUARTER_OF: usize = 32;
+const QUARTER_OVER_AT: usize = 2;
 /// Somebody who looks each minute may miss a shorter time in which half is missing.
 const NOTICEABLE_MS: i64 = 2 * MINUTE_MS;
 
@@ -81,6 +85,8 @@ impl Wanted {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Subject {
     App,
+    /// The same mails, of which a quarter is trouble.
+    Quarter,
     Family(&'static str),
     Domain(String),
 }
@@ -104,7 +110,11 @@ fn latest<'a>(record: &Record, subject: &Subject, mails: &[&'a Wanted], at: i64)
         .iter()
         .rev()
     {
-        if mail.asked_at < at - AGE_MS_MAX || (latest.len() >= LATEST_MAILS && mail.asked_at <= due_by - BUSY_MS) {
+        let is_full = match subject {
+            Subject::Quarter => latest.len() >= QUARTER_OF,
+            _ => latest.len() >= LATEST_MAILS && mail.asked_at <= due_by - BUSY_MS,
+        };
+        if mail.asked_at < at - AGE_MS_MAX || is_full {
             break;
         }
         let counts_once = !day.repeats.is_empty() && (counts_people || day.mails[mail.number].family.is_urgent());
@@ -129,7 +139,7 @@ fn shortfalls_of<'a>(record: &Record, subject: &Subject, mails: &[&'a Wanted]) -
             let arrivals = mails.iter().filter(|mail| mail.lost_at.is_none());
             arrivals.filter_map(|mail| mail.arrived_at).min().unwrap_or(i64::MAX)
         }
-        Subject::App | Subject::Family(_) | Subject::Domain(_) => 0,
+        Subject::App | Subject::Quarter | Subject::Family(_) | Subject::Domain(_) => 0,
     };
     let changes = mails.iter().flat_map(|mail| {
         let due_at = mail.asked_at + RESULT_WITHIN_MS;
@@ -150,7 +160,14 @@ fn shortfalls_of<'a>(record: &Record, subject: &Subject, mails: &[&'a Wanted]) -
         let (judged, until) = (missing.len(), changes.get(index + 1).copied().unwrap_or(end));
         missing.retain(|mail| mail.is_missing_at(at));
         let trouble = troubles.last_mut().expect("never empty");
-        if are_half(missing.len(), judged) {
+        let (is_trouble, is_over) = match subject {
+            Subject::Quarter => (4 * missing.len() >= QUARTER_OF, missing.len() <= QUARTER_OVER_AT),
+            _ => (
+                are_half(missing.len(), judged),
+                missing.len() * MAILS_PER_MISSING_AT_END <= judged,
+            ),
+        };
+        if is_trouble {
             match trouble.last_mut().filter(|last| last.until == at) {
                 Some(last) => last.until = until,
                 None => trouble.push(Shortfall {
@@ -160,7 +177,7 @@ fn shortfalls_of<'a>(record: &Record, subject: &Subject, mails: &[&'a Wanted]) -
                     missing,
                 }),
             }
-        } else if missing.len() * MAILS_PER_MISSING_AT_END <= judged && !trouble.is_empty() {
+        } else if is_over && !trouble.is_empty() {
             troubles.push(Vec::new());
         }
     }
@@ -171,7 +188,12 @@ fn troubles<'a>(record: &Record, all: &'a [Wanted]) -> Vec<Vec<Shortfall<'a>>> {
     let (day, mut subjects) = (&record.day, BTreeMap::<_, Vec<_>>::new());
     for mail in all {
         let family = Subject::Family(rules_of(day, day.mails[mail.number].family).name);
-        for subject in [Subject::App, family, Subject::Domain(day.domain_of(mail.number))] {
+        for subject in [
+            Subject::App,
+            Subject::Quarter,
+            family,
+            Subject::Domain(day.domain_of(mail.number)),
+        ] {
             subjects.entry(subject).or_default().push(mail);
         }
     }
@@ -199,8 +221,8 @@ pub fn unposted(record: &Record) -> Option<Breach> {
         let first = trouble.iter().find(|one| one.until - one.from >= NOTICEABLE_MS)?;
         let deadline = first.from - RESULT_WITHIN_MS + HEARD_WITHIN_MS;
         let is_told = |mail: &&&Wanted| {
-            let (missing, mut standing) = (mail.missing(record), record.reports.standing());
-            standing.any(|(alarm, time)| time.start <= deadline && time.end > mail.asked_at && alarm.counts(&missing))
+            let (missing, mut standing) = (mail.missing(record), record.reports.standing_grouped());
+            standing.any(|(alarm, time)| time.start <= deadline && time.end > mail.asked_at && alarm.concerns(&missing))
         };
         let (missing, told) = (first.missing.len(), first.missing.iter().filter(is_told).count());
         (deadline <= record.watched_until() && 2 * told < missing).then(|| {

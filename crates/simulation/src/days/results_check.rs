@@ -38,7 +38,7 @@ fn silent(day: &Day) -> Record {
 #[track_caller]
 fn only_second_is_trouble(days: [Day; 2]) {
     tells_apart("R23", days.each_ref().map(silent));
-    let [calm, troubled] = days.map(|day| played(&day, &[(0, "mails_dropped", SHARE)]));
+    let [calm, troubled] = days.map(|day| played(&day, &[(0, "not_arriving", SHARE)]));
     tells_apart("R10", [troubled, calm]);
 }
 
@@ -46,6 +46,9 @@ pub fn check_shares() {
     let slowly = |letters| written(letters, HOUR_MS);
     only_second_is_trouble([".xxxxx", ".xxxxxx"].map(slowly));
     only_second_is_trouble(["x.......xxxxx", "x......xxxxx"].map(slowly));
+    // A quarter of all mail is trouble too.
+    let every_fourth = |first: &str| written(&format!(".{first}{}", "x...".repeat(7)), HOUR_MS);
+    only_second_is_trouble(["x.......", "x..."].map(every_fourth));
     // Six must fit into a week, with the time that it takes to notice them.
     only_second_is_trouble([7 * DAY_MS / 5, 7 * DAY_MS / 5 - 3 * MINUTE_MS].map(|gap_ms| written(".xxxxxx", gap_ms)));
     // A busy app's latest mails are all of five minutes. These 13 are judged together until the first is older.
@@ -56,7 +59,7 @@ pub fn check_shares() {
             .for_each(|mail| mail.asked_at = older_s * SECOND_MS);
         // A longer watch would see the latest twelve alone.
         day.watched_until = (older_s + 601) * SECOND_MS;
-        played(&day, &[(0, "mails_dropped", SHARE)])
+        played(&day, &[(0, "not_arriving", SHARE)])
     };
     tells_apart("R10", [300, 298].map(first_is_older));
     // Seven later arrivals end a share, which must have lasted for two minutes.
@@ -133,13 +136,23 @@ pub fn check_share_posts() {
     tells_apart("R23", [21, 22].map(|minute| posted(minute, "mails_bounced", "")));
     tells_apart(
         "R23",
-        ["mails_bounced", "bounces_high"].map(|code| posted(21, code, SHARE)),
+        ["not_arriving", "bounces_high"].map(|code| posted(21, code, SHARE)),
     );
-    tells_apart("R23", [SHARE, "6 emails"].map(|text| posted(21, "mails_dropped", text)));
+    tells_apart("R23", [SHARE, "6 emails"].map(|text| posted(21, "not_arriving", text)));
     for other in ["to one domain", "to example.com", "of the family receipt"] {
         let texts = ["to Gmail", other].map(|whom| format!("6 of the last 7 emails {whom} have not arrived."));
-        tells_apart("R23", texts.map(|text| played(&six, &[(21, "mails_bounced", &text)])));
+        tells_apart("R23", texts.map(|text| played(&six, &[(21, "not_arriving", &text)])));
     }
+    // A further post of an alarm may have waited for ten minutes.
+    let other = (
+        20,
+        "not_arriving",
+        "6 of the last 7 emails of the family receipt have not arrived.",
+    );
+    tells_apart(
+        "R23",
+        [30, 32].map(|minute| played(&six, &[other, (minute, "not_arriving", SHARE)])),
+    );
     // An alarm that ends tells of the mails before its end, which must be half.
     let ended = |second: i64| {
         let mut record = posted(1, "mails_bounced", "");
@@ -151,12 +164,12 @@ pub fn check_share_posts() {
     let twice = |arrivals: usize| {
         let mut record = played(
             &written(&format!(".xxxxxx{}xxxxxx", ".".repeat(arrivals)), HOUR_MS),
-            &[(6 * 60, "mails_dropped", SHARE)],
+            &[(6 * 60, "not_arriving", SHARE)],
         );
         record
             .reports
             .ends
-            .push((7 * HOUR_MS, json!({ "alarm": "mails_dropped" })));
+            .push((7 * HOUR_MS, json!({ "alarm": "not_arriving" })));
         record
     };
     tells_apart("R23", [9, 10].map(twice));

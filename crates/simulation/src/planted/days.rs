@@ -267,8 +267,8 @@ pub static ALL: [DayBug; 36] = [
         day: "refused-password-smtp",
         breaks: "R28",
         sql: &[(
-            "told_at, told_figure, unheard, apps, stops FROM",
-            "told_at, 1000 AS told_figure, unheard, apps, stops FROM",
+            "reported_at, reported_size, post_state, causes, stops FROM",
+            "reported_at, 1000 AS reported_size, post_state, causes, stops FROM",
         )],
     },
 ];

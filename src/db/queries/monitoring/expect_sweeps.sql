@@ -1,2 +1,3 @@
--- Begins to watch the sweeps of :app; see sweeps.sql.
-INSERT INTO tallies (name, family, value, request) VALUES ('sweep', :app, 0, :now) ON CONFLICT DO NOTHING
+-- Begins to watch the sweeps of :app.
+INSERT INTO outbox_sweeps (app, watched_since) VALUES (:app, :now)
+ON CONFLICT (app) DO UPDATE SET watched_since = :now WHERE watched_since IS NULL

@@ -1,2 +1,2 @@
--- Has a row if the sweeps of :app are watched; see sweeps.sql.
-SELECT 1 FROM tallies WHERE name = 'sweep' AND family = :app
+-- Has a row if the sweeps of :app are watched.
+SELECT 1 FROM outbox_sweeps WHERE app = :app AND watched_since IS NOT NULL

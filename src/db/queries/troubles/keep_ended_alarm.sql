@@ -5,11 +5,11 @@
 INSERT OR IGNORE INTO outbox_ended_alarms
   (code, since, until, ending, concerned, stops, late, waiting, expired, failed, unknown, is_to_be_posted)
 SELECT
-  code, :began_at, :now, :ending, apps, :stops, late, waiting, expired,
+  code, :began_at, :now, :ending, causes, :stops, late, waiting, expired,
   -- A refused mail has no row in the outbox.
   iif(code = 'requests_refused', figure, failed), unknown,
   -- No end is posted if no post of the beginning was tried.
-  :has_alarm_url AND unheard <> 2
+  :has_alarm_url AND post_state <> 2
 FROM alarms
 CROSS JOIN (
   SELECT
@@ -52,4 +52,4 @@ CROSS JOIN (
       OR EXISTS (SELECT 1 FROM attempts WHERE outbox_id = o.id AND error IN (SELECT value FROM json_each(:reasons)))
     )
 )
-WHERE code = :code AND seen_at <= :now AND told_at IS NOT NULL
+WHERE code = :code AND seen_at <= :now AND reported_at IS NOT NULL

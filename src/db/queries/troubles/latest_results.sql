@@ -10,10 +10,7 @@ WITH watched AS MATERIALIZED (
   FROM alarms CROSS JOIN json_each(alarms.stops) stop
   WHERE stop.value ->> 2 = 'result' AND stop.value ->> 4 IS NULL
 ),
-reporting AS MATERIALIZED (
-  SELECT key AS provider FROM json_each((SELECT last_delivered FROM relay_health WHERE id = 1))
-  WHERE key IN (SELECT value FROM json_each(:providers))
-),
+reporting AS MATERIALIZED ({reporting_providers}),
 bounds AS MATERIALIZED (
   SELECT fresh_after, CASE
     WHEN EXISTS (SELECT 1 FROM watched)
@@ -58,8 +55,7 @@ bounds AS MATERIALIZED (
 ),
 missing AS MATERIALIZED ({missing_mails}),
 subjects AS MATERIALIZED (
-  SELECT scope, app, min(at) AS first_at, (scope, app) IN (SELECT * FROM watched) AS is_watched,
-    max(known_at) > (SELECT fresh_after FROM bounds) AS is_fresh
+  SELECT scope, app, min(at) AS first_at, (scope, app) IN (SELECT * FROM watched) AS is_watched
   FROM (
     SELECT
       CASE kind.value WHEN 'family' THEN family WHEN 'domain' THEN domain ELSE '*' END AS scope,
@@ -70,8 +66,7 @@ subjects AS MATERIALIZED (
     WHERE kind.value <> 'app' OR app <> ''
   )
   GROUP BY scope, app
-  -- When a watch ends, another subject with the same mails may have to take over.
-  HAVING is_watched OR count(DISTINCT counted) >= :missing_min AND (is_fresh OR EXISTS (SELECT 1 FROM watched))
+  HAVING is_watched OR count(DISTINCT counted) >= :missing_min AND max(known_at) > (SELECT fresh_after FROM bounds)
   ORDER BY is_watched DESC, count(*) DESC
   LIMIT :subjects_max
 ),
@@ -159,8 +154,7 @@ SELECT
     WHEN o.delivery = 'delayed' OR (o.status <> 'sent' AND {blames_address}) THEN 'put_off'
     WHEN o.status = 'sent' THEN 'no_result'
     ELSE o.status
-  END AS result,
-  is_fresh
+  END AS result
 FROM compared s
 CROSS JOIN outbox_missed_by o ON o.seq IN (
   SELECT value FROM json_each(s.missed) UNION ALL SELECT value FROM json_each(s.arrived)
@@ -182,7 +176,7 @@ CASE WHEN EXISTS (SELECT 1 FROM watched) THEN max(
       AND settled_at > iif(EXISTS (SELECT 1 FROM reporting), :since, :until) AND settled_at <= :until
     ORDER BY settled_at DESC LIMIT 1 OFFSET :scan_max
   ), 0)
-) ELSE 0 END, NULL, NULL
+) ELSE 0 END, NULL
 FROM bounds
 WHERE scan_max > 0
 ORDER BY 1, 2, 12 DESC, 3 DESC

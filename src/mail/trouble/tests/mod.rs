@@ -171,7 +171,7 @@ fn a_dismissal_takes_dropped_mails_but_no_unknown_one_that_needs_a_decision() {
             last_at: Some(at(-2)),
             ..Count::of(trouble, 1)
         });
-        team.facts.dismissals.push((trouble, at(-1)));
+        team.facts.dismissals.push((trouble, None, at(-1)));
         assert_eq!(are_posted(team), is_left, "{trouble}");
     }
 }

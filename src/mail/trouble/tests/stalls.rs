@@ -55,7 +55,7 @@ fn after_a_dismissal_only_new_failures_and_held_mails_count() {
         let mut team = Team::with([1, 2].map(|person| mail(fate, "receipt", person, cause, 0)));
         assert_eq!(team.tick(2), "provider_fails");
         team.facts.stalls[0].end(Ending::Operator, at(3));
-        team.facts.dismissals.push((Trouble::ProviderFails, at(3)));
+        team.facts.dismissals.push((Trouble::ProviderFails, None, at(3)));
         assert_eq!([team.tick(4), team.tick(5)], ["-provider_fails", returns]);
     }
 }
