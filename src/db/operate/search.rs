@@ -1,6 +1,6 @@
 //! The queries behind an operator's searches for mails.
 //!
-//! - `sealpost search` finds mails by an exact address, id or deduplication key (`find`), or lists the `newest`.
+//! - `sealpost find --exact` finds mails by an exact address, id or deduplication key (`find`), or lists the `newest`.
 //! - `sealpost find` also searches by part of an address, name or subject (`candidates`). SQL matches the words against
 //!   each mail's *search text*, a normalised copy of those fields. A mail without one is returned with its content, so
 //!   that the caller can build the text, match it and store it.

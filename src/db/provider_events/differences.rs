@@ -1,4 +1,4 @@
-//! Lists the individual discrepancies of one day, for `sealpost differences`. The daily reconciliation only counts
+//! Lists the individual discrepancies of one day, for `sealpost audit reconciliation DAY`. The daily reconciliation only counts
 //! them: it checks that every recorded mail still exists, and that every sent mail has a provider event.
 
 use crate::config::policy::Policy;

@@ -70,7 +70,7 @@ troubles! {
     SendingPaused = "sending_paused" {
         title: "Sending is paused",
         health: Health::Fails, post: Post::AtOnce, unit: Unit::Pauses,
-        advice: "Run `sealpost causes` to see what to fix.",
+        advice: "Run `sealpost status` to see what to fix.",
         news: "{} cannot go out, because sending is paused.",
         level: Level::Pause, page: "pauses", groups: &["paused"],
     }
@@ -78,7 +78,7 @@ troubles! {
     NoProviderLeft = "sending_paused" {
         title: "Sending is paused: no provider is left",
         health: Health::Fails, post: Post::AtOnce, unit: Unit::Pauses,
-        advice: "Run `sealpost causes` to see what to fix.",
+        advice: "Run `sealpost status` to see what to fix.",
         news: "{} cannot go out, because their provider and its fallback are both paused.",
         level: Level::Pause, page: "pauses",
     }
@@ -90,11 +90,11 @@ troubles! {
         news: "{} cannot go out, because the provider fails.",
         level: Level::Stall, page: WAITING, may_dismiss: true, groups: &["failing", "paused"],
     }
-    /// Email has stalled, because its provider is paused and the [fallback](fallback.md#a-fallback) does not send it either. `sealpost causes` says why each is paused, and whether there is something to fix.
+    /// Email has stalled, because its provider is paused and the [fallback](fallback.md#a-fallback) does not send it either. `sealpost status` says why each is paused, and whether there is something to fix.
     BothProvidersFail = "provider_fails" {
         title: "Neither provider sends email",
         health: Health::Fails, post: Post::AtOnce, unit: Unit::Count("email"),
-        advice: "Run `sealpost causes` to see whether there is something to fix.",
+        advice: "Run `sealpost status` to see whether there is something to fix.",
         news: "{} cannot go out, because neither their provider nor the fallback sends them.",
         level: Level::Stall, page: "pauses", may_dismiss: true, groups: &["failing", "paused"],
     }
@@ -143,7 +143,7 @@ troubles! {
         advice: "After the first deployment, that takes up to a quarter of an hour. Then look at the Worker's cron triggers in the Cloudflare dashboard. Bulk email and scheduled emails wait for it.",
         action: RUN_RELAY,
     }
-    /// Email has stalled, because the provider refuses it. `sealpost mails --which unreached` lists the emails, and each one's page has the response. Fix its cause, and [send failed emails again](support.md#can-you-send-it-again).
+    /// Email has stalled, because the provider refuses it. `sealpost find unreached` lists the emails, and each one's page has the response. Fix its cause, and [send failed emails again](support.md#can-you-send-it-again).
     MailsFailing = "mails_failing" {
         title: "The provider keeps refusing emails",
         health: Health::Fails, post: Post::AtOnce, unit: Unit::Families,
@@ -151,13 +151,13 @@ troubles! {
         news: "The provider has refused {}, and has accepted none like them since.",
         level: Level::Stall, page: UNREACHED, may_dismiss: true,
     }
-    /// A limit, a family's mode or a pause that needs a person holds an [urgent email](sign-in.md#urgent-emails) until more than 30 seconds after it was due. Run `sealpost causes`.
+    /// A limit, a family's mode or a pause that needs a person holds an [urgent email](sign-in.md#urgent-emails) until more than 30 seconds after it was due. Run `sealpost status`.
     UrgentMailHeld = "urgent_mail_held" {
         title: "Urgent emails are held back",
         health: Health::Fails, post: Post::Never, unit: Unit::None,
         advice: "People are waiting for them. The list of waiting emails says what holds each.", page: WAITING,
     }
-    /// An email is more than ten minutes late. Run `sealpost causes`.
+    /// An email is more than ten minutes late. Run `sealpost status`.
     RowsLate = "rows_late" {
         title: "Emails are late",
         health: Health::Fails, post: Post::AtOnce, unit: Unit::Time,
@@ -217,7 +217,7 @@ troubles! {
         news: "Sealpost has refused {} from an app's outbox, and the app has seen no error.",
         level: Level::Symptom, action: SEE_REFUSED, may_dismiss: true,
     }
-    /// An [alarm](monitoring.md#alarms) could not be posted to `ALARM_URL`. Check that address, and run `sealpost alarms` to see what you missed.
+    /// An [alarm](monitoring.md#alarms) could not be posted to `ALARM_URL`. Check that address, and run `sealpost status` to see what you missed.
     AlarmsNotDelivered = "alarms_unheard" {
         title: "Alarms reach nobody",
         health: Health::Fails, post: Post::Never, unit: Unit::None,
@@ -233,7 +233,7 @@ troubles! {
     InputQuarantined = "input_parked" {
         title: "Some input could not be read",
         health: Health::Fails, post: Post::AtOnce, unit: Unit::Count("input"),
-        advice: "Run `sealpost parking` to see the unreadable input.", page: "parking",
+        advice: "Run `sealpost quarantine` to see the unreadable input.", page: "parking",
     }
     /// `PRODUCER_RULES` or `APP_WEBHOOK_URL` names an app that has no token and is not in `BINDING_APPS`. All apps still work, but if the name is misspelt, the real app lacks its rules or its events. Compare it with `sealpost token list`, and correct it or add the [token](tokens.md#tokens).
     AppWithoutToken = "app_without_token" {
@@ -267,7 +267,7 @@ troubles! {
         news: "{} that people are waiting for should have gone out more than ten minutes ago.",
         level: Level::Symptom, page: WAITING,
     }
-    /// Emails that were recorded have disappeared from the database. **Compare it with a backup before you replay anything,** because Sealpost cannot recognise those emails and would send them again. Then end the alarm with `sealpost accept-missing DAY --note …`.
+    /// Emails that were recorded have disappeared from the database. **Compare it with a backup before you replay anything,** because Sealpost cannot recognise those emails and would send them again. Then end the alarm with `sealpost audit accept-missing DAY --note …`.
     RowsMissing = "rows_missing" {
         title: "Emails are missing from the database",
         health: Health::Passes, post: Post::AtOnce, unit: Unit::Count("email"),
@@ -408,11 +408,11 @@ troubles! {
         news: "{} should have gone out more than ten minutes ago, but the provider's quota has no room.",
         level: Level::Symptom, page: "mails?cause=quota_backlog", groups: &["quota"],
     }
-    /// A provider has been paused for 30 seconds, or 100 in an outage, and the [fallback](fallback.md#a-fallback) sends in its place. `sealpost causes` says whether there is something to fix. If health checks have not met the fault, the alarm lasts until an email succeeds there, or you lift the pause.
+    /// A provider has been paused for 30 seconds, or 100 in an outage, and the [fallback](fallback.md#a-fallback) sends in its place. `sealpost status` says whether there is something to fix. If health checks have not met the fault, the alarm lasts until an email succeeds there, or you lift the pause.
     ProviderDown = "provider_down" {
         title: "A provider is paused",
         health: Health::Passes, post: Post::AtOnce, unit: Unit::Count("provider"),
-        advice: "Run `sealpost causes` to see whether there is something to fix.",
+        advice: "Run `sealpost status` to see whether there is something to fix.",
         news: "A provider is paused. Its email goes through the other provider where that is possible.",
         level: Level::Pause, page: "pauses", groups: &["paused"],
     }
@@ -441,10 +441,10 @@ troubles! {
     WebhookFails = "webhook_fails" {
         title: "The app does not accept events",
         health: Health::Passes, post: Post::AtOnce, unit: Unit::Count("event"),
-        advice: "Run `sealpost undelivered-events` to see the endpoint's response. Email still goes out.",
+        advice: "Run `sealpost events` to see the endpoint's response. Email still goes out.",
         page: "undelivered_events", groups: &["webhook"],
     }
-    /// Within the last hour, [`max_per_recipient`](sign-in.md#a-limit-for-each-recipient) has stopped twelve emails, or emails to three people. Look for a loop in your app or a bot at its forms. If the emails are wanted, raise the limit and [send each again](support.md#can-you-send-it-again); `sealpost mails --which unreached` lists them. The app's repetition would only be a duplicate.
+    /// Within the last hour, [`max_per_recipient`](sign-in.md#a-limit-for-each-recipient) has stopped twelve emails, or emails to three people. Look for a loop in your app or a bot at its forms. If the emails are wanted, raise the limit and [send each again](support.md#can-you-send-it-again); `sealpost find unreached` lists them. The app's repetition would only be a duplicate.
     RecipientLimit = "recipient_limit" {
         title: "A recipient has reached a family's limit",
         health: Health::Passes, post: Post::AtOnce, unit: Unit::Families,

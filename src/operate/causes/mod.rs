@@ -200,7 +200,7 @@ fn refusal_entry(refused: Refused) -> Holdup {
             "An app uses a family that is not deployed",
             "If the family is new, add it to families.toml and run npx sealpost deploy in mail/: deploying only the app is not enough. Otherwise correct its name in the app. Emails in the app's outbox go out once the family is deployed; any others, only the app can send again.",
         ),
-        // `sealpost causes` has the number of the recipients whose mails were refused for the day's rows.
+        // `sealpost status` has the number of the recipients whose mails were refused for the day's rows.
         OVER_BUDGET => (
             "Emails of an app did not fit the free plan's day",
             "They were not recorded, and many apps ignore the error. Emails in the app's outbox go out by themselves once there is room; any others, only the app can send again. The rows are counted anew at 00:00 UTC. Workers Paid has no daily limit: after changing to it, run npx sealpost deploy.",

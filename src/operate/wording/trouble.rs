@@ -90,7 +90,9 @@ mod tests {
                 let name = command.split([' ', '`']).next().unwrap().replace('-', "_");
                 // Nobody presses a button every minute.
                 let is_repeated = trouble == Trouble::RelayStopped;
-                assert!(Operation::named(&name).is_none() || is_repeated, "{trouble}: {name}");
+                let has_page =
+                    Operation::named(&name).is_some() || ["status", "events", "quarantine"].contains(&&*name);
+                assert!(!has_page || is_repeated, "{trouble}: {name}");
             }
         }
     }

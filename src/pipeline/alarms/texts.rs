@@ -374,7 +374,7 @@ mod tests {
             );
             assert!(!text.contains("deploy --") && !text.contains(['@', '<']), "{text}");
             assert!(
-                !["retry-dead", "send-again", "sealpost replay"]
+                !["retry-dead", "send-again", "quarantine replay"]
                     .iter()
                     .any(|sends| text.contains(sends)),
                 "{text}"

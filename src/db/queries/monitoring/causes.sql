@@ -1,4 +1,4 @@
--- Lists why mails are not being sent, for the dashboard and `sealpost causes`. A result row says, for example, "40
+-- Lists why mails are not being sent, for the dashboard and `sealpost status`. A result row says, for example, "40
 -- mails have been paused since 09:00, and here is the id of one".
 --
 -- `affected` collects a row for each affected mail, and the final SELECT groups them. `category` is the kind of
