@@ -159,7 +159,7 @@ async fn a_missing_queue_raises_an_alarm_at_once_and_a_short_pause_raises_none()
 }
 
 #[tokio::test]
-async fn an_alarm_is_raised_again_when_its_count_has_tripled_and_reached_32() {
+async fn an_alarm_is_raised_again_when_its_count_has_tripled_and_reached_30() {
     let world = TestWorld::new().await;
     // Delivers unreadable queue messages, which are quarantined. Returns how often an alarm has been raised.
     let deliver_unreadable = async |from: usize, to: usize| {
@@ -170,17 +170,17 @@ async fn an_alarm_is_raised_again_when_its_count_has_tripled_and_reached_32() {
         world.logs.count("alarm_raised")
     };
     assert_eq!(deliver_unreadable(0, 10).await, 1);
-    assert_eq!(deliver_unreadable(10, 31).await, 1, "more of the same");
-    assert_eq!(deliver_unreadable(31, 32).await, 2, "three times as many");
-    // Discarding 26 of the 32 lowers the baseline to twice the rest.
-    let selection = json!({ "source": "queue", "limit": 26, "note": "a test" });
+    assert_eq!(deliver_unreadable(10, 29).await, 1, "more of the same");
+    assert_eq!(deliver_unreadable(29, 30).await, 2, "three times as many");
+    // Discarding 24 of the 30 lowers the baseline to twice the rest.
+    let selection = json!({ "source": "queue", "limit": 24, "note": "a test" });
     assert_eq!(
         operator_post(&world, "/v1/parking/discard", &selection).await.status,
         200
     );
-    assert_eq!(deliver_unreadable(32, 32).await, 2);
-    assert_eq!(deliver_unreadable(32, 61).await, 2);
-    assert_eq!(deliver_unreadable(61, 62).await, 3);
+    assert_eq!(deliver_unreadable(30, 30).await, 2);
+    assert_eq!(deliver_unreadable(30, 59).await, 2);
+    assert_eq!(deliver_unreadable(59, 60).await, 3);
 }
 
 #[tokio::test]

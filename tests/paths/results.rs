@@ -255,7 +255,7 @@ async fn a_post_about_one_mailbox_provider_does_not_stand_for_the_mail_to_others
 #[tokio::test]
 async fn a_fault_of_all_mail_has_one_post_and_one_end_and_a_second_domain_has_its_own() {
     let world = world_with(|_| {}).await;
-    for event in ["listed", "delivered"] {
+    for event in ["suppressed", "delivered"] {
         for _ in 0..15 {
             send_to_people(&world, 1, Some("gmail.com"), event).await;
             send_to_people(&world, 1, None, event).await;
@@ -524,7 +524,7 @@ async fn an_hour_of_bounces_takes_three_posts_whatever_they_blame() {
         assert_eq!(posts.matches("Sealpost (test)").count(), 3, "{posts}");
         assert_says(
             &posts,
-            &["at least 32 emails", &format!("{code} is over"), "no result: 50."],
+            &["t least 30 emails", &format!("{code} is over"), "no result: 50."],
         );
     }
 }
@@ -554,12 +554,12 @@ async fn a_dismissal_ends_the_alarm_about_mails_that_the_provider_has_dropped() 
 }
 
 #[tokio::test]
-async fn it_is_posted_again_once_32_are_missing() {
+async fn it_is_posted_again_once_30_are_missing() {
     let world = world_with(|_| {}).await;
     for (people, parts) in [
         (6, &["6 of the last 6"][..]),
-        (25, &[]),
-        (1, &["this affects at least 32 emails"]),
+        (23, &[]),
+        (1, &["this affects at least 30 emails"]),
         (40, &[]),
     ] {
         send_to_people(&world, people, None, "suppressed").await;
@@ -611,7 +611,8 @@ async fn bots_do_not_hide_a_mailbox_provider_that_denies_most_people_in_the_same
                 send_to_people(&world, 1, domain, "delivered").await;
             }
         }
-        assert_says(&posts_within(&world, IN_TIME).await, parts);
+        // The alarm's growth is posted first, and a second subject ten minutes later.
+        assert_says(&posts_within(&world, 25 * MINUTE).await, parts);
     }
 }
 

@@ -1,3 +1,3 @@
 -- Query: those of :providers that have reported a delivery.
-SELECT value AS provider FROM json_each(:providers) CROSS JOIN relay_health
-WHERE relay_health.id = 1 AND last_delivered ->> value IS NOT NULL
+SELECT key AS provider FROM json_each((SELECT last_delivered FROM relay_health WHERE id = 1))
+WHERE key IN (SELECT value FROM json_each(:providers))

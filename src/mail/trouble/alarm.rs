@@ -14,7 +14,9 @@ use crate::mail::time::{DAY_MS, HOUR_MS};
 
 /// An alarm remembers this many causes, and as many stops. Further causes are no news, since an app may invent families.
 const CAUSES_MAX: usize = 50;
-/// An alarm is reported again once it has a full sample of mails, and is so many times as large as it has said.
+/// From so many mails on, a post says "at least". Few more are read.
+pub const MANY_MAILS: i64 = 30;
+/// An alarm is reported again once it has many mails, and is so many times as large as it has said.
 const GROWTH: i64 = 3;
 /// The same for a rate, which cannot grow much before the provider acts.
 const RATE_GROWTH: i64 = 2;
@@ -136,8 +138,6 @@ fn alarm_size(entry: &Entry, findings: &[&Finding]) -> i64 {
         (Unit::Rate, _) => per_million(sum(|rate| rate.figure), sum(|rate| rate.out_of)),
         (Unit::Time, 0) => 1,
         (unit, 0) => figure_of(unit, findings),
-        // Any number of mails may stand behind a full sample.
-        (_, mails) if mails >= SAMPLE_MAILS => mails.saturating_mul(GROWTH),
         (_, mails) => mails,
     }
 }
@@ -253,7 +253,9 @@ fn update(alarm: &mut Alarm, findings: &[&Finding], now: i64) -> bool {
     let is_stale = has_returned || (ago(reported_at.unwrap_or(alarm.since)) >= DAY_MS && has_new_mails);
     let has_grown = match entry.unit {
         Unit::Rate => size >= alarm.reported_size.saturating_mul(RATE_GROWTH),
-        _ => size >= alarm.reported_size.saturating_mul(GROWTH).max(SAMPLE_MAILS),
+        // Any number of mails may stand behind a full sample.
+        _ if alarm.reported_size < MANY_MAILS && mails_of(findings) >= SAMPLE_MAILS => true,
+        _ => size >= alarm.reported_size.saturating_mul(GROWTH).max(MANY_MAILS),
     };
     let is_new = |finding: &&&Finding| {
         !finding.is_known && finding.cause().is_some() && !alarm.knows(finding) && alarm.causes.len() < CAUSES_MAX

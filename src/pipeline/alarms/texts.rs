@@ -16,15 +16,15 @@ use crate::mail::providers::PAUSE_PREFIX;
 use crate::mail::rates::{as_percent, is_bounce_or_complaint_reason, per_million};
 use crate::mail::sorting::distinct;
 use crate::mail::time::Millis;
-use crate::mail::trouble::alarm::{causes_of, figure_of, mails_of};
+use crate::mail::trouble::alarm::{MANY_MAILS, causes_of, figure_of, mails_of};
 use crate::mail::trouble::arrival::NO_EVENTS;
 use crate::mail::trouble::stall::Ending;
-use crate::mail::trouble::{Finding, Level, SAMPLE_MAILS, Subject, Trouble, Unit, mail_page};
+use crate::mail::trouble::{Finding, Level, Subject, Trouble, Unit, mail_page};
 use crate::pipeline::advice::{aim_commands, aimed, target};
 use crate::provider::{self, lowest_tolerance};
 
 /// A count of an alarm's end that is this high may have met its bound.
-const MANY_MAILS: i64 = 500;
+const COUNTED_MAILS_MAX: i64 = 500;
 /// Cloudflare skips a cron trigger now and then, so fewer missed ticks say nothing.
 const MISSED_TICKS_MIN: i64 = 3;
 /// More causes or fields than these are only counted.
@@ -239,7 +239,7 @@ fn failing_database(trouble: Trouble, missed_ticks: i64) -> Option<String> {
 fn sampled(mails: i64) -> String {
     format!(
         "{}{}",
-        if mails >= SAMPLE_MAILS { "at least " } else { "" },
+        if mails >= MANY_MAILS { "at least " } else { "" },
         counted(mails, "email")
     )
 }
@@ -316,7 +316,7 @@ pub fn outcome(alarm: &EndedAlarm) -> String {
     .map(|count| {
         format!(
             "{}{}",
-            if count < MANY_MAILS { "" } else { "at least " },
+            if count < COUNTED_MAILS_MAX { "" } else { "at least " },
             grouped(count)
         )
     });

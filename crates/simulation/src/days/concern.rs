@@ -1,6 +1,7 @@
 //! Which missing mails a posted alarm tells the team of, judged by its code and its text alone.
 
 use super::day::{Day, Family, MAILBOX_PROVIDER, Mistake, OWN_DOMAIN, Provider};
+use super::growth::COUNTED_MAILS_MAX;
 use super::project::{family_names, rules_of};
 
 /// After these, a word such as `account` or `receipt` is plain English, and not a family's name.
@@ -263,6 +264,8 @@ fn size_in(words: &[&str]) -> Size {
         let count = words[at].replace(',', "").parse().ok()?;
         match words[at + 1..] {
             ["of", "the", "last", ..] => Some(Size::Share(count)),
+            // A post that says "at least" has stopped counting.
+            ["emails", ..] if words[..at].ends_with(&["least"]) => Some(Size::Mails(count.max(COUNTED_MAILS_MAX))),
             ["email" | "emails", ..] => Some(Size::Mails(count)),
             _ => None,
         }

@@ -15,7 +15,7 @@ use super::views::HEARD_WITHIN_MS;
 const SEVERALFOLD: usize = 3;
 const GROWS_FROM_MIN: usize = 2;
 /// Posts count no further than this, so reaching it is growth too.
-const COUNTED_MAILS_MAX: usize = 32;
+pub const COUNTED_MAILS_MAX: usize = 32;
 const BETWEEN_POSTS_MS_MIN: i64 = 10 * MINUTE_MS;
 /// An alarm must be posted again when its mails are so many times as many as it has said, and at least `FAR_MAILS_MIN`.
 const FAR_FOLD: usize = 6;

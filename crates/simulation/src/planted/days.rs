@@ -110,7 +110,10 @@ pub static ALL: [DayBug; 36] = [
         name: "day: the chat keeps an alarm that is over",
         day: "outage-resend-3m",
         breaks: "R22",
-        sql: &[(":has_alarm_url AND unheard", ":has_alarm_url AND false AND unheard")],
+        sql: &[(
+            ":has_alarm_url AND post_state",
+            ":has_alarm_url AND false AND post_state",
+        )],
     },
     DayBug {
         name: "day: a quota's backlog waits in silence",

@@ -299,7 +299,7 @@ fn the_alarm_of_losses_is_repeated_as_it_grows_for_a_new_cause_and_when_they_bec
         }
         team.facts.mails.truncate(SAMPLE_MAILS as usize);
     }
-    assert_eq!(repeated_at, [1, 6, 18, 32]);
+    assert_eq!(repeated_at, [1, 30]);
     team.facts
         .mails
         .push(mail(Fate::Failed, "code", 0, "invalid_attachment", 118));

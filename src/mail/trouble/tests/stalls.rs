@@ -102,7 +102,7 @@ fn a_stall_is_not_called_over_while_its_mails_wait() {
 }
 
 #[test]
-fn a_stall_that_keeps_returning_is_posted_once_an_hour() {
+fn a_stall_that_keeps_returning_is_posted_twice() {
     let (mut team, mut posts) = (Team::default(), Vec::new());
     for minute in 0..180 {
         match minute % 6 {
@@ -118,13 +118,7 @@ fn a_stall_that_keeps_returning_is_posted_once_an_hour() {
     let (begins, ends) = ("mails_failing".to_owned(), "-mails_failing".to_owned());
     assert_eq!(
         posts,
-        [
-            (3, begins.clone()),
-            (6, ends.clone()),
-            (9, begins.clone()),
-            (69, begins),
-            (150, ends)
-        ]
+        [(3, begins.clone()), (6, ends.clone()), (9, begins), (150, ends)]
     );
 }
 
