@@ -16,6 +16,10 @@ let usedUntil = 0;
 const OLD_MS = 120_000;
 let refreshedAt = Date.now();
 
+/** A refresh without a response is given up after this long, so that the next can begin. */
+const TIMEOUT_MS = 30_000;
+let isRefreshing = false;
+
 const stale = document.getElementById('stale');
 
 /** Brings one node up to date. What did not change stays, with the focus that it has, and is not read out again. */
@@ -35,19 +39,23 @@ function renew(old, next) {
 async function refresh() {
   const mustWait = usedUntil > Date.now() + ADVANCE_MS;
   document.getElementById('resting').hidden = !mustWait || Date.now() - refreshedAt < OLD_MS;
-  if (document.hidden || mustWait) return;
-  refreshedAt = Date.now();
+  // The last refresh is overdue.
+  if (isRefreshing) stale.hidden = false;
+  if (document.hidden || mustWait || isRefreshing) return;
+  isRefreshing = true;
   usedUntil = Math.max(usedUntil, Date.now()) + Number(document.querySelector('[data-cost-ms]').dataset.costMs);
   try {
-    const response = await fetch('/dashboard?refresh=true', { credentials: 'same-origin' });
-    stale.hidden = response.ok;
-    if (!response.ok) return;
-    const page = new DOMParser().parseFromString(await response.text(), 'text/html');
-    const next = page.getElementById('live');
-    if (next) renew(document.getElementById('live'), next);
+    const response = await fetch('/dashboard?refresh=true', { credentials: 'same-origin', signal: AbortSignal.timeout(TIMEOUT_MS) });
+    const next = response.ok && new DOMParser().parseFromString(await response.text(), 'text/html').getElementById('live');
+    stale.hidden = Boolean(next);
+    if (!next) return;
+    renew(document.getElementById('live'), next);
+    refreshedAt = Date.now();
   } catch {
     // The network failed; the next poll tries again.
     stale.hidden = false;
+  } finally {
+    isRefreshing = false;
   }
 }
 

@@ -335,6 +335,22 @@ test('an overview that is left open refreshes only as often as its cost allows',
   assert.equal(await page.evaluate('refreshes'), 5);
 });
 
+test('the figures are marked as old while a refresh hangs, and no longer once it has come', async () => {
+  const page = await signedIn();
+  await page.clock.install();
+  await page.reload();
+  const held = Promise.withResolvers();
+  await page.route('**/dashboard?refresh=true', async (route) => {
+    await held.promise;
+    await route.continue();
+  });
+  const notice = page.getByText('These figures are old');
+  await page.clock.runFor(11_000);
+  assert.ok(await notice.isVisible());
+  held.resolve();
+  await notice.waitFor({ state: 'hidden' });
+});
+
 test('an outage is on the overview at once, and leads to its mails and to their next try', async () => {
   const page = await signedIn();
   await stack.faults.provider([{ kind: 'service_unavailable', match: { to: 'outage' }, count: -1 }]);
