@@ -68,6 +68,7 @@ fn undo_button(visit: &Visit<'_>, entry: &LogEntry, page: &[LogEntry]) -> Markup
 fn action_text(entry: &LogEntry) -> (String, Markup) {
     let (subject, result) = (entry.subject.as_str(), entry.result.as_str());
     let (mail, recipient) = (mail_link(subject), recipient_link(subject));
+    let addresses = html! { (result) @if result == "1" { " address" } @else { " addresses" } };
     let suppression = html! { (recipient) small { (scope(result)) } };
     let input = link(
         &url("parked", &[("hash", subject)]),
@@ -96,13 +97,10 @@ fn action_text(entry: &LogEntry) -> (String, Markup) {
         "unknown_resolve" => ("Sent an unknown email again", mail),
         "recipient_suppressed" => ("Suppressed a recipient", suppression),
         "suppressions_imported" => ("Imported suppressions", plain(&format!("{result} {subject}"))),
-        "suppressions_exported" => ("Exported suppressions", plain(&format!("Of {result} addresses"))),
+        "suppressions_exported" => ("Exported suppressions", addresses),
         "import_undone" => ("Took back an import", plain(&format!("{result} of its addresses"))),
         "suppression_lifted" => ("Lifted a suppression", suppression),
-        "bounces_lifted" => (
-            "Lifted the suppressions of a span of bounces",
-            plain(&format!("{result} addresses")),
-        ),
+        "bounces_lifted" => ("Lifted the suppressions of a span of bounces", addresses),
         "person_forgotten" => ("Erased a person's data", recipient),
         "pause_set" => ("Paused sending", plain(scope(subject))),
         "pause_lifted" => ("Lifted a pause", plain(scope(subject))),

@@ -75,7 +75,7 @@ pub(super) async fn show(context: &PageContext<'_, impl World>) -> Response {
     let body = html! {
         // `live.js` unhides these two notices when they apply, and replaces the content of `#live`.
         p #stale .note.bad role="alert" hidden {
-            "These figures are old: the Worker does not respond, or your session is over. " (reload)
+            "These figures are old: the Worker is slow or does not respond, or your session is over. " (reload)
         }
         p #resting .note.warn hidden {
             "These figures may be out of date: with so many emails to count, this page refreshes seldom. "
@@ -131,7 +131,7 @@ pub(super) async fn show(context: &PageContext<'_, impl World>) -> Response {
             }
             @for sweep in troubles.sweeps.iter().filter(|sweep| sweep.watched_since.is_some()) {
                 p { small {
-                    "The app " (sweep.app)
+                    "The app “" (sweep.app) "”"
                     @match sweep.swept_at {
                         Some(at) => { " last swept its outbox " (visit.when(time(at))) "." }
                         None => { " has not swept its outbox yet." }

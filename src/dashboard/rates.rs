@@ -87,14 +87,14 @@ fn row(name: Markup, counts: &RateCounts, limits: &RateLimits, reports_delivery:
     });
     let (sent, time) = (plain(&grouped(counts.sent)), plain(&mean_time(counts)));
     if reports_delivery {
-        return vec![name, sent, plain(&delivered(counts, 0)), bounces, complaints, time];
+        return vec![name, sent, plain(&delivered(counts)), bounces, complaints, time];
     }
     // Any bounces stay visible, because an SMTP server's immediate refusal counts as one and can raise the alarm.
     let bounces = if counts.bounced > 0 { bounces } else { plain(NONE) };
     vec![name, sent, plain(NO_REPORTS), bounces, plain(NONE), time]
 }
 
-/// Renders the totals of the period. "Delivered" is a share of the sent mails and of those that were wanted but `unsent`.
+/// Renders the totals of the period. The rates are shares of the sent mails, and `unsent` ones were wanted too.
 /// `url_of_state` returns the URL to which the tile of a given state links.
 pub(super) fn tiles(rates: &Rates, unsent: i64, url_of_state: &dyn Fn(&str) -> String) -> Markup {
     let total = &rates.total.counts;
@@ -126,25 +126,21 @@ pub(super) fn tiles(rates: &Rates, unsent: i64, url_of_state: &dyn Fn(&str) -> S
     let has_no_reports =
         families_without_reports.count() > 0 && unreported == total.sent && total.delivered + total.bounced == 0;
     let mut delivered_hint = counted(total.delivered, unit);
-    if unsent > 0 {
-        delivered_hint += &format!(
-            " of {} wanted; {} not sent",
-            grouped(total.recipients + unsent),
-            grouped(unsent)
-        );
-    }
     if unreported > 0 {
         delivered_hint += &format!("; {NO_REPORTS} for {}", grouped(unreported));
     }
     html! {
         ul.tiles {
             (tile("Sent", "", &grouped(total.sent), "accepted by the provider", Tone::Info))
+            @if unsent > 0 {
+                (tile("Not sent", "/dashboard/mails?which=unreached", &grouped(unsent), "blocked, failed or expired", Tone::Warn))
+            }
             @if has_no_reports {
                 @for name in ["Delivered", "Bounce rate", "Complaint rate"] {
                     (tile(name, "", NONE, NO_REPORTS, Tone::Plain))
                 }
             } @else {
-                (tile("Delivered", &url_of_state("delivered"), &delivered(total, unsent), &delivered_hint, Tone::Info))
+                (tile("Delivered", &url_of_state("delivered"), &delivered(total), &delivered_hint, Tone::Info))
                 (rate("Bounce rate", "bounced", bounces))
                 (rate("Complaint rate", "complained", complaints))
             }
@@ -202,8 +198,8 @@ impl Rate {
     }
 }
 
-fn delivered(counts: &RateCounts, unsent: i64) -> String {
-    match counts.recipients + unsent {
+fn delivered(counts: &RateCounts) -> String {
+    match counts.recipients {
         0 => NONE.to_owned(),
         mails => percent(counts.delivered as f64 * 100.0 / mails as f64),
     }

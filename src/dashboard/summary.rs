@@ -55,20 +55,8 @@ fn tasks(
         let stuck = stats.dead.pipeline.saturating_add(stats.dead.recipient);
         let for_address = stats.unreached.saturating_sub(stats.unreached_for_set_up);
         [
-            task(
-                "Decide",
-                "unknown",
-                "emails that may have gone out",
-                stats.unknown,
-                Tone::Bad,
-            ),
-            task(
-                "Retry or cancel",
-                "dead_letters",
-                "emails that are stuck",
-                stuck,
-                Tone::Bad,
-            ),
+            task("Decide", "unknown", "may have gone out", stats.unknown, Tone::Bad),
+            task("Retry or cancel", "dead_letters", "stuck", stuck, Tone::Bad),
             task(
                 "Check the address",
                 ADDRESS_FAULTS,
@@ -101,17 +89,17 @@ fn set_up_task(
         (
             stats.map(|stats| stats.unreached_for_set_up),
             SET_UP_FAULTS,
-            "emails that failed, bounced or expired in 24 hours",
+            "failed, bounced or expired in 24 hours",
             Tone::Bad,
         ),
         (input_count, "parking", "unreadable input", Tone::Bad),
         (
             event_count,
             "undelivered_events",
-            "events that the app refused",
+            "refused by the app's webhook",
             Tone::Bad,
         ),
-        (mail_count, "undelivered", "emails without a report", Tone::Warn),
+        (mail_count, "undelivered", "without a report", Tone::Warn),
     ];
     let (mut first_read, mut first_with_entries) = (None, None);
     let (mut total, mut descriptions) = (0_i64, Vec::new());

@@ -61,7 +61,7 @@ async fn a_block_of_the_teams_own_address_is_posted_shown_and_ends_when_its_mail
     }
     let page = Browser::sign_in(&world).await.page;
     assert!(!page.contains("note good") && page.contains("6 of the last 6 emails"));
-    assert!(page.contains("68.42%") && page.contains("13 emails of 19 wanted; 6 not sent"));
+    assert!(page.contains(">100%<") && page.contains(">Not sent<") && page.contains("<b>6</b>"));
     let rates = operator_get(&world, "/v1/rates").await.body;
     assert_eq!(
         (&rates["total"]["sent"], &rates["total"]["delivered"]),
@@ -190,7 +190,7 @@ async fn one_persons_codes_count_once_and_a_persons_order_not_at_all() {
             assert_eq!(send(&world, TEAM).await.1, None, "{order}");
         }
         assert_says(&posts_within(&world, IN_TIME).await, &[]);
-        assert!(!Browser::sign_in(&world).await.page.contains("not sent"), "{order}");
+        assert!(!Browser::sign_in(&world).await.page.contains("Not sent"), "{order}");
     }
 }
 
