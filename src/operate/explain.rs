@@ -13,6 +13,7 @@ use crate::mail::facts::Mail;
 use crate::mail::intent::FamilyLookup as _;
 use crate::mail::message::content::MailContent;
 use crate::mail::problem::FieldError;
+use crate::mail::route::scope::shown_scope;
 use crate::mail::row_budget::CURE;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
@@ -111,7 +112,14 @@ pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Explaine
         held_by: stored.last_wait,
         until: explanation.until.map(Time),
         stop: explanation.stop.map(Cause::as_str),
-        paused_for: explanation.pause.map(|pause| pause.scope.clone()),
+        paused_for: explanation.pause.map(|pause| {
+            shown_scope(
+                &pause.scope,
+                &pause.reason,
+                config.policy.family(&pause.scope),
+                &config.providers,
+            )
+        }),
         pause_reason: explanation.pause.map(|pause| pause.reason.clone()),
         doubts: row.doubts,
         deduplicated_until: conditions.settings.deduplicated_until(&mail).map(Time),

@@ -63,7 +63,7 @@ async fn details(
                 .created_at
                 .is_some_and(|at| now.since(Millis::new(at)) > FIRST_TICK_WAIT_MAX.saturating_add(config.timing.tick)),
         oldest_due_at: stored.oldest_due_at.map(time),
-        pauses: listed(&pauses, now),
+        pauses: listed(pauses, &measured.facts, config, now),
         bulk: BulkBacklog {
             waiting: stored.bulk_waiting,
             oldest_due_at: stored.bulk_due_at.map(time),

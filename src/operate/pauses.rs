@@ -9,11 +9,17 @@ use serde_json::json;
 
 use super::handler::{Context, Done, Failure, time};
 use super::suppressions::known_family;
+use crate::config::Config;
 use crate::db::operate::pauses::{self, Pause, Reason};
 use crate::http::lists::{note, selection};
 use crate::http::responses::{Items, Time, responses};
 use crate::mail::codes::RefusalCode;
+use crate::mail::providers::pause_scope;
+use crate::mail::route::scope::is_spread;
+use crate::mail::sorting::StableSort;
 use crate::mail::time::Millis;
+use crate::mail::trouble::Facts;
+use crate::pipeline::troubles::rules;
 use crate::ports::World;
 
 /// The scope of a pause of everything.
@@ -23,11 +29,11 @@ const UNTIL_MS_MAX: i64 = 90 * 86_400_000;
 /// The length limit for a scope in a request. Every family's name is shorter.
 const SCOPE_BYTES_MAX: usize = 64;
 
-pub(crate) async fn list(Context { world, .. }: Context<'_, impl World>) -> Result<Items<ShownPause>, Failure> {
+pub(crate) async fn list(Context { world, config, .. }: Context<'_, impl World>) -> Result<Items<ShownPause>, Failure> {
     let now = world.now();
-    let pauses = pauses::list(world.database()).await?;
+    let (pauses, facts) = pauses::list(world.database(), now).await?;
     Ok(Items {
-        items: listed(&pauses, now),
+        items: listed(pauses, &facts, config, now),
     })
 }
 
@@ -94,15 +100,21 @@ pub(crate) async fn lift(context: Context<'_, impl World>) -> Result<Done<PauseL
         return Err(no_such_pause());
     }
     let attribution = context.operator.attribution(note.as_deref(), now);
-    let lifted = pauses::lift(context.world.database(), scope, &attribution).await?;
+    let providers = &context.config.providers;
+    let mut families = Vec::from_iter(context.config.policy.families().map(|family| family.name));
+    families.retain(|family| is_spread(providers) && pause_scope(providers.of_family(family)) == scope);
+    let lifted = pauses::lift(context.world.database(), scope, &families, &attribution).await?;
     // To *wake* a mail that waited for the pause is to make it due again. One request wakes a limited number, and
     // reports the rest as `remaining`. An operator may repeat the request for those, even if the pause is gone by then.
-    if lifted.pause.is_none() && lifted.woken == 0 {
+    if lifted.pause.is_none() && lifted.ended + lifted.woken == 0 {
         return Err(no_such_pause());
     }
     let response = PauseLifted {
         scope: scope.to_owned(),
-        pause: lifted.pause.as_ref().map(|pause| describe_pause(pause, now)),
+        pause: lifted.pause.map(|pause| ShownPause {
+            scope: scope.to_owned(),
+            ..describe_pause(&pause, now)
+        }),
         woken: lifted.woken,
         remaining: lifted.remaining,
     };
@@ -110,13 +122,20 @@ pub(crate) async fn lift(context: Context<'_, impl World>) -> Result<Done<PauseL
     Ok(Done::from(response).then_publish_due())
 }
 
-/// Formats the pauses, leaving out any that expired while waiting behind a longer one.
-pub(crate) fn listed(pauses: &[Pause], now: Millis) -> Vec<ShownPause> {
-    pauses
-        .iter()
-        .filter(|pause| !pause.behind || pause.until > now.get())
-        .map(|pause| describe_pause(pause, now))
-        .collect()
+/// Formats the pauses, leaving out any that expired while waiting behind a longer one. Of those that are shown as one
+/// provider's, the one that was tested last stands for all.
+pub(crate) fn listed(mut pauses: Vec<Pause>, facts: &Facts, config: &Config, now: Millis) -> Vec<ShownPause> {
+    let rules = rules(config);
+    pauses.retain_mut(|pause| {
+        if pause.behind {
+            return pause.until > now.get();
+        }
+        let shown = facts.shown_scope(&pause.scope, &rules, now.get());
+        shown.map(|scope| pause.scope = scope).is_some()
+    });
+    pauses.order_by_key(|pause| (pause.scope.clone(), pause.behind, pause.strikes == 0, -pause.until));
+    pauses.dedup_by(|next, first| !next.behind && next.scope == first.scope);
+    pauses.iter().map(|pause| describe_pause(pause, now)).collect()
 }
 
 /// Converts a pause to its response form. Its state is one of:

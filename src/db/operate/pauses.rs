@@ -21,10 +21,11 @@ use crate::db::backup::load::merge_restore_pauses;
 use crate::db::query::json;
 use crate::db::quota;
 use crate::db::row::{derive_with, row};
-use crate::db::transaction::{TransactionBuilder, read_all};
+use crate::db::transaction::TransactionBuilder;
 use crate::mail::codes::provider::{ACCOUNT_CODES, ProviderCode, alarms_at_once, is_outage};
 use crate::mail::string_enum::string_enum;
 use crate::mail::time::Millis;
+use crate::mail::trouble::Facts;
 use crate::ports::database::{Database, DatabaseError, Statement};
 
 /// The most mails that one transaction wakes, since each costs an update and an event.
@@ -76,17 +77,22 @@ pub struct Pause {
     pub behind: bool,
 }
 
-impl Pause {
-    /// Whether it was lifted, and no call has failed since.
-    pub const fn is_lifted(&self) -> bool {
-        self.strikes <= 0
-    }
-}
-
 /// Lists all pauses. Each scope has at most one active pause, and at most one for each reason behind it. An expired
 /// pause is listed until a probe has succeeded.
-pub async fn list(database: &impl Database) -> Result<Vec<Pause>, DatabaseError> {
-    read_all(database, all()).await
+///
+/// The facts are those that `Facts::shown_scope` needs.
+pub async fn list(database: &impl Database, now: Millis) -> Result<(Vec<Pause>, Facts), DatabaseError> {
+    let mut transaction = TransactionBuilder::read();
+    let pauses = transaction.fetch(all());
+    let stored = transaction.fetch(query!("troubles/pauses"));
+    let acceptances = transaction.fetch(query!("troubles/acceptances", now));
+    let results = transaction.run(database).await?;
+    let facts = Facts {
+        pauses: results.all(&stored)?,
+        acceptances: results.all(&acceptances)?,
+        ..Facts::default()
+    };
+    Ok((results.all(&pauses)?, facts))
 }
 
 /// Lists, as an SQL argument, the reasons of pauses for transient faults, which end without an operator.
@@ -157,26 +163,19 @@ pub async fn set(
     // it, and is otherwise dropped.
     transaction.add(query!("operate/keep_shorter_pause", scope, reason, until, now = by.now));
     transaction.add(query!("operate/set_pause", scope, reason, until, now = by.now));
-    transaction.add(delete_obsolete_behind(scope, by.now));
-    let pause = transaction.fetch(active_pause(scope));
+    transaction.add(query!("operate/prune_waiting_pauses", scope, now = by.now));
+    let pause = transaction.fetch(query!("operate/one_pause", scope, families = "[]"));
     let under_way = transaction.fetch(query!("operate/count_claimed", scope));
     let results = transaction.run(database).await?;
     Ok((results.one(&pause)?, results.one(&under_way)?))
-}
-
-/// Deletes the pauses behind the active one that have expired or have the same reason.
-fn delete_obsolete_behind(scope: &str, now: Millis) -> Statement {
-    query!("operate/prune_waiting_pauses", scope, now)
-}
-
-fn active_pause(scope: &str) -> Statement {
-    query!("operate/one_pause", scope)
 }
 
 /// The result of lifting a pause.
 pub struct Lifted {
     /// The pause as it stands now; `None` if there is none.
     pub pause: Option<Pause>,
+    /// The number of stored pauses that it has ended.
+    pub ended: usize,
     /// The number of mails woken.
     pub woken: usize,
     /// Mails that only this pause or a forgotten quota held back and that are still to be woken, up to a thousand.
@@ -185,28 +184,38 @@ pub struct Lifted {
 
 /// Lifts a pause by making it expire now, so a new probe goes first; the result of a probe in flight is ignored.
 ///
+/// `*` also lifts every pause for a provider's fault, and a provider's scope those of its `families`.
+///
 /// Up to `WAKE_ROWS_MAX` mails are woken, and their consumers wake the rest. If another pause is stored
 /// behind this one, it takes over and no mail is woken.
 ///
 /// It also forgets the providers' quotas and wakes their backlog, since the team may have bought more.
 ///
 /// If renewals have doubled the pause's length, lifting also sets that back to `PAUSE_MS`.
-pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -> Result<Lifted, DatabaseError> {
-    let now = by.now;
+pub async fn lift(
+    database: &impl Database,
+    scope: &str,
+    families: &[&str],
+    by: &Attribution<'_>,
+) -> Result<Lifted, DatabaseError> {
+    // The mails of those families name no provider's pause, so all are woken that no other pause holds.
+    let lifted_scope = if families.is_empty() { scope } else { "*" };
+    let (now, families) = (by.now, &json(&families));
     let mut transaction = TransactionBuilder::write();
     if scope == "*" {
         // Restoring a backup pauses each family separately. Merge those pauses, so that lifting `*` ends them all.
         transaction.add_all(merge_restore_pauses(now));
     }
-    transaction.add(query!("quota/forget", scope, now));
-    transaction.add(query!("operate/end_pause", scope, now));
-    transaction.add(log_query!("operate/log_lift", by, scope));
+    transaction.add(query!("quota/forget", scope, families, now));
+    let ended = transaction.fetch(query!("operate/end_pause", scope, families, now));
+    transaction.add(log_query!("operate/log_lift", by, scope, families));
     // Activate a pause that was stored behind this one, if there is any.
-    transaction.add(query!("operate/next_pause", scope, now));
-    transaction.add(delete_obsolete_behind(scope, now));
+    transaction.add(query!("operate/next_pause", scope, families, now));
+    transaction.add(query!("operate/prune_waiting_pauses", scope, now));
+    transaction.add(query!("monitoring/drop_pause_copies"));
     let woken = transaction.fetch(query!(
         "operate/wake",
-        lifted_scope = scope,
+        lifted_scope,
         now,
         relay_at = now,
         rows_max = WAKE_ROWS_MAX,
@@ -216,19 +225,20 @@ pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -
     ));
     // A repeated lift finds no pause to end, so nothing was logged above. Log it if it has woken further mails. This
     // must directly follow `wake`, whose changed rows it counts.
-    transaction.add(log_query!("operate/log_lift_if_only_woken", by, scope));
+    transaction.add(log_query!("operate/log_lift_if_only_woken", by, scope, families));
     let backlog = transaction.fetch(quota::release_forgotten(now));
-    transaction.add(log_query!("operate/log_lift_if_only_woken", by, scope));
+    transaction.add(log_query!("operate/log_lift_if_only_woken", by, scope, families));
     let remaining = transaction.fetch(query!(
         "operate/count_still_paused",
-        lifted_scope = scope,
+        lifted_scope,
         now,
         rows_max = WAKE_ROWS_MAX
     ));
-    let pause = transaction.fetch(active_pause(scope));
+    let pause = transaction.fetch(query!("operate/one_pause", scope, families));
     let results = transaction.run(database).await?;
     Ok(Lifted {
         pause: results.first(&pause)?,
+        ended: results.count(&ended)?,
         woken: results.count(&woken)? + results.count(&backlog)?,
         remaining: results.one(&remaining)?,
     })

@@ -14,6 +14,7 @@
 pub mod held;
 mod probe;
 pub mod quota;
+pub mod scope;
 
 use core::time::Duration;
 

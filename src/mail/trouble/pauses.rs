@@ -6,6 +6,8 @@ use super::{Facts, Fate, Finding, Level, Rules, STALL_MS, Stop, StoredPause, Sub
 use crate::mail::codes::Cause;
 use crate::mail::codes::provider::{ProviderCode, alarms_at_once, ends_by_itself, is_outage};
 use crate::mail::providers::{PAUSE_PREFIX, pause_scope};
+use crate::mail::route::scope::shown_scope;
+use crate::mail::sorting::StableSort;
 
 /// After a pause has run out, a probe renews or ends it within this many ticks, if any mail waits.
 const PROBE_TICKS: i64 = 3;
@@ -43,8 +45,14 @@ impl StoredPause {
             && facts.accepted_at(&rules.provider_of(scope), rules) > until
     }
 
+    /// The scope under which people see it.
+    pub fn shown_scope(&self, rules: &Rules<'_>) -> String {
+        let refused = self.family.as_deref().and_then(|family| rules.family(family));
+        shown_scope(&self.pause.scope, self.reason(), refused, rules.providers)
+    }
+
     fn finding(&self, trouble: Trouble, rules: &Rules<'_>) -> Finding {
-        let scope = &self.pause.scope;
+        let scope = &self.shown_scope(rules);
         let mut finding = Finding {
             pause: Some(scope.clone()),
             family: self.family.clone(),
@@ -66,15 +74,32 @@ impl StoredPause {
     }
 }
 
+impl Facts {
+    /// The scope under which people see the pause that is stored under this one. `None` if it is only what is left of
+    /// the pause of a provider that works again.
+    pub fn shown_scope(&self, scope: &str, rules: &Rules<'_>, now: i64) -> Option<String> {
+        let Some(stored) = self.pauses.iter().find(|stored| stored.pause.scope == scope) else {
+            return Some(scope.to_owned());
+        };
+        Some(stored.shown_scope(rules)).filter(|shown| shown == scope || !stored.is_refuted(self, rules, now))
+    }
+}
+
 pub(super) fn find(facts: &Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
-    let mut found = Vec::new();
-    for stored in facts.pauses.iter().filter(|stored| stored.strikes > 0) {
+    let mut found = Vec::<Finding>::new();
+    let mut pauses = Vec::from_iter(facts.pauses.iter().filter(|stored| stored.strikes > 0));
+    // Of the pauses that are shown as one, that which was tested last has the present reason.
+    pauses.order_by_key(|stored| (stored.shown_scope(rules), -stored.pause.until));
+    for stored in pauses {
         let (pause, reason) = (&stored.pause, stored.reason());
         if stored.is_by_operator {
             let is_total = (pause.scope == "*" || Cause::Restored == reason) && now < pause.until;
             found.extend(is_total.then(|| stored.finding(Trouble::PausedByOperator, rules)));
         } else if !pause.scope.starts_with(PAUSE_PREFIX) {
-            let needs_a_person = alarms_at_once(reason) && !stored.is_refuted(facts, rules, now);
+            let is_first = found
+                .last()
+                .is_none_or(|last| last.pause != Some(stored.shown_scope(rules)));
+            let needs_a_person = is_first && alarms_at_once(reason) && !stored.is_refuted(facts, rules, now);
             found.extend(needs_a_person.then(|| stored.finding(Trouble::SendingPaused, rules)));
         } else if rules.providers.fallback.is_some() && stored.has_lasted(now) {
             found.push(Finding {

@@ -268,7 +268,7 @@ operations! {
         ]),
     changes(Admin, "lift_pause", "/v1/pauses/{scope}/lift", pauses::lift => LiftPause(pauses::PauseLifted),
         "Ends a pause, and releases the emails that waited for it.",
-        [required("scope", Text, "A family, or * for the pause of everything"), NOTE]),
+        [required("scope", Text, "A family, provider:NAME, or * for the pause of everything and every pause for a provider's fault"), NOTE]),
     shows(Viewer, "undelivered", "/v1/undelivered", reconciliation::undelivered => Undelivered(Paged<reconciliation::UndeliveredMail>),
         "Lists the emails that the provider accepted and for which it has sent no final event.",
         [

@@ -2,5 +2,8 @@
 --
 -- `was` records why sending had been paused. Lifting only expires the pause, so its row still has the reason.
 INSERT INTO operator_log (at, operator, action, subject, was, result, note)
-SELECT :now, :operator, 'pause_lifted', :scope, (SELECT reason FROM pauses WHERE scope = :scope), 'runs_out', :note
+SELECT
+  :now, :operator, 'pause_lifted', :scope,
+  (SELECT reason FROM pauses WHERE {is_lifted_with_scope} ORDER BY scope <> :scope, until DESC LIMIT 1),
+  'runs_out', :note
 WHERE changes() > 0

@@ -3,7 +3,10 @@
 --
 -- The entry looks like that of any lift: `was` is the reason for the pause, and `result` is always 'runs_out'.
 INSERT INTO operator_log (at, operator, action, subject, was, result, note)
-SELECT :now, :operator, 'pause_lifted', :scope, (SELECT reason FROM pauses WHERE scope = :scope), 'runs_out', :note
+SELECT
+  :now, :operator, 'pause_lifted', :scope,
+  (SELECT reason FROM pauses WHERE {is_lifted_with_scope} ORDER BY scope <> :scope, until DESC LIMIT 1),
+  'runs_out', :note
 -- `changes()` is the number of mails woken by wake.sql, which runs just before. A pause with `until = :now` was ended
 -- by this very lift, which is then logged already.
-WHERE changes() > 0 AND NOT EXISTS (SELECT 1 FROM pauses WHERE scope = :scope AND until = :now)
+WHERE changes() > 0 AND NOT EXISTS (SELECT 1 FROM pauses WHERE {is_lifted_with_scope} AND until = :now)

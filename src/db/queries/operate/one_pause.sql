@@ -10,4 +10,7 @@ SELECT
   -- The mail whose failure began an automatic pause.
   iif(set_by = 'system', outbox_id, NULL) AS caused_by
 FROM pauses
-WHERE scope = :scope
+-- A scope without a pause of its own has one of those that were lifted with it.
+WHERE {is_lifted_with_scope}
+ORDER BY scope <> :scope, until DESC
+LIMIT 1

@@ -5,9 +5,9 @@ SET known_until = 0
 WHERE known_until > :now
   AND coalesce(
     (
-      SELECT strikes = 0 OR (set_by = 'system' AND reason NOT IN {rate_reasons} AND created_at <= refused_at)
+      SELECT max(strikes = 0 OR (set_by = 'system' AND reason NOT IN {rate_reasons} AND created_at <= refused_at))
       FROM pauses
-      WHERE scope = :scope
+      WHERE scope = :scope OR scope IN (SELECT value FROM json_each(:families)) AND {is_lifted_with_scope}
     ),
     :scope = '*'
   )

@@ -26,6 +26,7 @@ use crate::mail::codes::provider::ProviderCode as Code;
 use crate::mail::facts::{Conditions, Mail, Pause};
 use crate::mail::pause_changes::{NewPause, PauseChanges, Streak};
 use crate::mail::providers::{PAUSE_PREFIX, pause_scope, scopes_of};
+use crate::mail::route::scope::may_be_of_one_family;
 use crate::mail::route::{Route, probe_interval};
 use crate::mail::time::Millis;
 use crate::mail::wait::Wait;
@@ -375,11 +376,8 @@ impl<'a> Breaker<'a> {
             // Pause only the provider, so that its mails can switch to the other one.
             return vec![pause_scope(provider)];
         }
-        let family = self.config.policy.family(&mail.family);
-        let is_own_sender_refused =
-            Code::DomainNotVerified == reason && family.is_some_and(|family| family.from.is_some());
-        if Code::is_partial_pause(reason) || Code::UnclearDelivery == reason || is_own_sender_refused {
-            // The fault may be in what one family sends. Each other family is paused by its own first refusal.
+        if may_be_of_one_family(reason, self.config.policy.family(&mail.family)) {
+            // Each other family is paused by its own first refusal.
             return vec![mail.family.clone()];
         }
         // Pause all the families that use this provider.
