@@ -51,7 +51,7 @@ pub(super) async fn read(context: &PageContext<'_, impl World>) -> Troubles {
         arrival::read_sent(context),
     )
     .await;
-    let holdups = causes::holdups(world, config, &list.findings).await;
+    let holdups = causes::holdups(world, config, &list).await;
     let all_reads_succeeded =
         list.measured.is_ok() && samples.is_ok() && stats.is_ok() && holdups.is_ok() && sent.is_some();
     let (holdups, sent) = (holdups.unwrap_or_default(), sent.unwrap_or_default());
@@ -70,23 +70,26 @@ pub(super) async fn read(context: &PageContext<'_, impl World>) -> Troubles {
         let cards = holdups.chunk_by(|one, next| (one.title, one.trouble) == (next.title, next.trouble));
         Vec::from_iter(cards.filter(|card| card.iter().all(|holdup| holdup.trouble == trouble)))
     };
+    let troubles = listed::list(&list, config);
     let shown = html! {
         @if let Some(limit) = &list.plan_limit {
             (alert(&limit.detail))
         } @else if !all_reads_succeeded {
             (alert("The database does not respond. What is recorded is safe, but this page cannot show all of it now."))
-        } @else if list.findings.is_empty() && holdups.iter().all(|holdup| held_mails(holdup).is_harmless()) {
+        } @else if troubles.is_empty() && holdups.iter().all(|holdup| held_mails(holdup).is_harmless()) {
             (arrival::note(visit, &sent))
+        } @else if troubles.is_empty() {
+            p.note.warn { (trouble::HELD_UP) }
         }
-        @for listed in listed::list(&list.findings, config) {
-            @let cards = cards_of(Some(listed.trouble));
+        @for listed in &troubles {
+            @let cards = if listed.is_over { Vec::new() } else { cards_of(Some(listed.trouble)) };
             @let tone = if listed.is_grave { Tone::Bad } else { Tone::Warn };
             div data-trouble=(listed.trouble) {
-                @if cards.is_empty() { (own_card(visit, &listed, tone)) }
+                @if cards.is_empty() { (own_card(visit, listed, tone)) }
                 @for card in cards { (holdup_card(visit, card, tone)) }
             }
         }
-        @if !list.findings.is_empty() { p { small { (trouble::UNTIL_OVER) } } }
+        @if troubles.iter().any(|listed| !listed.is_over) { p { small { (trouble::UNTIL_OVER) } } }
         @if config.alarm_url.is_none() { p.note.warn.mild { (aimed(NO_ALARM_URL, config)) } }
         @for card in cards_of(None) { (holdup_card(visit, card, Tone::Plain)) }
     };
@@ -112,10 +115,13 @@ fn own_card(visit: &Visit<'_>, listed: &ListedTrouble, tone: Tone) -> Markup {
             (mail_link(listed.link.as_deref(), "See one of the emails"))
         }
     };
-    let (advice, steps) = trouble::advice(listed.trouble, &listed.text, listed.since.0);
+    let (tone, (advice, steps)) = match listed.is_over {
+        true => (Tone::Info, (&*listed.text, Vec::new())),
+        false => (tone, trouble::advice(listed.trouble, &listed.text, listed.since.0)),
+    };
     let actions = Vec::from_iter(steps.iter().map(|step| visit.step(step)));
     trouble_card(
-        trouble::label(listed.is_posted),
+        trouble::label(listed.is_posted, listed.is_over),
         tone,
         listed.title,
         &line,

@@ -16,6 +16,16 @@ pub(crate) struct Troubles {
     pub(crate) plan_limit: Option<UsedUpPlan>,
 }
 
+impl Troubles {
+    /// The findings that need a person, and those that are over.
+    pub(crate) fn open_and_over(&self, config: &Config) -> (Vec<&Finding>, Vec<&Finding>) {
+        let (facts, rules) = (self.measured.as_ref().map(|measured| &measured.facts), rules(config));
+        self.findings
+            .iter()
+            .partition(|finding| !facts.is_ok_and(|facts| facts.is_over(finding, &rules)))
+    }
+}
+
 pub(crate) async fn read(world: &impl World, config: &Config, reader: Reader) -> Troubles {
     let now = world.now();
     let mut measured = measure(world.database(), config, reader, now).await;

@@ -93,7 +93,7 @@ impl Host for Machine<'_> {
 }
 
 /// Runs the command, and returns its exit code and all that it has printed.
-async fn run(world: &TestWorld, line: &str, typed: &[&'static str]) -> (u8, String) {
+pub async fn run(world: &TestWorld, line: &str, typed: &[&'static str]) -> (u8, String) {
     let (output, typed) = (&RefCell::default(), &RefCell::new(typed.to_vec()));
     let line = format!("sealpost {line} --url {WORKER_URL} --token operator");
     let words = line.split(' ').map(str::to_owned).collect();

@@ -9,7 +9,7 @@ use crate::browser::Browser;
 use crate::dashboard::audit_entries;
 
 /// The card of this trouble, from its class on.
-async fn card(world: &TestWorld, code: &str) -> String {
+pub async fn card(world: &TestWorld, code: &str) -> String {
     let page = Browser::sign_in(world).await.page;
     let (_, rest) = page
         .split_once(&format!("data-trouble=\"{code}\"><section"))

@@ -8,6 +8,7 @@ use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::read_all;
 use crate::mail::app_event::FAILING_FOR;
+use crate::mail::codes::Cause;
 use crate::mail::codes::provider::OUTAGE_CODES;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
@@ -17,11 +18,21 @@ pub const CAUSE_ROWS_MAX: i64 = 1_000;
 /// A mail without an error is listed once it is overdue by this long: two runs of the job that queues due mails.
 const LATE: Duration = Duration::from_secs(120);
 
+/// The errors of a mail that the provider's rate limit has stopped: in its own call, or in that of another mail.
+pub const THROTTLED: [&str; 2] = [Cause::ProviderRateLimited.as_str(), Cause::ProviderCooldown.as_str()];
+
+/// The errors of the category `failing`.
+pub fn provider_errors() -> Vec<&'static str> {
+    Vec::from_iter(OUTAGE_CODES.iter().map(|code| code.as_str()).chain(THROTTLED))
+}
+
 /// A group of mails that are held up by the same cause.
 #[derive_with(row)]
+#[derive(Default)]
 pub struct HeldGroup {
     /// The kind of holdup: `failing`, `late`, `paused`, `held` (the family is switched off), `unknown` (perhaps sent),
-    /// `limited` (the app's daily quota), or `webhook` (the app refuses events).
+    /// `limited` (the app's daily quota), or `webhook` (the app refuses events). Mails that have just ended unsent
+    /// are `lost`.
     ///
     /// For a dead letter, it is where the fault lay: `pipeline` or `recipient`.
     pub category: String,
@@ -66,7 +77,7 @@ pub async fn causes(
         troubled_scopes = json(&troubled_scopes),
         late_since = now.minus(LATE),
         failing_since = now.minus(FAILING_FOR),
-        provider_errors = json(&OUTAGE_CODES),
+        provider_errors = json(&provider_errors()),
         rows_max = CAUSE_ROWS_MAX
     );
     read_all(database, statement).await

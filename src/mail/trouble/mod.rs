@@ -72,6 +72,7 @@ mod late;
 mod lost;
 mod pages;
 mod pauses;
+mod present;
 pub mod results;
 pub mod stall;
 pub mod sweeps;

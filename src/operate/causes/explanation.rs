@@ -11,7 +11,7 @@
 //! it accepted it.
 
 use super::Class;
-use crate::db::monitoring::causes::HeldGroup;
+use crate::db::monitoring::causes::{HeldGroup, THROTTLED};
 use crate::mail::codes::provider::{ACCOUNT_CODES, ProviderCode, ends_by_itself};
 use crate::mail::explain::{INVALID_DATA_CAUSES, REFUSES_ALL, REFUSES_ONE, Remedy};
 use crate::mail::providers::{PAUSE_PREFIX, Providers};
@@ -59,6 +59,7 @@ pub(super) fn explain_group(group: &HeldGroup, providers: &Providers) -> Explana
     // that sends the family. `group.family` is set only if all the mails have the same.
     let family_or_scope = group.family.as_deref().or(group.scope.as_deref()).unwrap_or_default();
     let paused_provider = family_or_scope.strip_prefix(PAUSE_PREFIX);
+    let is_bypassed = paused_provider.is_some() && providers.fallback.is_some();
     let provider_name = paused_provider.unwrap_or(providers.of_family(family_or_scope));
     let advice = provider_advice(group, provider_name);
     // Advice asks the operator to fix something at the provider, such as an invalid key.
@@ -82,21 +83,22 @@ pub(super) fn explain_group(group: &HeldGroup, providers: &Providers) -> Explana
             "It has responded to another email since these failed. They go out with their next try, which may be an hour away: to spare them the wait, try them now.",
             &[Remedy::TryNow],
         ),
-        "failing" => explained_as(
-            Class::Provider,
-            "The provider fails",
-            "It gives errors, or no response. Each email is tried again by itself for almost a day, with growing waits. Look at the provider's status page. When it works again, try them now.",
-            &[Remedy::TryNow],
+        "failing" => explain_failure(cause),
+        "lost" => explained_as(
+            Class::Lost,
+            "The latest attempts have failed",
+            "The provider did not take these emails, and has accepted none since. Each email's page has its response.",
+            &[],
         ),
-        // There are three cases of a pause: one provider's that is past its end time and lacks only a successful test,
-        // any other of one provider, and that of a family or of all mail.
-        "paused" if paused_provider.is_some() && group.has_run_out && !needs_operator => explained_as(
+        // There are three cases of a pause: one that a fallback bypasses and that lacks only a successful test, any
+        // other that it bypasses, and one that holds its mails.
+        "paused" if is_bypassed && group.has_run_out && !needs_operator => explained_as(
             Class::Provider,
             "A paused provider has yet to show that it works",
             "Its pause has run out, and ends when a health check or an email gets through. Until then the other provider takes over, which can last long if you send few emails. If you know that it works, lift the pause.",
             &[Remedy::LiftPause],
         ),
-        "paused" if paused_provider.is_some() => explained_as(
+        "paused" if is_bypassed => explained_as(
             Class::Provider,
             "A provider is paused",
             advice.unwrap_or("Emails that it has certainly not taken go through the other provider, unless that is paused too. Sealpost checks by itself whether it works again."),
@@ -151,6 +153,22 @@ pub(super) fn explain_group(group: &HeldGroup, providers: &Providers) -> Explana
     }
 }
 
+/// Explains an outage or a rate limit. Its mails take turns at being paused and tried, and must keep one text.
+fn explain_failure(code: &str) -> Explanation {
+    let (title, text) = if THROTTLED.contains(&code) {
+        (
+            "The provider refuses emails for its rate limit",
+            "They are tried again by themselves. If this lasts or comes again and again, have the provider raise its limit, or lower PACE_PER_SECOND.",
+        )
+    } else {
+        (
+            "The provider fails",
+            "It gives errors, or no response. The emails are tried again by themselves for almost a day, with growing waits. Look at the provider's status page. When it works again, try them now.",
+        )
+    };
+    explained_as(Class::Provider, title, text, &[Remedy::TryNow])
+}
+
 /// Returns a provider's advice for the group's pause, or else for its cause.
 fn provider_advice(group: &HeldGroup, provider_name: &str) -> Option<&'static str> {
     let pause_reason = group.reason.as_deref();
@@ -169,10 +187,13 @@ fn explain_pause(group: &HeldGroup, advice: Option<&'static str>) -> Explanation
             "Sending is paused: the provider's quota is used up",
             "The emails go out by themselves when the quota is renewed or raised. To send them at once, raise the quota or change PROVIDER, and then lift the pause. To keep room for urgent email on a day like this, set per_day in PRODUCER_RULES to the daily quota. A backlog then takes up to nine tenths of it at 00:00 UTC, and urgent email beyond the rest waits and may expire.",
         ),
-        "provider_rate_limited" => (
-            "Sending is paused: the provider asked for a break",
-            "It goes on by itself when the break is over. If this comes again and again, lower PACE_PER_SECOND.",
-        ),
+        // `try-now` does not end a break for which the provider has asked.
+        reason @ "provider_rate_limited" => {
+            return Explanation {
+                may: &[Remedy::LiftPause],
+                ..explain_failure(reason)
+            };
+        }
         "missing_api_key" | "invalid_api_key" | "restricted_api_key" | "suspended_api_key" | "unauthorized" => {
             ("Sending is paused: the provider refuses our key", advice)
         }
@@ -201,10 +222,7 @@ fn explain_pause(group: &HeldGroup, advice: Option<&'static str>) -> Explanation
             "Sending is paused: the database was restored from a backup",
             "It lacks what happened since: emails, cancellations and suppressions. Make up for those that you know of, and then lift the pause.",
         ),
-        reason if ends_by_itself(reason) => (
-            "Sending is paused: the provider fails",
-            "Its last response was an error, or did not arrive. One email at a time tries whether it works again, and the others wait.",
-        ),
+        reason if ends_by_itself(reason) => return explain_failure(reason),
         reason if ProviderCode::of(reason).is_some() || reason == "provider_refuses" => (
             "Bulk emails and retries are paused: the provider refuses our emails",
             REFUSES_ALL,
@@ -227,7 +245,7 @@ fn explain_pause(group: &HeldGroup, advice: Option<&'static str>) -> Explanation
 ///
 /// Such a refusal pauses the current provider, and its mails then have the category `paused`. So if a mail is merely
 /// late with this cause, the refusal came from a provider that is no longer in use.
-fn is_account_refusal(cause: &str) -> bool {
+pub(super) fn is_account_refusal(cause: &str) -> bool {
     cause.ends_with("_quota") || ACCOUNT_CODES.contains(&cause)
 }
 
@@ -247,9 +265,8 @@ fn explain_lateness(cause: &str) -> Explanation {
             "A worker holds them. If it died, the relay takes them up when its claim has ended: look for its last lines in the log.",
             &[],
         ),
-        // In order: our rate limit, the provider's, the cooldown after the provider asked us to stop, and a Worker that
-        // ran out of subrequests or of time.
-        "paced" | "provider_rate_limited" | "provider_braked" | "invocation_full" | "lease_too_short" => explained_as(
+        // In order: our rate limit, and a Worker that ran out of subrequests or of time.
+        "paced" | "invocation_full" | "lease_too_short" => explained_as(
             Class::Queue,
             "More emails are due than the rate limit lets out",
             "They go out in their turn. If they do not become fewer, raise PACE_PER_SECOND, as far as the provider's limit allows.",

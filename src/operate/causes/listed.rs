@@ -7,14 +7,26 @@ use crate::mail::sorting::distinct;
 use crate::mail::trouble::alarm::causes_of;
 use crate::mail::trouble::{Finding, Level, Trouble, Unit, mail_page};
 use crate::operate::handler::time;
+use crate::operate::troubles::Troubles;
 use crate::pipeline::advice::aimed;
 use crate::pipeline::alarms::{action, event, main_finding, size};
 use crate::provider::lowest_tolerance;
 
-pub(crate) fn list(findings: &[Finding], config: &Config) -> Vec<ListedTrouble> {
-    let findings = Vec::from_iter(findings);
-    let kinds = findings.chunk_by(|one, next| one.rank() == next.rank());
-    kinds.filter_map(|kind| entry(kind, config)).collect()
+pub(crate) fn list(troubles: &Troubles, config: &Config) -> Vec<ListedTrouble> {
+    let entries = |findings: Vec<&Finding>| {
+        let kinds = findings.chunk_by(|one, next| one.rank() == next.rank());
+        Vec::from_iter(kinds.filter_map(|kind| entry(kind, config)))
+    };
+    let (open, over) = troubles.open_and_over(config);
+    let mut listed = entries(open);
+    listed.extend(entries(over).into_iter().map(|entry| ListedTrouble {
+        title: "A trouble is over, and its alarm is still watched",
+        text: "The alarm ends by itself when the emails that it has delayed have left. If the trouble came twice within an hour, it ends after an hour without it.".to_owned(),
+        size: None,
+        is_over: true,
+        ..entry
+    }));
+    listed
 }
 
 fn entry(findings: &[&Finding], config: &Config) -> Option<ListedTrouble> {
@@ -45,6 +57,7 @@ fn entry(findings: &[&Finding], config: &Config) -> Option<ListedTrouble> {
         fields: fields.into_iter().map(str::to_owned).collect(),
         fails_health: main.fails_health,
         is_posted,
+        is_over: false,
         is_grave: main.fails_health || is_over_limit || (is_posted && !trouble.is_warning()),
         link: main
             .outbox_id
@@ -64,7 +77,7 @@ fn rate_limit(trouble: Trouble, config: &Config) -> i64 {
 }
 
 responses! {
-    /// Something that needs a person. Several entries may have one code.
+    /// Something that needs a person, unless it is over. Several entries may have one code.
     struct ListedTrouble {
         trouble: Trouble,
         title: &'static str,
@@ -81,6 +94,8 @@ responses! {
         fails_health: bool,
         /// Whether it is an alarm. It is not while a graver one stands for its mails.
         is_posted: bool,
+        /// Whether its cause has ended, and it is listed only because its alarm still stands. It then needs nobody.
+        is_over: bool,
         // Whether email is held up or lost, or the account is at risk. Only the dashboard shows it.
         #[serde(skip)]
         is_grave: bool,

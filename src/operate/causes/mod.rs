@@ -2,6 +2,7 @@
 //! by cause, and each group comes with an explanation and the suggested actions.
 
 mod explanation;
+mod groups;
 pub(crate) mod listed;
 pub(crate) mod refused;
 
@@ -10,7 +11,7 @@ use serde::{Deserialize, Serialize};
 
 use self::explanation::{EVERYTHING, Explanation, explain_group, explained_as};
 use super::handler::{Context, Failure, time};
-use super::troubles;
+use super::troubles::{self, Troubles};
 use crate::config::Config;
 use crate::db::monitoring::causes::{HeldGroup, causes};
 use crate::db::monitoring::refusals::{self, Refused};
@@ -24,6 +25,7 @@ use crate::mail::row_budget::OVER_BUDGET;
 use crate::mail::sorting::StableSort;
 use crate::mail::trouble::{Finding, Trouble, mail_page};
 use crate::pipeline::advice::aimed;
+use crate::pipeline::troubles::rules;
 use crate::ports::World;
 use crate::ports::database::DatabaseError;
 
@@ -40,6 +42,8 @@ pub enum Class {
     Queue,
     /// The operators have to fix it.
     Ours,
+    /// The mails have failed or expired at the provider, which has accepted none since.
+    Lost,
     /// The mails may or may not have been sent.
     Unknown,
     /// Mails or other requests of an app were refused, so they were never recorded.
@@ -61,8 +65,9 @@ const DEAD_CATEGORIES: [&str; 2] = ["pipeline", "recipient"];
 pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Causes, Failure> {
     let Context { world, config, .. } = context;
     let list = troubles::read(world, config, Reader::Operator).await;
+    let mut items = holdups(world, config, &list).await?;
+    let troubles = listed::list(&list, config);
     let alarms = list.measured?.facts.alarms;
-    let mut items = holdups(world, config, &list.findings).await?;
     // Programs that know only `items` look for this trouble there.
     let unheard = Trouble::AlarmsNotDelivered;
     if let Some(finding) = list.findings.iter().find(|finding| finding.trouble == unheard) {
@@ -74,28 +79,34 @@ pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Causes, 
             alarm.map_or(finding.since, |alarm| alarm.since),
         ));
     }
-    Ok(Causes {
-        troubles: listed::list(&list.findings, config),
-        items,
-    })
+    Ok(Causes { troubles, items })
 }
 
 /// Reads the mails that wait and those that were refused, each group with the trouble that it shows.
 pub(crate) async fn holdups(
     world: &impl World,
     config: &Config,
-    findings: &[Finding],
+    list: &Troubles,
 ) -> Result<Vec<Holdup>, DatabaseError> {
-    let (database, now) = (world.database(), world.now());
-    let pauses = findings
-        .iter()
-        .filter(|finding| finding.trouble == Trouble::SendingPaused);
-    let scopes = Vec::from_iter(pauses.filter_map(|finding| finding.pause.as_deref()));
-    let (groups, refused) = try_join(
+    let (database, now, rules) = (world.database(), world.now(), rules(config));
+    let (facts, findings) = (
+        &list.measured.as_ref().map_err(Clone::clone)?.facts,
+        list.open_and_over(config).0,
+    );
+    let troubled = facts.pauses.iter().filter(|stored| {
+        let scope = Some(stored.shown_scope(&rules));
+        findings
+            .iter()
+            .any(|finding| finding.trouble == Trouble::SendingPaused && finding.pause == scope)
+    });
+    let scopes = Vec::from_iter(troubled.map(|stored| stored.pause.scope.as_str()));
+    let (groups, mut refused) = try_join(
         causes(database, config.policy, &scopes, now),
         refusals::list_recent(database, now),
     )
     .await?;
+    refused.retain(|refused| !facts.has_repaired(&refused.app, &refused.code, refused.count));
+    let groups = groups::shown(groups, facts, &findings, &rules, now.get());
     let mut items = Vec::from_iter(groups.into_iter().map(|group| {
         Holdup {
             trouble: findings
@@ -116,7 +127,9 @@ pub(crate) async fn holdups(
 
 fn shows(group: &HeldGroup, finding: &Finding) -> bool {
     let is_its_pause = match &group.reason {
-        Some(reason) if Trouble::ProviderFails == finding.trouble.as_str() => group.mails > 0 && ends_by_itself(reason),
+        Some(reason) if Trouble::ProviderFails == finding.trouble.as_str() => {
+            group.example.is_some() && ends_by_itself(reason)
+        }
         Some(_) => group.scope == finding.pause,
         None => true,
     };
@@ -211,7 +224,7 @@ fn refusal_entry(refused: Refused) -> Holdup {
         ),
         _ => (
             "Emails of an app were refused",
-            "They were not recorded, and many apps ignore the error. Correct the app or its data. Only the app can send them again. If it has an outbox, they are still in its table sealpost_outbox: see Refused rows in docs/outbox.md.",
+            "They were not recorded, and many apps ignore the error. Correct the app or its data. Only the app can send them again. If it has an outbox, they stay in its table sealpost_outbox until you correct or delete them: see Refused rows in docs/outbox.md.",
         ),
     };
     Holdup {
@@ -278,7 +291,7 @@ responses! {
         /// For refused requests without mails: their number.
         #[serde(skip_serializing_if = "Option::is_none")]
         requests: Option<i64>,
-        /// For refusals: the time of the latest. They are listed for three days after it.
+        /// For refusals: the time of the latest. They are listed for three days after it, or until such rows of an outbox have been recorded.
         #[serde(skip_serializing_if = "Option::is_none")]
         last_at: Option<Time>,
     }

@@ -32,6 +32,7 @@ impl<'a> HeldMails<'a> {
             Class::Paused => "Paused",
             Class::Queue => "Queue",
             Class::Ours => "To fix",
+            Class::Lost => "Not sent",
             Class::Unknown => "Unknown",
             Class::Refused => "Refused",
             Class::App => "App",
@@ -41,29 +42,44 @@ impl<'a> HeldMails<'a> {
         }
     }
 
-    /// Whether email goes out in spite of it. Mails that wait after an error are no trouble yet, but nor are they going
-    /// out.
+    /// Whether email goes out in spite of it. Mails that wait after an error are no trouble yet, but nor is email going
+    /// out until another has got through.
     pub const fn is_harmless(&self) -> bool {
-        matches!(self.class, Class::Refused | Class::Address | Class::OnPurpose)
+        matches!(
+            self.class,
+            Class::Refused | Class::Recovering | Class::Address | Class::OnPurpose
+        )
     }
 
-    /// What is held up, as in "12 emails", and the list of those mails. A paused provider has none.
+    /// What is held up, as in "12 emails", and the list of those mails, if there are any.
     pub fn subject(&self) -> (String, Option<Step>) {
-        if let Some(provider) = self.paused_for.strip_prefix(PAUSE_PREFIX) {
-            return (format!("Provider {provider}"), None);
-        }
         let list = |operation, arguments: &[(&str, &str)]| Some(Step::new("See the emails", operation, arguments));
+        let provider = self.paused_for.strip_prefix(PAUSE_PREFIX);
+        let through = provider.map(|name| format!(" through {name}")).unwrap_or_default();
         // A pause of all mail (`*`) has no family to filter by.
-        let family = ("family", self.paused_for.trim_start_matches('*'));
-        // Bulk mail that a pause keeps out of the queue has no stored cause, and is not counted.
-        if self.mails == 0 {
-            return (
-                "Waiting emails".to_owned(),
-                list("mails", &[("which", "waiting"), family]),
-            );
+        let family = (
+            "family",
+            provider.map_or(self.paused_for.trim_start_matches('*'), |_| self.family),
+        );
+        match (self.mails, self.example) {
+            (0, "") => {
+                return (
+                    provider.map_or("New emails".to_owned(), |name| format!("Provider {name}")),
+                    None,
+                );
+            }
+            // Bulk mail that a pause keeps out of the queue has no stored cause, and is not counted.
+            (0, _) => {
+                return (
+                    format!("Waiting emails{through}"),
+                    list("mails", &[("which", "waiting"), family]),
+                );
+            }
+            _ => {}
         }
         let step = match self.class {
             Class::Unknown => list("unknown", &[]),
+            Class::Lost => list("mails", &[("which", "unreached"), ("family", self.family)]),
             Class::App => list("undelivered_events", &[]),
             Class::Provider
             | Class::Paused
@@ -78,7 +94,7 @@ impl<'a> HeldMails<'a> {
             },
         };
         let more = if self.mails >= CAUSE_ROWS_MAX { " or more" } else { "" };
-        (counted(self.mails, "email") + more, step)
+        (counted(self.mails, "email") + more + &through, step)
     }
 
     /// The code of its reason.
@@ -123,7 +139,6 @@ fn step(remedy: Remedy, group: &[HeldMails<'_>]) -> Option<Step> {
     Some(match remedy {
         Remedy::Resolve if group.len() == 1 && first.mails == 1 => Step::open_mail("Open the email", first.example),
         Remedy::Resolve => Step::new("See the emails", "unknown", &[]),
-        // The group covers several pauses, such as one for each family of a provider.
         Remedy::LiftPause if group.len() > 1 => Step::new("See the pauses", "pauses", &[]),
         // No pause holds a quota's backlog, but lifting `*` releases it.
         Remedy::LiftPause if first.paused_for.is_empty() => {

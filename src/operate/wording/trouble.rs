@@ -14,9 +14,16 @@ const BEFORE_ALARM: Duration = Duration::from_secs(86_400);
 /// Follows a list of troubles.
 pub const UNTIL_OVER: &str = "A trouble is listed until it is over. After a fix, that can take five minutes, and may need an email that gets through. A high rate is listed for up to seven days.";
 
+/// Stands for the sentence on whether email arrives, while an entry that is not harmless is no trouble yet.
+pub const HELD_UP: &str = "Some emails are not going out, but no alarm is raised.";
+
 /// The word before a trouble's title.
-pub const fn label(is_posted: bool) -> &'static str {
-    if is_posted { "Alarm" } else { "To fix" }
+pub const fn label(is_posted: bool, is_over: bool) -> &'static str {
+    match (is_over, is_posted) {
+        (true, _) => "Over",
+        (false, true) => "Alarm",
+        (false, false) => "To fix",
+    }
 }
 
 /// Returns what to do about a trouble that began at `since`, given its `text` in `causes`. Where that only points to
@@ -28,7 +35,8 @@ pub fn advice(trouble: Trouble, text: &str, since: Millis) -> (&str, Vec<Step>) 
         (text, label) = (rest, format!("See {what}"));
     }
     let mut steps = Vec::from_iter(entry.action.map(|(page, label)| Step::new(label, page, &[])));
-    if !entry.page.is_empty() {
+    // Any mails that wait for a failing provider have their own card, which takes the place of this advice.
+    if !entry.page.is_empty() && trouble != Trouble::ProviderFails {
         steps.push(Step::new(&label, entry.page, &[]));
     }
     if let Some(cure) = text.strip_suffix(SENDING_AGAIN) {

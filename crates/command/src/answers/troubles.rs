@@ -12,7 +12,7 @@ use sealpost::mail::phrase::phrase;
 use sealpost::mail::trouble::Trouble;
 use sealpost::operate::wording::arrival::{Evidence, NEWEST_MAILS, SentMail};
 use sealpost::operate::wording::holdup::{self, Class, HeldMails};
-use sealpost::operate::wording::trouble::{self, UNTIL_OVER, linked_mail, with_manual};
+use sealpost::operate::wording::trouble::{self, HELD_UP, UNTIL_OVER, linked_mail, with_manual};
 use sealpost::operate::wording::{Step, counted};
 
 const NO_ALARM: &str = "No alarm is raised.";
@@ -28,7 +28,7 @@ pub(super) async fn status(invocation: &Invocation<'_, impl Host>, body: &Value,
             .all(|name| one.json.get(name) == next.json.get(name))
     };
     let mut groups = Vec::from_iter(entries.chunk_by(is_alike));
-    let has_troubles = !troubles.is_empty();
+    let has_troubles = troubles.iter().any(|listed| !is_set(listed, "isOver"));
     for listed in troubles {
         // Several troubles may have one code, and only some of them are shown by their mails.
         let kind = kind_of(listed);
@@ -92,16 +92,18 @@ fn alarms(body: &Value, answer: &mut Answer) {
 
 /// Says in a sentence or two what a response of `causes` amounts to.
 async fn verdict(invocation: &Invocation<'_, impl Host>, causes: &Value, entries: &[Entry<'_>]) -> String {
-    let troubles = Vec::from_iter(list(causes, "troubles").map(|listed| text(listed, "title")));
+    let (over, open): (Vec<_>, Vec<_>) = list(causes, "troubles").partition(|listed| is_set(listed, "isOver"));
+    let troubles = Vec::from_iter(open.iter().map(|listed| text(listed, "title")));
+    let is_harmless = entries.iter().all(|entry| entry.held().is_harmless());
     match troubles.as_slice() {
         [only] => format!("1 trouble needs you: {only}."),
         [gravest, ..] => format!("{} troubles need you. The gravest: {gravest}.", troubles.len()),
+        [] if !over.is_empty() && is_harmless => "No trouble needs you now.".to_owned(),
+        [] if !over.is_empty() => "Some emails are not going out.".to_owned(),
         [] if list(causes, ALARMS).next().is_some() => {
             "No trouble is found now, but an alarm has not ended yet.".to_owned()
         }
-        [] if !entries.iter().all(|entry| entry.held().is_harmless()) => {
-            "Some emails are held up, but no alarm is raised.".to_owned()
-        }
+        [] if !is_harmless => HELD_UP.to_owned(),
         [] => {
             let arguments = json!({ "which": "sent", "limit": NEWEST_MAILS });
             let Some(page) = invocation.also_ask("mails", arguments).await else {
@@ -127,7 +129,7 @@ fn kind_of(listed: &Value) -> Option<Trouble> {
 fn own_card(listed: &Value, kind: Option<Trouble>, answer: &mut Answer) {
     answer.say(&format!(
         "[{}] {}",
-        trouble::label(is_set(listed, "isPosted")),
+        trouble::label(is_set(listed, "isPosted"), is_set(listed, "isOver")),
         text(listed, "title")
     ));
     let joined = |name| Vec::from_iter(texts(listed, name)).join(", ");

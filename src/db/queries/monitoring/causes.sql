@@ -52,8 +52,10 @@ affected AS (
     family, id,
     -- A failing mail counts from when the provider may first have seen it (`window_anchor_at`).
     iif(is_failing, coalesce(window_anchor_at, owed_since), owed_since) AS since,
-    -- When the mail last failed, which is known only if the error was its latest change.
-    iif(cause = last_error, updated_at, NULL) AS failed_at
+    -- When the mail was last put off. Its next attempt may be under way.
+    iif(cause = last_error OR is_failing IS NOT 1, updated_at, (
+      SELECT at FROM events WHERE outbox_id = due.id AND from_status = 'processing' ORDER BY seq DESC LIMIT 1
+    )) AS failed_at
   FROM due
   -- A mail that a provider's sandbox refused ('testing_recipient') counts as late at once.
   WHERE is_failing OR cause = 'testing_recipient' OR owed_since <= :late_since
@@ -65,7 +67,8 @@ affected AS (
   FROM pauses pause
   LEFT JOIN (SELECT family, id FROM paused_mails WHERE family > '' ORDER BY family, seq LIMIT :rows_max) AS mail
     -- A mail counts under one pause only: that of all mail if there is one, and otherwise that of its family.
-    ON pause.scope = '*' OR (pause.scope = mail.family AND NOT EXISTS (SELECT 1 FROM pauses WHERE scope = '*'))
+    ON pause.scope = '*'
+      OR (pause.scope = mail.family AND NOT EXISTS (SELECT 1 FROM pauses WHERE scope = '*' AND strikes > 0))
   -- Skip a lifted pause (`strikes` is 0). A provider's diverts mail even after it has run out.
   WHERE pause.strikes > 0
     AND (
@@ -85,7 +88,12 @@ SELECT
   category, cause, scope, reason, until,
   count(id) AS mails,
   min(since) AS since,
-  min(id) AS example,
+  -- Bulk mail that a pause keeps out of the queue has no stored cause, and is not counted.
+  coalesce(min(id), iif(
+    scope = '*',
+    (SELECT id FROM bulk_waiting WHERE family > '' ORDER BY family LIMIT 1),
+    (SELECT id FROM bulk_waiting WHERE family = scope LIMIT 1)
+  )) AS example,
   -- The family, if all the mails have the same.
   iif(min(family) = max(family), min(family), NULL) AS family,
   (
