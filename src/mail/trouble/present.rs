@@ -14,7 +14,7 @@ impl Facts {
     /// The mails that have failed since their provider last accepted one, each with its code. Their addresses are not
     /// to blame, and nobody has dismissed an alarm since.
     pub fn failures(&self, rules: &Rules<'_>) -> Vec<(&Unsent, &str)> {
-        let dismissed_at = self.dismissals.iter().map(|(_, at)| *at).fold(0, i64::max);
+        let dismissed_at = self.dismissals.iter().map(|(.., at)| *at).fold(0, i64::max);
         let failures = self.mails.iter().filter(|mail| {
             let worked_at = self
                 .accepted_at(&rules.provider_of(&mail.family), rules)
