@@ -9,11 +9,11 @@ use crate::http::responses::{Time, responses};
 use crate::mail::attempt::Outcome;
 use crate::mail::codes::Cause;
 use crate::mail::explain::{Remedy, SOME_LIMITED, Why, explain};
-use crate::mail::facts::Mail;
+use crate::mail::facts::{Mail, Pause};
 use crate::mail::intent::FamilyLookup as _;
 use crate::mail::message::content::MailContent;
 use crate::mail::problem::FieldError;
-use crate::mail::route::scope::shown_scope;
+use crate::mail::route::scope::{scope_of_fault, shown_scope};
 use crate::mail::row_budget::CURE;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
@@ -113,12 +113,13 @@ pub(crate) async fn respond(context: Context<'_, impl World>) -> Result<Explaine
         until: explanation.until.map(Time),
         stop: explanation.stop.map(Cause::as_str),
         paused_for: explanation.pause.map(|pause| {
-            shown_scope(
-                &pause.scope,
-                &pause.reason,
-                config.policy.family(&pause.scope),
-                &config.providers,
-            )
+            let all = conditions.pauses.iter().map(|Pause { scope, reason, .. }| {
+                (
+                    &**scope,
+                    scope_of_fault(scope, reason, config.policy.family(scope), &config.providers),
+                )
+            });
+            shown_scope(&pause.scope, &Vec::from_iter(all))
         }),
         pause_reason: explanation.pause.map(|pause| pause.reason.clone()),
         doubts: row.doubts,

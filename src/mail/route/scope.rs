@@ -21,8 +21,8 @@ pub fn is_spread(providers: &Providers) -> bool {
     providers.are_several() && providers.fallback.is_none()
 }
 
-/// The scope under which people see a stored pause. `refused` is the family of the mail that has met its fault.
-pub fn shown_scope(scope: &str, reason: &str, refused: Option<&Family>, providers: &Providers) -> String {
+/// The scope of the mail that a stored pause's fault concerns. `refused` is the family of the mail that has met its fault.
+pub fn scope_of_fault(scope: &str, reason: &str, refused: Option<&Family>, providers: &Providers) -> String {
     let is_family = scope != "*" && !scope.starts_with(PAUSE_PREFIX);
     let is_for_provider = PauseEnd::of(reason) == PauseEnd::Probe
         && !may_be_of_one_family(reason, refused.filter(|family| family.name == scope));
@@ -30,4 +30,17 @@ pub fn shown_scope(scope: &str, reason: &str, refused: Option<&Family>, provider
         return pause_scope(providers.of_family(scope));
     }
     scope.to_owned()
+}
+
+/// The scope under which people see a stored pause. `all` has each pause's scope and that of its fault. A family that
+/// is paused alone keeps its name, since nothing else is held, and its sender or provider may have changed since.
+pub fn shown_scope(scope: &str, all: &[(&str, String)]) -> String {
+    let own = all
+        .iter()
+        .find(|(stored, _)| *stored == scope)
+        .map_or(scope, |(_, fault)| fault);
+    let is_shared = all
+        .iter()
+        .any(|(stored, fault)| fault == own && ![scope, own].contains(stored));
+    if is_shared { own } else { scope }.to_owned()
 }

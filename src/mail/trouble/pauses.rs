@@ -6,7 +6,7 @@ use super::{Facts, Fate, Finding, Level, Rules, STALL_MS, Stop, StoredPause, Sub
 use crate::mail::codes::Cause;
 use crate::mail::codes::provider::{ProviderCode, alarms_at_once, ends_by_itself, is_outage};
 use crate::mail::providers::{PAUSE_PREFIX, pause_scope};
-use crate::mail::route::scope::shown_scope;
+use crate::mail::route::scope::{scope_of_fault, shown_scope};
 use crate::mail::sorting::StableSort;
 
 /// After a pause has run out, a probe renews or ends it within this many ticks, if any mail waits.
@@ -45,14 +45,22 @@ impl StoredPause {
             && facts.accepted_at(&rules.provider_of(scope), rules) > until
     }
 
-    /// The scope under which people see it.
-    pub fn shown_scope(&self, rules: &Rules<'_>) -> String {
+    fn scope_of_fault(&self, rules: &Rules<'_>) -> String {
         let refused = self.family.as_deref().and_then(|family| rules.family(family));
-        shown_scope(&self.pause.scope, self.reason(), refused, rules.providers)
+        scope_of_fault(&self.pause.scope, self.reason(), refused, rules.providers)
     }
 
-    fn finding(&self, trouble: Trouble, rules: &Rules<'_>) -> Finding {
-        let scope = &self.shown_scope(rules);
+    /// The scope under which people see it.
+    pub fn shown_scope(&self, facts: &Facts, rules: &Rules<'_>) -> String {
+        let all = facts
+            .pauses
+            .iter()
+            .map(|stored| (&*stored.pause.scope, stored.scope_of_fault(rules)));
+        shown_scope(&self.pause.scope, &Vec::from_iter(all))
+    }
+
+    fn finding(&self, trouble: Trouble, facts: &Facts, rules: &Rules<'_>) -> Finding {
+        let scope = &self.shown_scope(facts, rules);
         let mut finding = Finding {
             pause: Some(scope.clone()),
             family: self.family.clone(),
@@ -81,7 +89,8 @@ impl Facts {
         let Some(stored) = self.pauses.iter().find(|stored| stored.pause.scope == scope) else {
             return Some(scope.to_owned());
         };
-        Some(stored.shown_scope(rules)).filter(|shown| shown == scope || !stored.is_refuted(self, rules, now))
+        let is_left = stored.scope_of_fault(rules) != scope && stored.is_refuted(self, rules, now);
+        (!is_left).then(|| stored.shown_scope(self, rules))
     }
 }
 
@@ -89,27 +98,27 @@ pub(super) fn find(facts: &Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
     let mut found = Vec::<Finding>::new();
     let mut pauses = Vec::from_iter(facts.pauses.iter().filter(|stored| stored.strikes > 0));
     // Of the pauses that are shown as one, that which was tested last has the present reason.
-    pauses.order_by_key(|stored| (stored.shown_scope(rules), -stored.pause.until));
+    pauses.order_by_key(|stored| (stored.scope_of_fault(rules), -stored.pause.until));
     for stored in pauses {
         let (pause, reason) = (&stored.pause, stored.reason());
         if stored.is_by_operator {
             let is_total = (pause.scope == "*" || Cause::Restored == reason) && now < pause.until;
-            found.extend(is_total.then(|| stored.finding(Trouble::PausedByOperator, rules)));
+            found.extend(is_total.then(|| stored.finding(Trouble::PausedByOperator, facts, rules)));
         } else if !pause.scope.starts_with(PAUSE_PREFIX) {
             let is_first = found
                 .last()
-                .is_none_or(|last| last.pause != Some(stored.shown_scope(rules)));
+                .is_none_or(|last| last.pause != Some(stored.shown_scope(facts, rules)));
             let needs_a_person = is_first && alarms_at_once(reason) && !stored.is_refuted(facts, rules, now);
-            found.extend(needs_a_person.then(|| stored.finding(Trouble::SendingPaused, rules)));
+            found.extend(needs_a_person.then(|| stored.finding(Trouble::SendingPaused, facts, rules)));
         } else if rules.providers.fallback.is_some() && stored.has_lasted(now) {
             found.push(Finding {
                 last_at: facts.accepted_at(&Subject::AllMail, rules),
-                ..stored.finding(Trouble::ProviderDown, rules)
+                ..stored.finding(Trouble::ProviderDown, facts, rules)
             });
             let family = family_without_provider(stored, facts, rules, now).filter(|_| alarms_at_once(reason));
             found.extend(family.map(|family| Finding {
                 subject: rules.provider_of(family),
-                ..stored.finding(Trouble::NoProviderLeft, rules)
+                ..stored.finding(Trouble::NoProviderLeft, facts, rules)
             }));
         }
     }

@@ -94,7 +94,7 @@ pub(crate) async fn holdups(
         list.open_and_over(config).0,
     );
     let troubled = facts.pauses.iter().filter(|stored| {
-        let scope = Some(stored.shown_scope(&rules));
+        let scope = Some(stored.shown_scope(facts, &rules));
         findings
             .iter()
             .any(|finding| finding.trouble == Trouble::SendingPaused && finding.pause == scope)
