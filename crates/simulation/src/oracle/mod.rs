@@ -220,8 +220,8 @@ struct State {
     /// For each row that an operator created as a copy, the obligation that it fulfils. A dead letter never went out,
     /// so its copy takes over the original's obligation. Any other copy has a new one.
     obligation_of_copy: BTreeMap<RowId, Obligation>,
-    /// What is expected of each copy, which may go to fewer people than its fact.
-    expected_of_copy: BTreeMap<RowId, ExpectedMail>,
+    /// What is expected of each copy or retried mail, which may go to fewer people than its fact.
+    expected_of_row: BTreeMap<RowId, ExpectedMail>,
     /// The addresses that an operator has asked to erase, in lower case.
     asked_to_erase: BTreeSet<String>,
 

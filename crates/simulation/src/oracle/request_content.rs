@@ -3,7 +3,7 @@
 //!
 //! - The request has every attachment, and every recipient in the right field. A recipient may be left out only if they
 //!   are suppressed (blocked), over their limit of mails, or not on the allow list.
-//! - An operator's copy has the same recipients, except one in `cc` or `bcc` whom an operator has erased before.
+//! - A finished mail that is copied or retried has the same recipients, except one in `cc` or `bcc` who was erased.
 //! - With an allow list, the request names only allowed addresses.
 //! - No `bcc` address is visible to the other recipients.
 
@@ -73,16 +73,18 @@ impl Oracle {
 impl State {
     pub(super) fn expected_mail_of(&self, row: &OutboxRow) -> Option<&ExpectedMail> {
         let of_fact = || self.facts.get(self.fact_of.get(&row.id)?);
-        self.expected_of_copy.get(&row.id).or_else(of_fact)
+        self.expected_of_row.get(&row.id).or_else(of_fact)
     }
 
-    /// Expects of a new copy for one person that it goes to that person alone, in `to`, and of any other copy that it
-    /// goes to everybody whom no erasure has taken out of its `content`.
-    pub(super) fn narrow_recipients(&mut self, row: &OutboxRow, content: &str) {
-        let is_copy = row.copy_of.is_some() || row.resend_of.is_some();
-        let Some(mut mail) = self.expected_mail_of(row).filter(|_| is_copy).cloned() else {
+    /// Says whom a copy, or a finished mail that is retried, must reach: the one person whom it is for, in `to`, or else
+    /// everybody whom no erasure has taken out of its content.
+    pub(super) fn narrow_recipients(&mut self, row: &OutboxRow, store: &Store) {
+        let Some(mut mail) = self.expected_mail_of(row).cloned() else {
             return;
         };
+        let content = store
+            .one_text("SELECT body FROM letters WHERE outbox_id = ?1", &row.id)
+            .unwrap_or_default();
         if row.copy_for.is_some() {
             mail.recipients.retain(|one| one.hash == row.recipient_hash);
             for recipient in &mut mail.recipients {
@@ -93,7 +95,7 @@ impl State {
             let was_erased = self.asked_to_erase.contains(&one.address.to_lowercase());
             one.field == "to" || !was_erased || content.contains(&one.address)
         });
-        self.expected_of_copy.insert(row.id.clone(), mail);
+        self.expected_of_row.insert(row.id.clone(), mail);
     }
 
     /// Returns the facts that have a recipient's address in `text`.
@@ -110,8 +112,8 @@ impl State {
     /// Checks that a request body has this fact's attachments and recipients.
     pub(super) fn check_recipients_and_files(&mut self, fact: &str, key: &str, body: &str) {
         let row_id = self.row_of_fact_under_key(key, fact);
-        let of_copy = row_id.and_then(|id| self.expected_of_copy.get(&id));
-        let expected_mail = of_copy.unwrap_or_else(|| &self.facts[fact]).clone();
+        let of_row = row_id.and_then(|id| self.expected_of_row.get(&id));
+        let expected_mail = of_row.unwrap_or_else(|| &self.facts[fact]).clone();
         if expected_mail.recipients.len() == 1 && expected_mail.files.is_empty() {
             return;
         }

@@ -58,6 +58,9 @@ impl State {
             if row.is_held_by_a_pause() {
                 self.admission.once_held.insert(id.clone());
             }
+            if row.relay_at.is_some() && before.get(id).is_some_and(|old| old.relay_at.is_none()) {
+                self.narrow_recipients(row, store);
+            }
             self.changed_at.insert(id.clone(), now);
         }
         self.check_links(before, after, store);
@@ -95,7 +98,9 @@ impl State {
             );
         }
         self.fact_of.insert(row.id.clone(), fact);
-        self.narrow_recipients(row, &content);
+        if row.copy_of.is_some() || row.resend_of.is_some() {
+            self.narrow_recipients(row, store);
+        }
         self.row_by_key.insert(row.key.clone(), row.id.clone());
     }
 
