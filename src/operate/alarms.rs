@@ -21,6 +21,7 @@ pub(crate) async fn list(context: Context<'_, impl World>) -> Result<Items<Raise
     let config = context.config;
     let (has_alarm_url, public_url) = (config.alarm_url.is_some(), config.public_url.as_deref());
     let list = troubles::read(context.world, config, Reader::Operator).await;
+    let over = Vec::from_iter(list.open_and_over(config).1.into_iter().cloned());
     let mut items = Vec::new();
     for alarm in list.measured?.facts.alarms {
         let (entry, findings) = (alarm.code.entry(), posted_as(alarm.code, &list.findings));
@@ -42,6 +43,8 @@ pub(crate) async fn list(context: Context<'_, impl World>) -> Result<Items<Raise
             unheard: has_alarm_url && alarm.post_state == PostState::Failed,
             text: if findings.is_empty() {
                 aimed(entry.advice, config)
+            } else if findings.iter().all(|finding| over.contains(finding)) {
+                "The trouble is over, and its alarm is still watched.".to_owned()
             } else {
                 listed_text(&findings, config)
             },

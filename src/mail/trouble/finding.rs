@@ -97,6 +97,15 @@ impl Subject {
     }
 }
 
+/// Such as `the app shop`. A project's first app is named `app`.
+pub fn the_app(name: &str) -> String {
+    if name == "app" {
+        "the app".to_owned()
+    } else {
+        format!("the app {name}")
+    }
+}
+
 /// An entry of the list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
@@ -184,9 +193,9 @@ impl Finding {
             Subject::Domain(hash) => format!("email to one domain [{}]", hash.get(..4).unwrap_or(hash)),
             Subject::Sender(_) => self.family.clone().unwrap_or_default(),
             Subject::Requests { app, family } if family.is_empty() => {
-                format!("an invalid family name from the app {app}")
+                format!("an invalid family name from {}", the_app(app))
             }
-            Subject::Requests { app, family } => format!("{family} from the app {app}"),
+            Subject::Requests { app, family } => format!("{family} from {}", the_app(app)),
         };
         Self {
             subject,

@@ -88,7 +88,7 @@ pub use facts::{
     Acceptance, AppLimit, Count, DayRates, Facts, Fate, LateHandOver, RecipientLimit, RefusalKind, Rules, SAMPLE_MAILS,
     StoredPause, Unsent,
 };
-pub use finding::{Finding, Subject};
+pub use finding::{Finding, Subject, the_app};
 pub use incident::{Stop, judge};
 pub use lost::BRIEF_MS;
 

@@ -1,7 +1,7 @@
 //! Decides whether an app's sweep has stopped, or is shut out. Sealpost cannot see the rows in an app's outbox, so
 //! it watches for the report that each full sweep makes.
 
-use super::{Facts, Finding, Level, Rules, Subject, Trouble};
+use super::{Facts, Finding, Level, Rules, Subject, Trouble, the_app};
 use crate::mail::time::Millis;
 
 /// For how long an app may be silent: three times the longest interval that the guide allows.
@@ -54,7 +54,7 @@ pub(super) fn find(facts: &Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
         (overdue_at <= now && !facts.is_dismissed(trouble, overdue_at)).then(|| Finding {
             subject: Subject::App(sweep.app.clone()),
             // With its time, a second silence is a new cause, also while another app keeps the alarm standing.
-            name: format!("the app {} (since {})", sweep.app, Millis::new(since).to_minute()),
+            name: format!("{} (since {})", the_app(&sweep.app), Millis::new(since).to_minute()),
             last_at: now,
             ..Finding::new(trouble, 0, since)
         })

@@ -2,7 +2,7 @@
 
 use crate::mail::sorting::StableSort;
 use crate::mail::trouble::results::{Outcome, Tally};
-use crate::mail::trouble::{Finding, Subject};
+use crate::mail::trouble::{Finding, Subject, the_app};
 
 /// The results of so many subjects get sentences of their own.
 const SUBJECTS_MAX: usize = 3;
@@ -31,7 +31,7 @@ fn sentences(finding: &Finding) -> Option<String> {
     let whose = match finding.subject {
         Subject::Domain(_) => name.trim_start_matches("email").to_owned(),
         Subject::Family(_) => format!(" of the family {name}"),
-        Subject::App(_) => format!(" from the app {name}"),
+        Subject::App(_) => format!(" from {}", the_app(name)),
         _ => String::new(),
     };
     let Tally { missing, of, alike, .. } = tally;

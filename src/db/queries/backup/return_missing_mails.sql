@@ -6,7 +6,7 @@ INSERT INTO outbox (
 SELECT
   {kept_identity}, {kept_outcome}, status, cause, provider, provider_scope, copy_of,
   -- It is never sent again, and the backup of another database may have a mail with its former key. Like any key, it
-  -- ends in `resend`, which send_again.sql replaces.
+  -- ends in a number, which send_again.sql replaces.
   id || '-' || resend,
   iif(settled_at IS NULL, NULL, :now), settled_at IS NULL,
   -- Any value keeps the trigger from telling the app about the mail once more.
