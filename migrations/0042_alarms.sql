@@ -14,11 +14,18 @@ SET stops = (
   SELECT json_group_array(json(iif(tally IS NULL, stop, json_set(stop, '$[6]', json_object(
     'missing', tally ->> 0, 'of', tally ->> 1, 'in_all', tally ->> 2, 'alike', tally ->> 3, 'last_at', tally ->> 4,
     'commonest', tally ->> 7, 'outbox_id', tally ->> 8, 'arrived_since', 0, 'is_half', json('true'),
-    'is_quarter', json('false'), 'blames_address', json(iif(tally ->> 9 GLOB 'address*', 'true', 'false'))
+    'is_quarter', json('false'), 'is_known', json('false'),
+    'blames_address', json(iif(tally ->> 9 GLOB 'address*', 'true', 'false'))
   )))))
   FROM (SELECT value AS stop, value ->> 6 AS tally FROM json_each(alarms.stops))
 )
 WHERE json_valid(stops);
+
+-- The sweep of a retired app stays dismissed under its new code.
+INSERT INTO outbox_stalls (scope, app, code, family, reason, since, found_at, mails, ended_at, ending)
+SELECT scope, app, 'sweep_stopped', family, reason, since, found_at, mails, ended_at, ending
+FROM outbox_stalls
+WHERE scope = 'dismissed:' AND code = 'hand_over_late';
 
 CREATE TABLE outbox_sweeps (
   app TEXT NOT NULL PRIMARY KEY,

@@ -30,7 +30,7 @@ const RENAMED = {
   is_failure: 'kind',
 };
 /** It also moves the sweeps out of `tallies`, and names the figures in `stops`. `tests/stored/` checks both. */
-const ROWS = { tallies: "name NOT IN ('sweep', 'shut_out')" };
+const ROWS = { tallies: "name NOT IN ('sweep', 'shut_out')", outbox_stalls: "code <> 'sweep_stopped'" };
 const STOPS = { stops: 'json_array_length(stops)' };
 
 const readStored = (name) => readFileSync(join(root, 'tests', 'stored', name));

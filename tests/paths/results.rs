@@ -530,6 +530,38 @@ async fn an_hour_of_bounces_takes_three_posts_whatever_they_blame() {
 }
 
 #[tokio::test]
+async fn a_second_subject_that_waits_for_its_post_gets_it_although_more_of_its_mails_go_missing() {
+    let world = world_with(|_| {}).await;
+    let rounds = [("gmail.com", 6, 3), ("outlook.com", 6, 2), ("outlook.com", 1, 6)];
+    let mut posts = String::new();
+    for (domain, people, minutes) in rounds {
+        for _ in 0..people {
+            send_to_people(&world, 1, Some(domain), "suppressed").await;
+            send_to_people(&world, 4, None, "delivered").await;
+        }
+        posts += &posts_within(&world, minutes * MINUTE).await;
+    }
+    assert!(posts.contains("to Gmail") && !posts.contains("Outlook"), "{posts}");
+    assert_says(&posts_within(&world, 12 * MINUTE).await, &["to Outlook"]);
+}
+
+#[tokio::test]
+async fn what_another_alarm_has_stood_for_is_posted_if_it_goes_on_without_that() {
+    let world = world_with(|_| {}).await;
+    send_to_people(&world, 8, None, DMARC).await;
+    let posts = posts_within(&world, IN_TIME).await;
+    assert!(
+        posts.contains("mails_bounced") && !posts.contains("not_arriving"),
+        "{posts}"
+    );
+    send_to_people(&world, 8, None, DEAD).await;
+    assert_says(
+        &posts_within(&world, IN_TIME).await,
+        &["not_arriving", "bounced for the address"],
+    );
+}
+
+#[tokio::test]
 async fn the_end_counts_the_mails_that_never_got_a_result() {
     let world = world_with_a_delivery().await;
     send_to_people(&world, 15, None, "").await;

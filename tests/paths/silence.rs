@@ -597,10 +597,7 @@ async fn refused_rows_stay_trouble_beside_later_mail_to_their_people_until_they_
     let text = list_items(&world, "/v1/alarms").await[0]["text"].to_string();
     assert_says(&text, &["refused 2 emails"]);
     hand_over(&world, 3 * DAY, &rows(&|_| json!({}))).await;
-    assert_says(
-        &posts_within(&world, 2 * MINUTE).await,
-        &["requests_refused is over", "has since accepted"],
-    );
+    assert_says(&posts_within(&world, 2 * MINUTE).await, &["requests_refused is over"]);
 }
 
 #[tokio::test]

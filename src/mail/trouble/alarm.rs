@@ -16,8 +16,11 @@ use crate::mail::time::{DAY_MS, HOUR_MS};
 const CAUSES_MAX: usize = 50;
 /// From so many mails on, a post says "at least". Few more are read.
 pub const MANY_MAILS: i64 = 30;
-/// An alarm is reported again once it has many mails, and is so many times as large as it has said.
+/// An alarm is reported again once it is so many times as large as it has said, counted from `SIZE_MIN`.
 const GROWTH: i64 = 3;
+const SIZE_MIN: i64 = 2;
+/// For so long after a report, that also takes many mails. Later ones may be those of another incident.
+const INCIDENT_MS: i64 = 2 * HOUR_MS;
 /// The same for a rate, which cannot grow much before the provider acts.
 const RATE_GROWTH: i64 = 2;
 /// A reminder needs a mail from this long ago at most, so that a fault which is over gets none.
@@ -74,7 +77,7 @@ impl Alarm {
     }
 
     /// Whether it has this finding's cause.
-    pub(super) fn knows(&self, finding: &Finding) -> bool {
+    fn knows(&self, finding: &Finding) -> bool {
         finding.cause().is_some_and(|cause| self.causes.contains(&cause))
     }
 
@@ -255,7 +258,8 @@ fn update(alarm: &mut Alarm, findings: &[&Finding], now: i64) -> bool {
         Unit::Rate => size >= alarm.reported_size.saturating_mul(RATE_GROWTH),
         // Any number of mails may stand behind a full sample.
         _ if alarm.reported_size < MANY_MAILS && mails_of(findings) >= SAMPLE_MAILS => true,
-        _ => size >= alarm.reported_size.saturating_mul(GROWTH).max(MANY_MAILS),
+        _ if reported_at.is_some_and(|at| ago(at) < INCIDENT_MS) && size < MANY_MAILS => false,
+        _ => size >= alarm.reported_size.max(SIZE_MIN).saturating_mul(GROWTH),
     };
     let is_new = |finding: &&&Finding| {
         !finding.is_known && finding.cause().is_some() && !alarm.knows(finding) && alarm.causes.len() < CAUSES_MAX
@@ -272,20 +276,23 @@ fn update(alarm: &mut Alarm, findings: &[&Finding], now: i64) -> bool {
             }),
         };
 
+    if !is_reported {
+        return false;
+    }
     // Only a sample of the mails is read, so causes come and go. They are forgotten only when all are reported anew.
     if is_stale {
         alarm.causes.clear();
     }
-    let said = Vec::from_iter(findings.iter().copied().filter(|own| is_reported || own.is_known));
-    let mut causes = causes_of(&said);
+    let mut causes = causes_of(findings);
     causes.retain(|cause| !alarm.causes.contains(cause));
     causes.truncate(CAUSES_MAX.saturating_sub(alarm.causes.len()));
     alarm.causes.splice(..0, causes);
-    if is_reported {
-        (alarm.reported_at, alarm.reported_size) = (Some(now), size);
-        if !alarm.is_to_be_posted() {
-            alarm.post_state = PostState::Pending;
-        }
+    for tally in alarm.stops.iter_mut().filter_map(|stop| stop.tally.as_mut()) {
+        tally.is_known = true;
     }
-    is_reported
+    (alarm.reported_at, alarm.reported_size) = (Some(now), size);
+    if !alarm.is_to_be_posted() {
+        alarm.post_state = PostState::Pending;
+    }
+    true
 }

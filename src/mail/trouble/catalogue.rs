@@ -310,7 +310,7 @@ troubles! {
     SweepStopped = "sweep_stopped" {
         title: "An app's sweep has stopped",
         health: Health::Passes, post: Post::AtOnce, unit: Unit::None,
-        advice: "Read the log of the app's scheduled job, and fix the error or warning there, such as a wrong token or binding. If the job does not run, restore its cron trigger, and its handler that calls outbox.sweep(). Dismiss this alarm only if each app that it names is retired or renamed, or now has watchSweep: false.",
+        advice: "Read the log of the app's scheduled job, and fix the error or warning there, such as a wrong token or binding. If the job does not run, restore its cron trigger, and its handler that calls outbox.sweep(). Dismiss this alarm only if each app that it names is retired or renamed, sweeps less often on purpose, or now has watchSweep: false.",
         news: "An app has stopped reporting the sweeps of its outbox. Any email that its requests fail to hand over stays there.",
         level: Level::Sweep, may_dismiss: true,
     }

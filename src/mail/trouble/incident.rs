@@ -8,8 +8,8 @@ use super::alarm::PostState;
 use super::results::{Outcome, Tally};
 use super::told::Posts;
 use super::{
-    Facts, Fate, Finding, Health, LATE_MS, Level, Rules, SAMPLE_MAILS, Subject, Trouble, Unsent, arrival, counts, late,
-    lost, pauses, results, stall, sweeps,
+    Facts, Fate, Finding, Health, LATE_MS, Level, Rules, Subject, Trouble, Unsent, arrival, counts, late, lost, pauses,
+    results, stall, sweeps,
 };
 use crate::mail::sorting::StableSort;
 
@@ -192,8 +192,7 @@ pub fn judge(facts: &mut Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
 /// Whether this finding is about at least half of the bounces that make the rate too high.
 fn stands_for_rate(finding: &Finding, rate: &Finding) -> bool {
     let are_bounces = finding.trouble == Trouble::MailsBounced || finding.reason == Outcome::Bounced.as_str();
-    let are_most = 2 * finding.mails >= rate.figure || finding.mails >= SAMPLE_MAILS;
-    rate.trouble == Trouble::BouncesHigh && are_bounces && are_most
+    rate.trouble == Trouble::BouncesHigh && are_bounces && 2 * finding.mails >= rate.figure
 }
 
 /// The stall that has ended, and whose alarm stands because this mail still waits.
@@ -245,7 +244,6 @@ fn admit(mut found: Vec<Finding>, stops: &mut Vec<Stop>, facts: &Facts, rules: &
 /// mail once, although two of its pauses may hold it.
 fn complete(finding: &mut Finding, counted: &mut Vec<(Trouble, usize)>, facts: &Facts, rules: &Rules<'_>, now: i64) {
     let alarm = facts.alarm(finding.trouble).filter(|_| finding.trouble.is_posted());
-    finding.is_known |= finding.tally.is_some() && alarm.is_some_and(|alarm| alarm.knows(finding));
     // An alarm that was there first must not be called over.
     finding.is_posted = match finding.is_known {
         true => alarm.is_some_and(|alarm| alarm.reported_at.is_some()),

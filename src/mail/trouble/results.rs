@@ -112,12 +112,15 @@ pub struct Tally {
     pub is_half: bool,
     /// Whether a quarter of all mail has been missing.
     pub is_quarter: bool,
+    /// Whether posts have spoken of most of its missing mails.
+    pub is_known: bool,
 }
 
 impl Tally {
     fn finding(self, subject: &Subject, since: i64, rules: &Rules<'_>) -> Finding {
         let reason = self.commonest.as_str();
         let finding = Finding {
+            is_known: self.is_known,
             out_of: self.of,
             mails: self.in_all,
             last_at: self.last_at,
@@ -167,6 +170,12 @@ fn judge(mails: &[&Latest], watch: Option<&Stop>, posts: &Posts<'_>, rules: &Rul
     let since = watch.map_or(missing.last()?.at, |watch| watch.since);
     let missed = |from: i64| mails.iter().filter(|mail| mail.is_missing() && mail.at >= from).count();
     let so_far = last.map_or(0, |last| last.in_all + missed(last.last_at + 1).saturating_as::<i64>());
+    let last_at = missing.first()?.at.max(last.map_or(0, |last| last.last_at));
+    // What only another alarm has spoken of is judged anew with each further mail, since that alarm may have ended.
+    let stays_known = last.is_some_and(|last| {
+        let is_reported = posts.reported_at(Trouble::NotArriving).is_some();
+        last.is_known && last.commonest == example.result && (is_reported || last.last_at == last_at)
+    });
     let tally = Tally {
         missing: missing.len().saturating_as(),
         of: (latest.iter().rposition(|mail| mail.is_missing())? + 1).saturating_as(),
@@ -175,15 +184,13 @@ fn judge(mails: &[&Latest], watch: Option<&Stop>, posts: &Posts<'_>, rules: &Rul
         alike: alike(example).len().saturating_as(),
         outbox_id: example.id.clone(),
         blames_address: example.fault.is_some_and(Blame::is_address),
-        last_at: missing.first()?.at.max(last.map_or(0, |last| last.last_at)),
+        last_at,
         arrived_since: latest.iter().position(|mail| mail.is_missing())?.saturating_as(),
         is_half,
         is_quarter,
+        is_known: stays_known || posts.have_told_most(&alike(example), since),
     };
-    Some(Finding {
-        is_known: posts.have_told_most(&alike(example)),
-        ..tally.finding(&example.subject, since, rules)
-    })
+    Some(tally.finding(&example.subject, since, rules))
 }
 
 pub(super) fn find(posts: &Posts<'_>, facts: &Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {

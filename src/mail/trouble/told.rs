@@ -65,25 +65,30 @@ impl Posts<'_> {
             || self.facts.is_subject_dismissed(&mail.subject, mail.at)
     }
 
-    /// Whether posts have spoken of at least half of these missing mails, which are listed with the newest first.
+    pub(super) fn reported_at(&self, trouble: Trouble) -> Option<i64> {
+        self.facts.alarm(trouble)?.reported_at
+    }
+
+    /// Whether posts have spoken of at least half of these missing mails, whose trouble began at `since`.
     ///
     /// Another rule's alarm stands for a day, so it speaks only of trouble that has gone on since its post. All mail and
     /// an app only add up the other subjects, whose alarm goes on counting.
-    pub(super) fn have_told_most(&self, missing: &[&Latest]) -> bool {
-        let reported_at = |trouble| self.facts.alarm(trouble).and_then(|alarm| alarm.reported_at);
-        let since = missing.last().map_or(0, |first| first.at);
+    pub(super) fn have_told_most(&self, missing: &[&Latest], since: i64) -> bool {
         let is_told = |mail: &&&Latest| {
             let watches = || {
                 self.watches()
-                    .filter(|(stop, own)| own.commonest == mail.result && self.has(&stop.subject, mail))
+                    .filter(|(stop, own)| own.is_known && own.commonest == mail.result && self.has(&stop.subject, mail))
             };
             let is_sum = matches!(mail.subject, Subject::AllMail | Subject::App(_));
-            (watches().next().is_some() && (is_sum || Some(mail.at) <= reported_at(Trouble::NotArriving)))
+            (watches().next().is_some()
+                && self
+                    .reported_at(Trouble::NotArriving)
+                    .is_some_and(|at| is_sum || mail.at <= at))
                 || self.findings_about(mail).any(|other| {
                     // A post names only what most servers object to.
                     other.fault.is_none_or(|named| mail.fault == Some(named))
                         && (watches().any(|(_, own)| own.is_half)
-                            || reported_at(other.trouble).is_none_or(|at| since <= at))
+                            || self.reported_at(other.trouble).is_none_or(|at| since <= at))
                 })
         };
         2 * missing.iter().filter(is_told).count() >= missing.len()

@@ -299,7 +299,7 @@ pub fn outcome(alarm: &EndedAlarm) -> String {
         (Ending::Cleared, Trouble::RowsLate | Trouble::QueueStuck | Trouble::QueueRefuses) => {
             "No email is overdue for it any more. If the emails have only expired, the fault may still be there."
         }
-        (Ending::Cleared, code) if code.is_about_arrival() => "Few or none of the latest emails are missing that way.",
+        (Ending::Cleared, code) if code.is_about_arrival() => "The latest emails no longer raise this alarm.",
         (Ending::Cleared, Trouble::HandOverLate) => "No row has come late from an outbox within the last day.",
         (Ending::Cleared, Trouble::SweepShutOut) => "No app's sweep is overdue any more.",
         (Ending::Cleared, Trouble::OutcomesUnknown) => "No unknown email needs a decision any more.",
@@ -322,8 +322,7 @@ pub fn outcome(alarm: &EndedAlarm) -> String {
     });
     let (is_refusal, is_arrival) = (alarm.code == Trouble::RequestsRefused, alarm.code.is_about_arrival());
     match alarm.missing {
-        0 if is_refusal => return format!("{how} Sealpost has since accepted the emails that it had refused."),
-        0 if is_arrival => return format!("{how} No email from that time is known to be still missing."),
+        0 if is_refusal || is_arrival => return how.to_owned(),
         _ if is_refusal => {
             return format!(
                 "{how} Emails that are still refused: {missing}. Rows of an app's outbox stay there until you correct them, and other emails go out only if the app sends them again."

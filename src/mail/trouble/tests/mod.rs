@@ -319,6 +319,17 @@ fn the_alarm_of_losses_is_repeated_as_it_grows_for_a_new_cause_and_when_they_bec
 }
 
 #[test]
+fn a_loss_does_not_hide_a_few_more_hours_later() {
+    let mut team = Team::default();
+    team.facts.mails.push(mail(Fate::Expired, "code", 0, "", 1));
+    assert_eq!(team.accepts("code", 3).tick(3), "mails_expired");
+    team.facts
+        .mails
+        .extend((1..6).map(|person| mail(Fate::Expired, "code", person, "", 400)));
+    assert_eq!(team.accepts("code", 403).tick(403), "mails_expired");
+}
+
+#[test]
 fn a_subject_is_read_as_it_was_stored() {
     for (scope, app) in [
         ("*", ""),
