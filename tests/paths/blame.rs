@@ -18,7 +18,7 @@ async fn migrate_blames(world: &TestWorld) {
         world,
         33,
         "CREATE VIEW outbox_former_blames",
-        "CREATE VIEW outbox_given_up",
+        "UPDATE outbox_refused_mails",
     )
     .await;
 }

@@ -15,11 +15,11 @@ async fn late_rows_are_posted_again_when_they_have_grown_but_not_within_ten_minu
     let rows = |people: std::ops::Range<usize>| Vec::from_iter(people.map(|person| mail(person, &json!({}))));
     hand_over(&world, HOUR, &rows(0..1)).await;
     assert_says(&posts_within(&world, 2 * MINUTE).await, &["1 email waited"]);
-    hand_over(&world, HOUR, &rows(1..20)).await;
+    hand_over(&world, HOUR, &rows(1..30)).await;
     assert_says(&posts_within(&world, 7 * MINUTE).await, &[]);
-    assert_says(&posts_within(&world, 3 * MINUTE).await, &["20 emails waited"]);
-    hand_over(&world, HOUR, &rows(20..60)).await;
-    assert_says(&posts_within(&world, HOUR).await, &["At least 32 emails waited"]);
+    assert_says(&posts_within(&world, 3 * MINUTE).await, &["At least 30 emails waited"]);
+    hand_over(&world, HOUR, &rows(30..60)).await;
+    assert_says(&posts_within(&world, HOUR).await, &[]);
 }
 
 #[tokio::test]
@@ -27,18 +27,18 @@ async fn a_quotas_pause_is_posted_again_with_the_codes_that_it_has_cost() {
     let world = world_with(like_a_code).await;
     world.mailer.fault_always("daily_quota");
     let mut posts = Vec::new();
-    for person in 0..12 {
+    for person in 0..32 {
         attempt(&world, mail(person, &json!({}))).await;
-        posts.push(posts_within(&world, 4 * MINUTE).await);
+        posts.push(posts_within(&world, 2 * MINUTE).await);
     }
     posts.retain(|post| !post.is_empty());
     assert_eq!(posts.len(), 2, "{posts:?}");
     assert_says(&posts[0], &["1 email cannot go out"]);
-    assert_says(&posts[1], &["6 emails cannot go out", "By now, 3 emails expired"]);
+    assert_says(&posts[1], &["At least 30 emails cannot go out", "emails expired"]);
 }
 
 #[tokio::test]
-async fn dropped_mails_have_a_post_for_each_step_and_a_link_to_the_reason() {
+async fn dropped_mails_have_a_second_post_at_30_and_a_link_to_the_reason() {
     let world = world_with(|_| {}).await;
     let mut posts = String::new();
     for _ in 0..31 {
@@ -46,7 +46,7 @@ async fn dropped_mails_have_a_post_for_each_step_and_a_link_to_the_reason() {
         send_to_people(&world, 2, None, "delivered").await;
         posts += &posts_within(&world, MINUTE).await;
     }
-    assert_says(&posts, &["accepted 1 email", "accepted 11 emails", "/dashboard/mail/"]);
+    assert_says(&posts, &["accepted 1 email", "accepted 30 emails", "/dashboard/mail/"]);
     assert_eq!(posts.matches("Alarm ").count(), 2, "{posts}");
 }
 

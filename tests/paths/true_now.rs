@@ -26,7 +26,7 @@ async fn green_world() -> TestWorld {
 }
 
 async fn printed(world: &TestWorld) -> String {
-    run(world, "causes", &[]).await.1
+    run(world, "status", &[]).await.1
 }
 
 /// Also checks that the command agrees, and that no card leads to an empty list.

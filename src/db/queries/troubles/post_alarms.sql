@@ -1,5 +1,5 @@
--- Records the result of posting the alarms :codes to ALARM_URL. :is_taken is true if the post succeeded, and `reported_at`
--- is when an alarm was last reported.
+-- Records the result of posting the alarms :codes to ALARM_URL. :is_taken is true if the post succeeded, and
+-- `reported_at` is when an alarm was last reported.
 --
 -- `post_state` is 2 before the first post, 1 after a failed post, and 0 after a successful one. An alarm that another
 -- Worker has already posted stays at 0.
