@@ -166,7 +166,12 @@ fn judge(mails: &[&Latest], watch: Option<&Stop>, posts: &Posts<'_>, rules: &Rul
     let latest = latest(if is_quarter && !is_half { QUARTER_OF } else { of });
     let missing = Vec::from_iter(latest.iter().copied().filter(|mail| mail.is_missing()));
     let alike = |mail: &Latest| Vec::from_iter(missing.iter().copied().filter(|other| other.result == mail.result));
-    let example = missing.iter().max_by_key(|mail| (alike(mail).len(), mail.at))?;
+    // The commonest changes back and forth, so another outcome takes its place only if that alone is trouble.
+    let is_named =
+        |mail: &Latest| alike(mail).len() >= MISSING_MIN || last.is_none_or(|last| last.commonest == mail.result);
+    let example = missing
+        .iter()
+        .max_by_key(|mail| (is_named(mail), alike(mail).len(), mail.at))?;
     let since = watch.map_or(missing.last()?.at, |watch| watch.since);
     let missed = |from: i64| mails.iter().filter(|mail| mail.is_missing() && mail.at >= from).count();
     let so_far = last.map_or(0, |last| last.in_all + missed(last.last_at + 1).saturating_as::<i64>());
