@@ -147,9 +147,9 @@ fn alarm_size(entry: &Entry, findings: &[&Finding]) -> i64 {
 
 /// How many mails these findings are known to affect. The subjects of the rule about results may have the same ones.
 pub fn mails_of(findings: &[&Finding]) -> i64 {
-    findings.iter().fold(0, |mails, finding| match finding.level {
-        Level::Result => mails.max(finding.mails),
-        _ => mails + finding.mails,
+    findings.iter().fold(0, |mails, finding| match finding.tally {
+        Some(_) => mails.max(finding.mails),
+        None => mails + finding.mails,
     })
 }
 
@@ -254,12 +254,12 @@ fn update(alarm: &mut Alarm, findings: &[&Finding], now: i64) -> bool {
         ago(finding.last_at) < NEWS_FOR_MS || (finding.level >= Level::Symptom && finding.mails >= SAMPLE_MAILS)
     });
     let is_stale = has_returned || (ago(reported_at.unwrap_or(alarm.since)) >= DAY_MS && has_new_mails);
-    let has_grown = match entry.unit {
-        Unit::Rate => size >= alarm.reported_size.saturating_mul(RATE_GROWTH),
+    let has_grown = match entry.unit == Unit::Rate {
+        true => size >= alarm.reported_size.saturating_mul(RATE_GROWTH),
         // Any number of mails may stand behind a full sample.
-        _ if alarm.reported_size < MANY_MAILS && mails_of(findings) >= SAMPLE_MAILS => true,
-        _ if reported_at.is_some_and(|at| ago(at) < INCIDENT_MS) && size < MANY_MAILS => false,
-        _ => size >= alarm.reported_size.max(SIZE_MIN).saturating_mul(GROWTH),
+        false if alarm.reported_size < MANY_MAILS && mails_of(findings) >= SAMPLE_MAILS => true,
+        false if reported_at.is_some_and(|at| ago(at) < INCIDENT_MS) && size < MANY_MAILS => false,
+        false => size >= alarm.reported_size.max(SIZE_MIN).saturating_mul(GROWTH),
     };
     let is_new = |finding: &&&Finding| {
         !finding.is_known && finding.cause().is_some() && !alarm.knows(finding) && alarm.causes.len() < CAUSES_MAX

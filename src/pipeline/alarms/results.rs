@@ -32,7 +32,11 @@ fn sentences(finding: &Finding) -> Option<String> {
         Subject::Domain(_) => name.trim_start_matches("email").to_owned(),
         Subject::Family(_) => format!(" of the family {name}"),
         Subject::App(_) => format!(" from {}", the_app(name)),
-        _ => String::new(),
+        Subject::AllMail
+        | Subject::Provider(_)
+        | Subject::InDoubtAt(_)
+        | Subject::Sender(_)
+        | Subject::Requests { .. } => String::new(),
     };
     let Tally { missing, of, alike, .. } = tally;
     let (how_many, fate) = (

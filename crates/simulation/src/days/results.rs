@@ -112,7 +112,9 @@ fn latest<'a>(record: &Record, subject: &Subject, mails: &[&'a Wanted], at: i64)
     {
         let is_full = match subject {
             Subject::Quarter => latest.len() >= QUARTER_OF,
-            _ => latest.len() >= LATEST_MAILS && mail.asked_at <= due_by - BUSY_MS,
+            Subject::App | Subject::Family(_) | Subject::Domain(_) => {
+                latest.len() >= LATEST_MAILS && mail.asked_at <= due_by - BUSY_MS
+            }
         };
         if mail.asked_at < at - AGE_MS_MAX || is_full {
             break;
@@ -162,7 +164,7 @@ fn shortfalls_of<'a>(record: &Record, subject: &Subject, mails: &[&'a Wanted]) -
         let trouble = troubles.last_mut().expect("never empty");
         let (is_trouble, is_over) = match subject {
             Subject::Quarter => (4 * missing.len() >= QUARTER_OF, missing.len() <= QUARTER_OVER_AT),
-            _ => (
+            Subject::App | Subject::Family(_) | Subject::Domain(_) => (
                 are_half(missing.len(), judged),
                 missing.len() * MAILS_PER_MISSING_AT_END <= judged,
             ),

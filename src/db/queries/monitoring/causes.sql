@@ -91,8 +91,8 @@ SELECT
   -- Bulk mail that a pause keeps out of the queue has no stored cause, and is not counted.
   coalesce(min(id), iif(
     scope = '*',
-    (SELECT id FROM bulk_waiting WHERE family > '' ORDER BY family LIMIT 1),
-    (SELECT id FROM bulk_waiting WHERE family = scope LIMIT 1)
+    (SELECT id FROM bulk_waiting WHERE family > '' ORDER BY family, relay_at LIMIT 1),
+    (SELECT id FROM bulk_waiting WHERE family = scope ORDER BY relay_at LIMIT 1)
   )) AS example,
   -- The family, if all the mails have the same.
   iif(min(family) = max(family), min(family), NULL) AS family,
