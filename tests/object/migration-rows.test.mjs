@@ -23,7 +23,7 @@ const MEASURING_WORKER = `export class Measure {
     constructor({ storage }) { this.sql = storage.sql; }
     async fetch(request) { return Response.json((await request.json()).map((script) => this.sql.ingest(script))); }
   }
-  export default { fetch: (request, env) => env.MEASURE.getByName('one').fetch(request) };`;
+  export default { fetch: (request, env) => env.MEASURE.getByName(request.url).fetch(request) };`;
 
 test('each migration reads the mails as often as deploy assumes, and writes no row for them', async (context) => {
   const runtime = new Miniflare(
@@ -38,14 +38,24 @@ test('each migration reads the mails as often as deploy assumes, and writes no r
     }),
   );
   context.after(() => runtime.dispose());
-  const measure = async (list) =>
-    (await runtime.dispatchFetch('http://127.0.0.1/', { method: 'POST', body: JSON.stringify(list) })).json();
+  const measure = async (name, list) =>
+    (await runtime.dispatchFetch(`http://127.0.0.1/${name}`, { method: 'POST', body: JSON.stringify(list) })).json();
   const oldest = 21;
-  await measure(['CREATE TABLE schema_migrations (version, serves_from);', ...scripts.slice(0, oldest), ADD_MAILS]);
-  for (const [index, { rowsRead, rowsWritten }] of (await measure(scripts.slice(oldest))).entries()) {
+  const migrate = async (name, ...rows) => {
+    await measure(name, [
+      'CREATE TABLE schema_migrations (version, serves_from);',
+      ...scripts.slice(0, oldest),
+      ...rows,
+    ]);
+    return measure(name, scripts.slice(oldest));
+  };
+  // Renaming a column reads and writes the whole schema, however few mails there are.
+  const withoutMails = await migrate('empty');
+  for (const [index, { rowsRead, rowsWritten }] of (await migrate('full', ADD_MAILS)).entries()) {
     const version = oldest + index + 1;
-    assert.equal(Math.floor(rowsRead / MAILS), PASSES[version] ?? 0, `PASSES of migration ${version}`);
-    assert.ok(rowsWritten < 100, `migration ${version} writes ${rowsWritten} rows`);
+    const passes = (rowsRead - withoutMails[index].rowsRead) / MAILS;
+    assert.equal(Math.abs(Math.round(passes)), PASSES[version] ?? 0, `PASSES of migration ${version}`);
+    assert.equal(rowsWritten, withoutMails[index].rowsWritten, `migration ${version} writes rows for mails`);
   }
 });
 
