@@ -141,7 +141,7 @@ describe('on the free plan, without a webhook', async () => {
     await stack.fetch('/v1/outbox', { ...report, body: { rows: [] } });
     for (let minute = 0; minute < 3; minute += 1) {
       // Moving the clock would start a tick, whose rows would count too.
-      await stack.sql("UPDATE outbox_sweeps SET swept_at = swept_at - 60000");
+      await stack.sql('UPDATE outbox_sweeps SET swept_at = swept_at - 60000');
       const before = await rows();
       assert.equal((await stack.fetch('/v1/outbox', { ...report, body: { rows: [] } })).status, 200);
       const after = await rows();
