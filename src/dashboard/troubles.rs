@@ -58,10 +58,7 @@ pub(super) async fn read(context: &PageContext<'_, impl World>) -> Troubles {
     // Only a holdup of stored mails has the id of one as its `example`.
     let stored = holdups.iter().filter(|holdup| holdup.example.is_some());
     let unsent = list.measured.iter().flat_map(|measured| &measured.facts.mails);
-    let accepted = list.measured.iter().flat_map(|measured| {
-        let arrivals = &measured.facts.arrivals;
-        arrivals.bounced.iter().chain(&arrivals.without_result)
-    });
+    let accepted = list.measured.iter().flat_map(|measured| &measured.facts.accepted);
     let sampled = unsent.map(|_| 1).chain(accepted.map(|_| 1));
     let held_mails_read = stored.map(|holdup| holdup.mails).chain(sampled).sum();
 

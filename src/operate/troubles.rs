@@ -4,7 +4,7 @@ use super::plan_limit::{UsedUpPlan, used_up_plan};
 use crate::config::Config;
 use crate::db::monitoring::troubles::{Measured, Reader, measure};
 use crate::mail::trouble::alarm::Alarm;
-use crate::mail::trouble::{Count, Facts, Finding, Trouble, judge};
+use crate::mail::trouble::{Facts, Finding, Trouble, judge};
 use crate::pipeline::troubles::{list, rules};
 use crate::ports::World;
 use crate::ports::database::DatabaseError;
@@ -42,7 +42,10 @@ pub(crate) async fn read(world: &impl World, config: &Config, reader: Reader) ->
     let plan_limit = used_up_plan(world, config, last_tick_at).await;
     // While nothing can be recorded, other troubles, such as a stopped relay, would mislead.
     let only = |troubles: &[Trouble]| {
-        let counts = troubles.iter().map(|trouble| Count::of(*trouble, true)).collect();
+        let counts = troubles
+            .iter()
+            .map(|trouble| Finding::new(*trouble, 1, now.get()))
+            .collect();
         judge(
             &mut Facts {
                 counts,

@@ -7,7 +7,7 @@ use az::SaturatingAs as _;
 use crate::config::Config;
 use crate::mail::row_budget::{ONE_MAIL, Rank};
 use crate::mail::time::{Millis, whole_ms};
-use crate::mail::trouble::{Count, Facts, Finding, Rules, Trouble, judge};
+use crate::mail::trouble::{Facts, Finding, Rules, Trouble, judge};
 use crate::ports::World;
 use crate::ports::database::DatabaseObject;
 use crate::provider::webhook_secrets::WebhookSecrets;
@@ -22,8 +22,8 @@ const REFUSAL_SHOWN_FOR: Duration = Duration::from_secs(60);
 
 /// Adds what the database cannot measure, and judges all of it.
 pub(crate) fn list(world: &impl World, config: &Config, facts: &mut Facts, now: Millis) -> Vec<Finding> {
-    facts.counts.extend(of_settings(config));
-    facts.counts.extend(of_worker(world, config, now));
+    let counts = own_counts(world, config, now).map(|(trouble, figure)| Finding::new(trouble, figure, now.get()));
+    facts.counts.extend(counts);
     judge(facts, &rules(config), now.get())
 }
 
@@ -39,23 +39,11 @@ pub(crate) fn rules(config: &Config) -> Rules<'_> {
     }
 }
 
-fn of_settings(config: &Config) -> Vec<Count> {
+/// Only a Durable Object reports its size and its rows.
+fn own_counts(world: &impl World, config: &Config, now: Millis) -> [(Trouble, i64); 10] {
     let is_secret_malformed = matches!(config.webhooks, WebhookSecrets::Malformed);
     let lacks_operator = config.operators.roles_of_missing_tokens().next().is_some();
-    vec![
-        Count::of(Trouble::AppEndpointClosed, config.app_tokens.names().next().is_none()),
-        Count::of(Trouble::AppWithoutToken, config.names_an_app_without_token()),
-        Count::of(Trouble::OperatorRuleWithoutToken, lacks_operator),
-        Count::of(Trouble::ProviderEventSecretInvalid, is_secret_malformed),
-        Count::of(
-            Trouble::ProviderEventEndpointClosed,
-            !is_secret_malformed && !config.gets_events(),
-        ),
-    ]
-}
-
-/// Only a Durable Object reports its size and its rows.
-fn of_worker(world: &impl World, config: &Config, now: Millis) -> Vec<Count> {
+    let gets_no_events = !is_secret_malformed && !config.gets_events();
     let (space, rows) = (world.database_object().map(DatabaseObject::space), world.day_rows());
     let large_mb = space
         .map(|space| space.bytes / 1_000_000)
@@ -64,11 +52,19 @@ fn of_worker(world: &impl World, config: &Config, now: Millis) -> Vec<Count> {
     let memory = world.memory().map(|memory| memory.usage(now)).unwrap_or_default();
     let is_memory_short = memory.waiting_since.is_some_and(|at| now.since(at) > MEMORY_WAIT_MAX)
         || memory.refused_at.is_some_and(|at| now.since(at) <= REFUSAL_SHOWN_FOR);
-    vec![
-        Count::of(Trouble::DatabaseFull, space.is_some_and(|space| space.is_full)),
-        Count::of(Trouble::DatabaseLarge, large_mb.unwrap_or(0).saturating_as::<i64>()),
-        Count::of(Trouble::DayRowsUsedUp, are_rows_used_up),
-        Count::of(Trouble::DayRowsLow, rows.is_some_and(|rows| rows.is_low)),
-        Count::of(Trouble::MemoryShort, is_memory_short),
+    [
+        (
+            Trouble::AppEndpointClosed,
+            config.app_tokens.names().next().is_none().into(),
+        ),
+        (Trouble::AppWithoutToken, config.names_an_app_without_token().into()),
+        (Trouble::OperatorRuleWithoutToken, lacks_operator.into()),
+        (Trouble::ProviderEventSecretInvalid, is_secret_malformed.into()),
+        (Trouble::ProviderEventEndpointClosed, gets_no_events.into()),
+        (Trouble::DatabaseFull, space.is_some_and(|space| space.is_full).into()),
+        (Trouble::DatabaseLarge, large_mb.unwrap_or(0).saturating_as()),
+        (Trouble::DayRowsUsedUp, are_rows_used_up.into()),
+        (Trouble::DayRowsLow, rows.is_some_and(|rows| rows.is_low).into()),
+        (Trouble::MemoryShort, is_memory_short.into()),
     ]
 }

@@ -1,3 +1,3 @@
--- Query: those of :providers that have reported a delivery.
-SELECT key AS provider FROM json_each((SELECT last_delivered FROM relay_health WHERE id = 1))
-WHERE key IN (SELECT value FROM json_each(:providers))
+-- Query: those of :providers that have reported a delivery, and when each accepted the newest such mail.
+SELECT key AS provider, value AS delivered_until FROM relay_health CROSS JOIN json_each(last_delivered)
+WHERE relay_health.id = 1 AND key IN (SELECT value FROM json_each(:providers))

@@ -1,7 +1,7 @@
 //! Stores the alarms (`mail::trouble::alarm`), and the results of their posts.
 
-use serde::Deserialize as _;
-use serde_json::Value;
+use serde::Deserialize;
+use serde_json::{Value, json};
 
 use super::ended_alarms::{self, EndedAlarm};
 use super::stalls;
@@ -50,42 +50,38 @@ impl FromRow for Alarm {
     }
 }
 
-/// The column `stops`: a JSON list, whose items are `[scope, app, level, since, until, counted_at, tally]`.
+/// The column `stops`, a JSON list.
 pub(super) struct Stops(pub(super) Vec<Stop>);
+
+/// An item of that list: scope, app, level, since, until, counted_at and tally.
+#[derive(Deserialize)]
+#[rustfmt::skip]
+struct Item(String, String, String, i64, Option<i64>, #[serde(default)] Option<i64>, #[serde(default)] Option<Tally>);
 
 impl FromRow for Stops {
     fn from_row(row: Row<'_>) -> Result<Self, DatabaseError> {
-        let list: Value =
-            serde_json::from_str(&row.get::<Option<String>>("stops")?.unwrap_or_default()).unwrap_or_default();
-        let stop = |item: &Value| {
-            let text = |position| item.get(position).and_then(Value::as_str);
+        let list = row.get::<Option<String>>("stops")?.unwrap_or_default();
+        let stop = |Item(scope, app, level, since, until, counted_at, tally)| {
+            let (subject, level) = (Subject::of(&scope, &app), Level::of(&level)?);
             Some(Stop {
-                subject: Subject::of(text(0)?, text(1)?),
-                level: Level::of(text(2)?)?,
-                since: item.get(3)?.as_i64()?,
-                until: item.get(4)?.as_i64(),
-                // The alarms that had ended before this member was stored have counted up to the end of their stops.
-                counted_at: item.get(5).unwrap_or(item.get(4)?).as_i64(),
-                tally: item.get(6).and_then(|tally| Tally::deserialize(tally).ok()),
+                subject,
+                level,
+                since,
+                until,
+                counted_at,
+                tally,
             })
         };
-        Ok(Self(list.as_array().into_iter().flatten().filter_map(stop).collect()))
+        let items: Vec<Item> = serde_json::from_str(&list).unwrap_or_default();
+        Ok(Self(items.into_iter().filter_map(stop).collect()))
     }
 }
 
 /// The value for the column `stops`.
 pub(super) fn stops_of(alarm: &Alarm) -> Option<String> {
     let item = |stop: &Stop| {
-        let (scope, app) = stop.subject.stored();
-        let Stop {
-            level,
-            since,
-            until,
-            counted_at,
-            tally,
-            ..
-        } = stop;
-        serde_json::json!([scope, app, level.as_str(), since, until, counted_at, tally])
+        let ((scope, app), level) = (stop.subject.stored(), stop.level.as_str());
+        json!([scope, app, level, stop.since, stop.until, stop.counted_at, stop.tally])
     };
     (!alarm.stops.is_empty()).then(|| Value::from_iter(alarm.stops.iter().map(item)).to_string())
 }
@@ -124,45 +120,20 @@ pub async fn store(
     transaction.query(database, ended_alarms::to_post(now)).await?.decode()
 }
 
-/// The result of a post of alarms.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Posted {
-    /// `ALARM_URL` has accepted it.
-    Taken,
-    /// It was refused, or got no response.
-    Failed,
-}
-
-/// Records the result of posting these alarms. The next tick posts them again if the post failed, without logging them
-/// again.
-///
-/// # Errors
-/// [`DatabaseError`]; the next tick then posts the alarms again, even if this post was accepted.
+/// Records whether `ALARM_URL` has accepted a post. Unless that is stored, the next tick posts it again.
 pub async fn record_post(
     database: &impl Database,
     alarms: &[&Alarm],
     ended: &[EndedAlarm],
-    posted: Posted,
+    is_taken: bool,
     now: Millis,
 ) -> Result<(), DatabaseError> {
     let codes: Vec<&str> = alarms.iter().map(|alarm| alarm.code.as_str()).collect();
     let mut transaction = TransactionBuilder::repeatable_write();
-    for alarm in ended.iter().filter(|_| posted == Posted::Taken) {
-        transaction.add(query!(
-            "troubles/post_end",
-            until = alarm.until,
-            code = alarm.code.as_str()
-        ));
+    for alarm in ended.iter().filter(|_| is_taken) {
+        let (code, until) = (alarm.code.as_str(), alarm.until);
+        transaction.add(query!("troubles/post_end", until, code));
     }
-    transaction
-        .execute(
-            database,
-            query!(
-                "troubles/post_alarms",
-                codes = json(&codes),
-                is_taken = posted == Posted::Taken,
-                now
-            ),
-        )
-        .await
+    let post = query!("troubles/post_alarms", codes = json(&codes), is_taken, now);
+    transaction.execute(database, post).await
 }

@@ -6,9 +6,7 @@ use crate::db::query::json;
 use crate::db::row::row;
 use crate::db::transaction::{Handle, Results, TransactionBuilder};
 use crate::mail::time::{DAY_MS, Millis};
-use crate::mail::trouble::arrival::{
-    Accepted, Arrivals, DELIVERIES_PER_SILENT_MAIL, LastDelivery, RECENT_MS, SEVERAL_PEOPLE,
-};
+use crate::mail::trouble::arrival::{Accepted, DELIVERIES_PER_SILENT_MAIL, RECENT_MS, SEVERAL_PEOPLE};
 use crate::mail::trouble::{LATE_MAX, SAMPLE_MAILS};
 use crate::ports::database::DatabaseError;
 
@@ -21,15 +19,12 @@ const COUNTED_DELIVERIES_MAX: i64 = 4 * DELIVERIES_PER_SILENT_MAIL;
 
 #[rustfmt::skip]
 row!(Accepted {
-    id, family, provider, person, domain, accepted_at, delivery, reported_at, fault, is_owed, delivered_before
+    id, family, provider, person, domain, accepted_at, delivery, reported_at, fault, is_owed, is_overtaken,
+    delivered_before
 });
-row!(LastDelivery { provider, accepted_at });
 
 /// The statements that read them.
-pub(super) struct Reading {
-    samples: [Handle<Accepted>; 2],
-    deliveries: Handle<LastDelivery>,
-}
+pub(super) struct Reading([Handle<Accepted>; 2]);
 
 impl Reading {
     pub(super) fn add(transaction: &mut TransactionBuilder, config: &Config, now: Millis) -> Self {
@@ -49,21 +44,14 @@ impl Reading {
                 counted_max = COUNTED_DELIVERIES_MAX
             ),
         ];
-        Self {
-            samples: samples.map(|read| transaction.fetch(read)),
-            deliveries: transaction.fetch(query!("troubles/deliveries")),
-        }
+        Self(samples.map(|read| transaction.fetch(read)))
     }
 
-    pub(super) fn read(&self, results: &Results, config: &Config) -> Result<Arrivals, DatabaseError> {
-        let [bounced, without_result] = &self.samples;
-        let mut arrivals = Arrivals {
-            bounced: results.all(bounced)?,
-            without_result: results.all(without_result)?,
-            deliveries: results.all(&self.deliveries)?,
-        };
+    pub(super) fn read(&self, results: &Results, config: &Config) -> Result<Vec<Accepted>, DatabaseError> {
+        let [bounced, without_result] = &self.0;
+        let mut mails = [results.all(bounced)?, results.all(without_result)?].concat();
         let mut named = None;
-        for mail in arrivals.bounced.iter_mut().chain(&mut arrivals.without_result) {
+        for mail in &mut mails {
             let name = named
                 .get_or_insert_with(|| named_domains(config))
                 .get(hash_start(&mail.domain));
@@ -71,6 +59,6 @@ impl Reading {
                 name.clone_into(&mut mail.domain);
             }
         }
-        Ok(arrivals)
+        Ok(mails)
     }
 }

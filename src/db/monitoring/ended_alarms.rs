@@ -13,7 +13,7 @@ use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::time::Millis;
 use crate::mail::trouble::alarm::Alarm;
 use crate::mail::trouble::stall::{Ending, SENDER_CODES};
-use crate::mail::trouble::{LATE_MAX, Level, Subject, Trouble};
+use crate::mail::trouble::{LATE_MAX, Subject, Trouble};
 use crate::ports::database::{Database, DatabaseError, Statement};
 
 /// How long an alarm or a stall is kept after its end.
@@ -55,15 +55,12 @@ pub struct EndedAlarm {
 /// Keeps an alarm that was reported, before it is deleted.
 pub(super) fn keep(transaction: &mut TransactionBuilder, alarm: &Alarm, ending: Ending, config: &Config, now: Millis) {
     // Its counts are those of its families, if it has stopped nothing else.
-    let families = alarm.stops.iter().map(|stop| {
-        let Subject::Family(family) = &stop.subject else {
-            return None;
-        };
-        Some(family)
-    });
-    let families = families
-        .collect::<Option<Vec<_>>>()
-        .filter(|families| !families.is_empty());
+    let families = Vec::from_iter(alarm.stops.iter().map(|stop| stop.subject.stored().0));
+    let is_of_families = !families.is_empty()
+        && alarm
+            .stops
+            .iter()
+            .all(|stop| matches!(stop.subject, Subject::Family(_)));
     let (code, since) = (alarm.code.as_str(), alarm.began_at.saturating_sub(LATE_MS));
     transaction.add(query!(
         "troubles/keep_ended_alarm",
@@ -72,8 +69,8 @@ pub(super) fn keep(transaction: &mut TransactionBuilder, alarm: &Alarm, ending: 
         began_at = alarm.began_at,
         ending = ending.as_str(),
         stops = &stops_of(alarm),
-        counts = alarm.code.entry().level > Level::Result && alarm.code != Trouble::RequestsRefused,
-        families = families.map_or(Value::Null, |families| json(&families)),
+        counts = alarm.code.counts_delayed_mails(),
+        families = if is_of_families { json(&families) } else { Value::Null },
         reasons = if alarm.code == Trouble::SenderRefused {
             json(&SENDER_CODES)
         } else {
@@ -94,6 +91,7 @@ pub(super) fn keep(transaction: &mut TransactionBuilder, alarm: &Alarm, ending: 
             providers = json(&Vec::from_iter(config.providers.in_use())),
             domains = json(&results::named_domains(config)),
             entries_max = results::SCANNED_MAILS_MAX,
+            scan_max = results::SCANNED_MAILS_MAX,
             missing_max = results::SCANNED_MAILS_MAX
         ));
     }

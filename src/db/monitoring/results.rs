@@ -4,7 +4,7 @@ use serde_json::{Map, Value};
 
 use crate::config::Config;
 use crate::db::query::json;
-use crate::db::row::{FromRow, Row, derive_with, row, words};
+use crate::db::row::{derive_with, row, words};
 use crate::db::transaction::read_all;
 use crate::mail::mailbox_providers::MAILBOX_PROVIDERS;
 use crate::mail::message::address::{self, Address};
@@ -32,21 +32,6 @@ const COUNTED_MAILS_MAX: i64 = 10_000;
 words!(Outcome);
 #[rustfmt::skip]
 row!(Latest { subject, id, family, own_app, person, domain, at, ended_at, is_accepted, result, fault });
-
-/// A row of `latest_results.sql`.
-pub(super) enum SampleRow {
-    Mail(Box<Latest>),
-    ReadFrom(i64),
-}
-
-impl FromRow for SampleRow {
-    fn from_row(row: Row<'_>) -> Result<Self, DatabaseError> {
-        Ok(match row.get::<Option<String>>("id")? {
-            Some(_) => Self::Mail(Box::new(Latest::from_row(row)?)),
-            None => Self::ReadFrom(row.get("at")?),
-        })
-    }
-}
 
 /// The statement that reads them. It needs the time of the last judgement, so a tick runs it before it notes its own.
 pub(super) fn latest(config: &Config, now: Millis) -> Statement {

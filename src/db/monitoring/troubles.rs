@@ -15,11 +15,12 @@ use crate::mail::daily::day_of;
 use crate::mail::rates::first_alarm_day;
 use crate::mail::time::{DAY_MS, HOUR_MS, Millis, whole_ms};
 use crate::mail::trouble::alarm::Alarm;
+use crate::mail::trouble::results::Latest;
 use crate::mail::trouble::stall::SENDER_CODES;
 use crate::mail::trouble::sweeps::Sweep;
 use crate::mail::trouble::{
-    Acceptance, AppLimit, BRIEF_MS, Count, DayRates, Facts, Fate, LATE_MAX, LateHandOver, RecipientLimit, RefusalKind,
-    SAMPLE_MAILS, STALL_MS, StoredPause, Subject, Trouble, Unsent,
+    Acceptance, AppLimit, BRIEF_MS, DayRates, Facts, Fate, Finding, LATE_MAX, LateHandOver, RecipientLimit,
+    RefusalKind, SAMPLE_MAILS, STALL_MS, StoredPause, Subject, Trouble, Unsent,
 };
 use crate::mail::wait::Wait;
 use crate::ports::BrokerError;
@@ -46,17 +47,14 @@ row!(DayRates { day, family, sent, recipients, bounced, complained });
 row!(AppLimit { app, per_day, used });
 row!(RecipientLimit { family, mails, people });
 
-impl FromRow for Count {
+/// A row of `counts.sql`.
+impl FromRow for Finding {
     fn from_row(row: Row<'_>) -> Result<Self, DatabaseError> {
-        let text = |name, default: &str| Ok(row.get::<Option<String>>(name)?.unwrap_or_else(|| default.to_owned()));
         Ok(Self {
-            trouble: row.get("code")?,
-            figure: row.get("figure")?,
-            subject: Subject::of(&text("family", "*")?, &text("app", "")?),
-            reason: text("reason", "")?,
-            mails: 0,
-            last_at: row.get("last_at")?,
+            subject: Subject::of(&row.get::<String>("scope")?, ""),
+            reason: row.get("reason")?,
             outbox_id: row.get("outbox_id")?,
+            ..Self::new(row.get("code")?, row.get::<i64>("figure")?, row.get("last_at")?)
         })
     }
 }
@@ -97,24 +95,26 @@ pub struct Service {
 }
 
 impl Service {
-    fn counts(&self, config: &Config, now: Millis) -> [Count; 8] {
+    fn counts(&self, config: &Config, now: Millis) -> [Finding; 8] {
         let is_closed = self.schema_serves_from == Some(CLOSED) || config.awaited_backup.is_some();
         let schema = self.schema_version.zip(self.schema_serves_from);
         let fit = schema.map(|(version, serves_from)| SchemaFit::of(version, serves_from, SCHEMA_VERSION));
         let is_queue_missing = self.queue_error.as_deref() == Some(BrokerError::NotConfigured.code());
         let age_ms = |at: Option<i64>| at.map_or(0, |at| now.get().saturating_sub(at));
+        let count = |trouble, figure: i64| Finding::new(trouble, figure, now.get());
+        let is = |trouble, holds: bool| count(trouble, holds.into());
         [
-            Count::of(Trouble::DatabaseClosed, is_closed),
-            Count::of(Trouble::SchemaMismatch, !is_closed && fit != Some(SchemaFit::Fits)),
-            Count::of(Trouble::QueueMissing, is_queue_missing),
-            Count::of(Trouble::QueueRefuses, self.queue_error.is_some() && !is_queue_missing),
-            Count::of(Trouble::RelayNeverRan, self.last_tick_at.is_none()),
-            Count::of(Trouble::RelayStopped, age_ms(self.last_tick_at)),
-            Count {
+            is(Trouble::DatabaseClosed, is_closed),
+            is(Trouble::SchemaMismatch, !is_closed && fit != Some(SchemaFit::Fits)),
+            is(Trouble::QueueMissing, is_queue_missing),
+            is(Trouble::QueueRefuses, self.queue_error.is_some() && !is_queue_missing),
+            is(Trouble::RelayNeverRan, self.last_tick_at.is_none()),
+            count(Trouble::RelayStopped, age_ms(self.last_tick_at)),
+            Finding {
                 mails: self.late_letters,
-                ..Count::of(Trouble::LetterboxLate, age_ms(self.letterbox_since))
+                ..count(Trouble::LetterboxLate, age_ms(self.letterbox_since))
             },
-            Count::of(Trouble::InputQuarantined, self.quarantined),
+            count(Trouble::InputQuarantined, self.quarantined),
         ]
     }
 }
@@ -130,7 +130,7 @@ pub struct Measured {
 /// The statements that read what has happened since the last judgement. A tick runs them before it notes its own.
 pub(in crate::db) struct News {
     acceptances: [Handle<Acceptance>; 2],
-    latest: Option<Handle<results::SampleRow>>,
+    latest: Option<Handle<Latest>>,
     reader: Reader,
 }
 
@@ -166,7 +166,7 @@ pub(in crate::db) struct Measuring {
     sweeps: Handle<Sweep>,
     arrivals: Option<arrivals::Reading>,
     late_hand_overs: Option<Handle<LateHandOver>>,
-    counts: Option<Handle<Count>>,
+    counts: Option<Handle<Finding>>,
     rates: Option<Handle<DayRates>>,
     app_limits: Option<Handle<AppLimit>>,
     recipient_limits: Option<Handle<RecipientLimit>>,
@@ -250,6 +250,7 @@ impl Measuring {
     pub(in crate::db) fn read(self, results: &Results, config: &Config) -> Result<Measured, DatabaseError> {
         let service = results.one(&self.service)?;
         let mut facts = Facts {
+            latest: results.all_or_empty(self.news.latest)?,
             late_hand_overs: results.all_or_empty(self.late_hand_overs)?,
             counts: results.all_or_empty(self.counts)?,
             rates: results.all_or_empty(self.rates)?,
@@ -266,7 +267,7 @@ impl Measuring {
             ..Facts::default()
         };
         if let Some(reading) = &self.arrivals {
-            facts.arrivals = reading.read(results, config)?;
+            facts.accepted = reading.read(results, config)?;
         }
         facts.counts.extend(service.counts(config, self.now));
         // Only a tick asks the queue, so the others go by what the last one has found.
@@ -274,12 +275,6 @@ impl Measuring {
             Reader::Tick { stuck_messages } => stuck_messages,
             Reader::Monitor | Reader::Operator => facts.alarm(Trouble::QueueStuck).map_or(0, |alarm| alarm.figure),
         };
-        for row in results.all_or_empty(self.news.latest)? {
-            match row {
-                results::SampleRow::Mail(mail) => facts.latest.push(*mail),
-                results::SampleRow::ReadFrom(at) => facts.latest_read_from = Some(at),
-            }
-        }
         for stored in results.all(&self.stalls)? {
             match stored {
                 StoredStall::Stall(stall) => facts.stalls.push(stall),

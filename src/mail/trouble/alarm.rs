@@ -4,10 +4,8 @@
 //! are reported together, ten minutes after its last report at the earliest, unless more mail has stopped. A reminder
 //! follows after a day if new mails still come to it.
 
-use az::SaturatingAs as _;
-
 use super::stall::Ending;
-use super::{Entry, Facts, Finding, LATE_MS, Level, Post, SAMPLE_MAILS, Stop, Trouble, Unit};
+use super::{Facts, Finding, LATE_MS, Level, Post, SAMPLE_MAILS, Stop, Trouble, Unit};
 use crate::mail::rates::per_million;
 use crate::mail::sorting::distinct;
 use crate::mail::time::{DAY_MS, HOUR_MS};
@@ -16,13 +14,13 @@ use crate::mail::time::{DAY_MS, HOUR_MS};
 const CAUSES_MAX: usize = 50;
 /// From so many mails on, a post says "at least". Few more are read.
 pub const MANY_MAILS: i64 = 30;
-/// An alarm is reported again once it is so many times as large as it has said, counted from `SIZE_MIN`.
+/// An alarm is reported again once it is so many times as large as it has said, and has `FEW_MAILS`.
 const GROWTH: i64 = 3;
-const SIZE_MIN: i64 = 2;
-/// For so long after a report, that also takes many mails. Later ones may be those of another incident.
-const INCIDENT_MS: i64 = 2 * HOUR_MS;
+const FEW_MAILS: i64 = 6;
 /// The same for a rate, which cannot grow much before the provider acts.
 const RATE_GROWTH: i64 = 2;
+/// For so long after a report, a few more mails are the same incident, and only `MANY_MAILS` are news.
+const INCIDENT_MS: i64 = 2 * HOUR_MS;
 /// A reminder needs a mail from this long ago at most, so that a fault which is over gets none.
 const NEWS_FOR_MS: i64 = 12 * HOUR_MS;
 /// Without `ALARM_URL`, a report fails `/health` for this long, so that any uptime monitor notices it.
@@ -76,9 +74,23 @@ impl Alarm {
                 .is_some_and(|at| now.saturating_sub(at) < FAILS_HEALTH_FOR_MS)
     }
 
-    /// Whether it has this finding's cause.
-    fn knows(&self, finding: &Finding) -> bool {
-        finding.cause().is_some_and(|cause| self.causes.contains(&cause))
+    /// Whether no post has named this finding's cause, or spoken of its mails.
+    fn lacks(&self, finding: &Finding) -> bool {
+        let is_new = |cause| self.causes.len() < CAUSES_MAX && !self.causes.contains(&cause);
+        !finding.is_known && finding.cause().is_some_and(is_new)
+    }
+
+    /// Whether these findings are much larger than it has said so long ago.
+    fn has_grown(&self, findings: &[&Finding], age_ms: i64) -> bool {
+        let (said, unit) = (self.reported_size, self.code.entry().unit);
+        let needed = match unit == Unit::Rate {
+            true => said.saturating_mul(RATE_GROWTH),
+            false => said
+                .saturating_mul(GROWTH)
+                .max(if age_ms < INCIDENT_MS { MANY_MAILS } else { FEW_MAILS }),
+        };
+        // Any number of mails may stand behind a full sample.
+        alarm_size(unit, findings) >= needed || (said < MANY_MAILS && mails_of(findings) >= SAMPLE_MAILS)
     }
 
     /// Whether this stop is the return of one of its own, and waits for its post.
@@ -123,33 +135,33 @@ pub fn causes_of(findings: &[&Finding]) -> Vec<String> {
 
 /// The figure of these findings together.
 pub fn figure_of(unit: Unit, findings: &[&Finding]) -> i64 {
+    match findings.iter().any(|finding| finding.tally.is_some()) {
+        true => mails_of(findings),
+        false => findings.iter().fold(0, |sum, finding| unit.add(sum, finding.figure)),
+    }
+}
+
+/// The size whose growth is reported: a rate, or the mails, or else the figures unless those grow by themselves.
+fn alarm_size(unit: Unit, findings: &[&Finding]) -> i64 {
     match unit {
-        _ if findings.iter().any(|finding| finding.tally.is_some()) => mails_of(findings),
-        Unit::Families | Unit::Pauses => distinct(findings.iter().map(|finding| &*finding.name))
-            .len()
-            .saturating_as(),
-        Unit::None | Unit::Count(_) | Unit::Rate | Unit::Time | Unit::Megabytes => {
-            findings.iter().fold(0, |sum, finding| unit.add(sum, finding.figure))
+        Unit::Rate => per_million(total(findings, |rate| rate.figure), total(findings, |rate| rate.out_of)),
+        Unit::Time => mails_of(findings).max(1),
+        Unit::None | Unit::Count(_) | Unit::Megabytes => {
+            total(findings, |own| if own.mails > 0 { own.mails } else { own.figure })
         }
     }
 }
 
-/// The size whose growth is reported: a rate, the number of mails, or else the figure unless that grows by itself.
-fn alarm_size(entry: &Entry, findings: &[&Finding]) -> i64 {
-    let sum = |of: fn(&Finding) -> i64| findings.iter().map(|finding| of(finding)).sum::<i64>();
-    match (entry.unit, mails_of(findings)) {
-        (Unit::Rate, _) => per_million(sum(|rate| rate.figure), sum(|rate| rate.out_of)),
-        (Unit::Time, 0) => 1,
-        (unit, 0) => figure_of(unit, findings),
-        (_, mails) => mails,
-    }
+/// How many mails these findings are known to affect.
+pub fn mails_of(findings: &[&Finding]) -> i64 {
+    total(findings, |finding| finding.mails)
 }
 
-/// How many mails these findings are known to affect. The subjects of the rule about results may have the same ones.
-pub fn mails_of(findings: &[&Finding]) -> i64 {
-    findings.iter().fold(0, |mails, finding| match finding.tally {
-        Some(_) => mails.max(finding.mails),
-        None => mails + finding.mails,
+/// Adds a figure up, unless its findings may have the same mails, as the subjects of the rule about results do.
+fn total(findings: &[&Finding], of: fn(&Finding) -> i64) -> i64 {
+    findings.iter().fold(0, |total, finding| match finding.tally {
+        Some(_) => total.max(of(finding)),
+        None => total + of(finding),
     })
 }
 
@@ -206,13 +218,14 @@ fn ending_of(alarm: &Alarm, facts: &Facts) -> Ending {
     last.map_or(Ending::Cleared, |(_, ending)| ending)
 }
 
-/// Ends the stops whose findings are gone, and adds the new ones. Returns whether one is the first of its subject.
+/// Ends the stops whose findings are gone, and adds the new ones. Returns whether a subject has stopped for the first time.
 fn note_stops(alarm: &mut Alarm, findings: &[&Finding], now: i64) -> bool {
     let current = Vec::from_iter(findings.iter().copied().filter_map(Stop::of));
     Stop::end_all_but(&mut alarm.stops, &current, now);
     let mut is_first = false;
     for new in current {
-        is_first |= alarm.stops.len() < CAUSES_MAX && alarm.stops.iter().all(|stop| stop.subject != new.subject);
+        let is_new = alarm.stops.len() < CAUSES_MAX && alarm.stops.iter().all(|stop| stop.subject != new.subject);
+        is_first |= is_new && new.level >= Level::Queue;
         if !alarm.stops.iter().any(|stop| stop.lasts_as(&new)) {
             alarm.stops.insert(0, new);
         }
@@ -225,58 +238,42 @@ fn note_stops(alarm: &mut Alarm, findings: &[&Finding], now: i64) -> bool {
     is_first
 }
 
+/// Whether all of it is reported anew: a stop has returned and made its mails late, or new mails come after a day.
+fn is_stale(alarm: &Alarm, findings: &[&Finding], now: i64) -> bool {
+    let ago = |time: i64| now.saturating_sub(time);
+    let has_returned = |stop: &Stop| {
+        stop.level >= Level::Queue
+            && stop.until.is_none()
+            && Some(stop.since) > alarm.reported_at
+            && ago(stop.since) >= LATE_MS
+    };
+    // The sample of waiting mails has the oldest, so a full one does not show whether new ones come.
+    let has_new_mails =
+        |own: &&Finding| ago(own.last_at) < NEWS_FOR_MS || (own.level >= Level::Symptom && own.mails >= SAMPLE_MAILS);
+    alarm.stops.iter().any(has_returned)
+        || (ago(alarm.reported_at.unwrap_or(alarm.since)) >= DAY_MS && findings.iter().any(has_new_mails))
+}
+
 /// Returns whether the alarm is reported now.
 fn update(alarm: &mut Alarm, findings: &[&Finding], now: i64) -> bool {
-    let (entry, reported_at) = (alarm.code.entry(), alarm.reported_at);
-    let ago = |time: i64| now.saturating_sub(time);
+    let (entry, has_first_stop) = (alarm.code.entry(), note_stops(alarm, findings, now));
+    let size = alarm_size(entry.unit, findings);
     alarm.figure = figure_of(entry.unit, findings);
-    let has_first_stop = note_stops(alarm, findings, now);
-    let size = alarm_size(entry, findings);
     alarm.reported_size = alarm.reported_size.min(size.saturating_mul(2));
-    if !findings.iter().any(|finding| finding.is_news) {
-        return false;
-    }
     if entry.level == Level::Result {
         // A subject that has recovered is news when it fails again.
         let is_current = |cause: &String| findings.iter().any(|own| cause.starts_with(&format!("{} (", own.name)));
         alarm.causes.retain(is_current);
     }
 
-    // A stop that returns is reported once it has lasted so long that its mails are late.
-    let has_returned = alarm.stops.iter().any(|stop| {
-        stop.level >= Level::Queue
-            && stop.until.is_none()
-            && Some(stop.since) > reported_at
-            && ago(stop.since) >= LATE_MS
-    });
-    // The sample of waiting mails has the oldest, so a full one does not show whether new ones come.
-    let has_new_mails = findings.iter().any(|finding| {
-        ago(finding.last_at) < NEWS_FOR_MS || (finding.level >= Level::Symptom && finding.mails >= SAMPLE_MAILS)
-    });
-    let is_stale = has_returned || (ago(reported_at.unwrap_or(alarm.since)) >= DAY_MS && has_new_mails);
-    let has_grown = match entry.unit == Unit::Rate {
-        true => size >= alarm.reported_size.saturating_mul(RATE_GROWTH),
-        // Any number of mails may stand behind a full sample.
-        false if alarm.reported_size < MANY_MAILS && mails_of(findings) >= SAMPLE_MAILS => true,
-        false if reported_at.is_some_and(|at| ago(at) < INCIDENT_MS) && size < MANY_MAILS => false,
-        false => size >= alarm.reported_size.max(SIZE_MIN).saturating_mul(GROWTH),
+    let any = |holds: &dyn Fn(&Finding) -> bool| findings.iter().any(|finding| finding.is_news && holds(finding));
+    let is_stale = any(&|_| true) && is_stale(alarm, findings, now);
+    let is_news = match alarm.reported_at.map(|at| now.saturating_sub(at)) {
+        None => any(&|own| !own.is_known && (own.trouble.entry().post == Post::AtOnce || now - alarm.since >= LATE_MS)),
+        Some(..LATE_MS) => any(&|own| own.level >= Level::Queue && alarm.lacks(own)) || has_first_stop,
+        Some(age_ms) => any(&|own| alarm.lacks(own) || alarm.has_grown(findings, age_ms)) || has_first_stop,
     };
-    let is_new = |finding: &&&Finding| {
-        !finding.is_known && finding.cause().is_some() && !alarm.knows(finding) && alarm.causes.len() < CAUSES_MAX
-    };
-    let new = || findings.iter().filter(is_new);
-    let is_stop = |finding: &&Finding| finding.level >= Level::Queue;
-    let is_reported = is_stale
-        || (has_first_stop && reported_at.is_some() && findings.iter().any(is_stop))
-        || match reported_at {
-            Some(at) if ago(at) < LATE_MS => new().any(is_stop),
-            Some(_) => has_grown || new().next().is_some(),
-            None => findings.iter().any(|finding| {
-                !finding.is_known && (finding.trouble.entry().post == Post::AtOnce || ago(alarm.since) >= LATE_MS)
-            }),
-        };
-
-    if !is_reported {
+    if !(is_news || is_stale) {
         return false;
     }
     // Only a sample of the mails is read, so causes come and go. They are forgotten only when all are reported anew.

@@ -46,11 +46,21 @@ pub struct Accepted {
     pub fault: Option<Blame>,
     /// False if it has bounced, but was canceled, has arrived since, or has been sent again.
     pub is_owed: Option<bool>,
+    /// If it has no result, whether a later mail of its provider has been delivered.
+    pub is_overtaken: Option<bool>,
     /// If it is silent and recent, how many mails its provider has delivered since the last such mail.
     pub delivered_before: Option<i64>,
 }
 
 impl Accepted {
+    const fn trouble(&self) -> Trouble {
+        match self.delivery {
+            Some(EventKind::Bounced) => Trouble::MailsBounced,
+            Some(EventKind::Delayed) => Trouble::MailsDeferred,
+            _ => Trouble::EventsMissing,
+        }
+    }
+
     /// Whose trouble it is. Colleagues count as one, unless their server names a fault that others would find too, or
     /// not even the provider has reported on the mail.
     fn party(&self) -> &str {
@@ -67,33 +77,6 @@ impl Accepted {
 
     fn blames_set_up(&self) -> bool {
         self.fault.is_some_and(Blame::is_set_up)
-    }
-}
-
-/// The newest mail that a provider has reported as delivered.
-#[derive(Clone, Debug)]
-#[allow(missing_docs, reason = "the fields are as in `Accepted`")]
-pub struct LastDelivery {
-    pub provider: String,
-    pub accepted_at: i64,
-}
-
-/// Samples of the accepted mails, each with the newest first.
-#[derive(Default)]
-pub struct Arrivals {
-    /// Those that have bounced within a day for a fault of the set-up.
-    pub bounced: Vec<Accepted>,
-    /// Those that are late, and have no result.
-    pub without_result: Vec<Accepted>,
-    /// Each provider's last delivery.
-    pub deliveries: Vec<LastDelivery>,
-}
-
-impl Arrivals {
-    /// Whether a later mail of its provider has been delivered.
-    fn is_overtaken(&self, mail: &Accepted) -> bool {
-        let mut deliveries = self.deliveries.iter();
-        deliveries.any(|last| last.provider == mail.provider && last.accepted_at >= mail.accepted_at)
     }
 }
 
@@ -149,15 +132,15 @@ fn refused_for_set_up<'a>(mails: &[&'a Accepted], facts: &Facts, now: i64) -> Ma
 fn put_off<'a>(mails: &[&'a Accepted], facts: &Facts, rules: &Rules<'_>, now: i64) -> Mails<'a> {
     let mut found = refused_for_set_up(&among(mails, &Accepted::blames_set_up), facts, now);
     let urgent = among(mails, &|mail| {
-        !mail.fault.is_some_and(Blame::is_address) && rules.family(&mail.family).is_some_and(|family| family.urgent)
+        !mail.fault.is_some_and(Blame::is_address) && rules.is_urgent(&mail.family)
     });
     found.extend(of_domains(&urgent, &|own| are_several(&unusual(own, facts, now))));
     found
 }
 
 /// Those that are trouble, of one provider's mails that have no result and are not put off.
-fn silent<'a>(mails: &[&'a Accepted], facts: &Facts, since: i64) -> Mails<'a> {
-    let mut found = among(mails, &|mail| !facts.arrivals.is_overtaken(mail));
+fn silent<'a>(mails: &[&'a Accepted], since: i64) -> Mails<'a> {
+    let mut found = among(mails, &|mail| mail.is_overtaken != Some(true));
     if !are_several(&found) {
         found.clear();
     }
@@ -223,16 +206,14 @@ fn finding(trouble: Trouble, reason: Option<&str>, mails: &[&Accepted], rules: &
 }
 
 pub(super) fn find(facts: &Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
-    let arrivals = &facts.arrivals;
-    let undismissed = |mails, trouble| {
-        among(&Vec::from_iter::<&Vec<_>>(mails), &|mail| {
-            !facts.is_dismissed(trouble, mail.reported_at)
-        })
+    let about = |trouble| {
+        let is_its = |mail: &&Accepted| mail.trouble() == trouble && !facts.is_dismissed(trouble, mail.reported_at);
+        Vec::from_iter(facts.accepted.iter().filter(is_its))
     };
     let mut found = Vec::new();
 
     // Bounces wait to be news, so that those which come together are posted together.
-    let bounced = refused_for_set_up(&undismissed(&arrivals.bounced, Trouble::MailsBounced), facts, now);
+    let bounced = refused_for_set_up(&about(Trouble::MailsBounced), facts, now);
     let has_waited = bounced
         .iter()
         .any(|mail| now.saturating_sub(mail.reported_at) >= STALL_MS);
@@ -243,17 +224,13 @@ pub(super) fn find(facts: &Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
         }),
     );
 
-    let mut deferred = undismissed(&arrivals.without_result, Trouble::MailsDeferred);
-    deferred.retain(|mail| mail.delivery == Some(EventKind::Delayed));
-    let deferred = put_off(&deferred, facts, rules, now);
+    let deferred = put_off(&about(Trouble::MailsDeferred), facts, rules, now);
     found.extend(finding(Trouble::MailsDeferred, None, &deferred, rules));
 
-    let waiting = undismissed(&arrivals.without_result, Trouble::EventsMissing);
+    let waiting = about(Trouble::EventsMissing);
     for provider in different(&waiting, |mail| &mail.provider) {
-        let own = among(&waiting, &|mail| {
-            mail.provider == provider && mail.delivery != Some(EventKind::Delayed)
-        });
-        let mails = silent(&own, facts, now.saturating_sub(RECENT_MS));
+        let own = among(&waiting, &|mail| mail.provider == provider);
+        let mails = silent(&own, now.saturating_sub(RECENT_MS));
         // An event about the newest of them shows that the webhook works.
         let newest = mails.iter().max_by_key(|mail| mail.accepted_at);
         let (trouble, reason) = match newest.and_then(|mail| mail.delivery) {

@@ -15,32 +15,32 @@ troubles! {
         health: Health::Fails, post: Post::Never, unit: Unit::None,
         advice: "Correct the setting that /health names, and deploy.",
     }
-    /// The database's [plan is used up](runbook.md#a-used-up-plan), so no email is accepted or sent. Upgrade it, or wait until `planLimit.resetsAt`.
+    /// No email is accepted or sent. [Upgrade it](runbook.md#a-used-up-plan), or wait until `planLimit.resetsAt`.
     DatabasePlanUsedUp = "database_plan_used_up" {
         title: "The database's plan is used up",
         health: Health::Fails, post: Post::Never, unit: Unit::None,
         advice: "What is recorded is safe. Waiting emails go on afterwards, unless they have expired.",
     }
-    /// The database is busy or did not respond, which usually passes. If it does not, check the database's status and latency, and `DATABASE_TIMEOUT_MS`.
+    /// It is busy or did not respond. If that lasts, check its status, its latency and `DATABASE_TIMEOUT_MS`.
     DatabaseBusy = "database_busy", DatabaseAmbiguous = "database_ambiguous" {
         title: "The database fails",
         health: Health::Fails, post: Post::Never, unit: Unit::None,
         advice: "What is recorded is safe. If it lasts, check the database's own status and usage.",
     }
-    /// The database refuses requests. Check `DATABASE_URL` and `DATABASE_TOKEN`.
+    /// It refuses requests. Check `DATABASE_URL` and `DATABASE_TOKEN`.
     DatabaseRefused = "database_refused" {
         title: "The database fails",
         health: Health::Fails, post: Post::Never, unit: Unit::None,
         advice: "What is recorded is safe. Check DATABASE_URL and DATABASE_TOKEN.",
     }
-    /// A query failed unexpectedly. Compare the database's schema with `migrations/schema.sql`, and report a bug if they match.
+    /// Compare the database's schema with `migrations/schema.sql`, and report a bug if they match.
     DatabaseConstraint = "database_constraint", DatabaseStatementFailed = "database_statement_failed",
     DatabaseRowShape = "database_row_shape" {
         title: "A query fails",
         health: Health::Fails, post: Post::Never, unit: Unit::None,
         advice: "What is recorded is safe. Compare the database's schema with migrations/schema.sql, and report a bug if they match.",
     }
-    /// The database is closed for a [move or a restore](backups.md), and takes no email. `sealpost check` says what to do.
+    /// It takes no email during a [move or a restore](backups.md). `sealpost check` says what to do.
     DatabaseClosed = "database_closed" {
         title: "The database is closed",
         health: Health::Fails, post: Post::Never, unit: Unit::None,
@@ -54,13 +54,13 @@ troubles! {
         news: "The database is full, and refuses new emails: bulk emails first, and urgent ones last.",
         level: Level::Symptom,
     }
-    /// The database's schema does not fit this Worker. Run `sealpost migrate`, or deploy the newer Worker if the database is ahead.
+    /// Run `sealpost migrate`, or deploy the newer Worker if the database is ahead.
     SchemaMismatch = "schema_mismatch" {
         title: "The database does not fit this version",
         health: Health::Fails, post: Post::Never, unit: Unit::None,
         advice: "Run `sealpost migrate`, or deploy the newer Worker. Nothing is written meanwhile.",
     }
-    /// No app can send email. Add a [token](tokens.md#tokens) for one, or name it in `BINDING_APPS`.
+    /// Add a [token](tokens.md#tokens) for one, or name it in `BINDING_APPS`.
     AppEndpointClosed = "producer_door_closed" {
         title: "No app can send emails",
         health: Health::Fails, post: Post::Never, unit: Unit::None,
@@ -69,7 +69,7 @@ troubles! {
     /// Fix the reason for the [pause](runbook.md#pauses), and lift it. It is a used-up quota, a mistake in the set-up, [several consecutive refusals](providers.md#when-a-provider-refuses) or a [pause on bounces](bulk-mail.md#a-pause-on-bounces).
     SendingPaused = "sending_paused" {
         title: "Sending is paused",
-        health: Health::Fails, post: Post::AtOnce, unit: Unit::Pauses,
+        health: Health::Fails, post: Post::AtOnce, unit: Unit::Count("pause"),
         advice: "Run `sealpost status` to see what to fix.",
         news: "{} cannot go out, because sending is paused.",
         level: Level::Pause, page: "pauses", groups: &["paused"],
@@ -77,12 +77,12 @@ troubles! {
     /// A family's provider and its fallback are both paused, one of them for a reason that needs a person.
     NoProviderLeft = "sending_paused" {
         title: "Sending is paused: no provider is left",
-        health: Health::Fails, post: Post::AtOnce, unit: Unit::Pauses,
+        health: Health::Fails, post: Post::AtOnce, unit: Unit::Count("pause"),
         advice: "Run `sealpost status` to see what to fix.",
         news: "{} cannot go out, because their provider and its fallback are both paused.",
         level: Level::Pause, page: "pauses",
     }
-    /// [Email has stalled](monitoring.md#stalled-email), because the provider returns errors or does not respond. Look at its status page. Waiting emails go out by themselves when it recovers.
+    /// It returns errors or does not respond. Look at its status page. Waiting emails go out by themselves when it recovers.
     ProviderFails = "provider_fails" {
         title: "The provider fails",
         health: Health::Fails, post: Post::AtOnce, unit: Unit::Count("email"),
@@ -90,7 +90,7 @@ troubles! {
         news: "{} cannot go out, because the provider fails.",
         level: Level::Stall, page: WAITING, may_dismiss: true, groups: &["failing", "paused"],
     }
-    /// Email has stalled, because its provider is paused and the [fallback](fallback.md#a-fallback) does not send it either. `sealpost status` says why each is paused, and whether there is something to fix.
+    /// The provider is paused, and the [fallback](fallback.md#a-fallback) does not send either. `sealpost status` says why.
     BothProvidersFail = "provider_fails" {
         title: "Neither provider sends email",
         health: Health::Fails, post: Post::AtOnce, unit: Unit::Count("email"),
@@ -105,7 +105,7 @@ troubles! {
         advice: "The operator log says who, and why. If its reason is over, lift the pause.",
         page: "pauses", groups: &["paused"],
     }
-    /// The queue refuses messages. Check in Cloudflare's dashboard whether it is full or deleted, or your plan's operations are used up. No email is lost.
+    /// Check in Cloudflare's dashboard whether it is full or deleted, or your plan's operations are used up. No email is lost.
     QueueRefuses = "queue_refuses" {
         title: "The queue refuses messages",
         health: Health::Fails, post: Post::AfterTenMinutes, unit: Unit::None,
@@ -121,7 +121,7 @@ troubles! {
         news: "{} cannot go out, because the Worker has no queue.",
         level: Level::Queue, page: WAITING,
     }
-    /// No consumer takes messages from the queue. Look at the queue's consumer in Cloudflare's dashboard.
+    /// Look at its consumer in Cloudflare's dashboard.
     QueueStuck = "queue_stuck" {
         title: "The queue is stuck",
         health: Health::Fails, post: Post::AtOnce, unit: Unit::Count("message"),
@@ -136,17 +136,17 @@ troubles! {
         advice: "New emails still go out, but bulk email, scheduled emails and most retries do not, and no alarm is posted. Look at the Worker's cron triggers in the Cloudflare dashboard, and for relay_tick and configuration_invalid in its log. Until it is back, run `sealpost tick --yes` every minute.",
         page: WAITING, action: RUN_RELAY,
     }
-    /// The relay has not run yet. After the first deployment, wait up to a quarter of an hour; then look at the Worker's cron triggers.
+    /// After the first deployment, wait up to a quarter of an hour; then look at the Worker's cron triggers.
     RelayNeverRan = "relay_never_ran" {
         title: "The relay has not run yet",
         health: Health::Fails, post: Post::Never, unit: Unit::None,
         advice: "After the first deployment, that takes up to a quarter of an hour. Then look at the Worker's cron triggers in the Cloudflare dashboard. Bulk email and scheduled emails wait for it.",
         action: RUN_RELAY,
     }
-    /// Email has stalled, because the provider refuses it. `sealpost find unreached` lists the emails, and each one's page has the response. Fix its cause, and [send failed emails again](support.md#can-you-send-it-again).
+    /// `sealpost find unreached` lists the emails, and each one's page has the response. Fix its cause, and [send failed emails again](support.md#can-you-send-it-again).
     MailsFailing = "mails_failing" {
         title: "The provider keeps refusing emails",
-        health: Health::Fails, post: Post::AtOnce, unit: Unit::Families,
+        health: Health::Fails, post: Post::AtOnce, unit: Unit::Count("email"),
         advice: "Open an email's page, and fix what the provider's response there objects to.",
         news: "The provider has refused {}, and has accepted none like them since.",
         level: Level::Stall, page: UNREACHED, may_dismiss: true,
@@ -165,10 +165,10 @@ troubles! {
         news: "{} should have gone out more than ten minutes ago.",
         level: Level::Symptom, page: WAITING, groups: &["failing", "late"],
     }
-    /// A pause after several refusals has ended, and the refused emails still wait. The alarm ends when they have left or expired, or after ten minutes, when they are late.
+    /// A pause after several refusals has ended. The alarm ends when the refused emails have left, have expired or are late.
     RefusedBeforePause = "sending_paused" {
         title: "Emails still wait after a pause",
-        health: Health::Passes, post: Post::AtOnce, unit: Unit::Pauses,
+        health: Health::Passes, post: Post::AtOnce, unit: Unit::Count("pause"),
         advice: "Open an email's page, and fix what the provider's response there objects to.",
         news: "{} still waited when the pause for the provider's refusals ended.",
         level: Level::Remainder, page: WAITING,
@@ -185,7 +185,7 @@ troubles! {
         health: Health::Fails, post: Post::Never, unit: Unit::None,
         advice: "Until 00:00 UTC, only urgent email is accepted. Wait, or change to Workers Paid and run `sealpost deploy`.",
     }
-    /// The provider refuses a sender that emails name in `from`, while other email may flow. An email's page shows it. Verify it at the provider, and retry the failed emails. A retry keeps the sender, so if you change that in the app instead, the app has to send them anew.
+    /// An email's page shows its `from`. Verify that at the provider, and retry the failed emails. A retry keeps the sender, so if you change that in the app instead, the app has to send them anew.
     SenderRefused = "sender_refused" {
         title: "The provider refuses a sender",
         health: Health::FailsForADay, post: Post::AtOnce, unit: Unit::Count("email"),
@@ -193,7 +193,7 @@ troubles! {
         news: "The provider has refused the sender (from) of {}.",
         level: Level::Stall, page: SET_UP_FAULTS, may_dismiss: true,
     }
-    /// An app's requests do not fit the deployed families or its `PRODUCER_RULES`, and are [refused](monitoring.md#refused-requests). Deploy what is missing or fix the app, and have it repeat the requests with the same keys. Rows of an app's outbox go on by themselves only if deploying `mail/` was the cure; otherwise [correct them](outbox.md#refused-rows).
+    /// They are [refused](monitoring.md#refused-requests) by the deployed families or `PRODUCER_RULES`. Deploy what is missing or fix the app, and have it repeat the requests with the same keys.
     RequestsRefused = "requests_refused" {
         title: "An app's requests do not fit this deployment",
         health: Health::FailsForADay, post: Post::AtOnce, unit: Unit::Count("email"),
@@ -229,13 +229,13 @@ troubles! {
         health: Health::Fails, post: Post::Never, unit: Unit::None,
         advice: "Send fewer large attachments at once.",
     }
-    /// Sealpost got input that it could not read. Look at the [unreadable input](runbook.md#unreadable-input).
+    /// Look at the [unreadable input](runbook.md#unreadable-input).
     InputQuarantined = "input_parked" {
         title: "Some input could not be read",
         health: Health::Fails, post: Post::AtOnce, unit: Unit::Count("input"),
         advice: "Run `sealpost quarantine` to see the unreadable input.", page: "parking",
     }
-    /// `PRODUCER_RULES` or `APP_WEBHOOK_URL` names an app that has no token and is not in `BINDING_APPS`. All apps still work, but if the name is misspelt, the real app lacks its rules or its events. Compare it with `sealpost token list`, and correct it or add the [token](tokens.md#tokens).
+    /// A name in `PRODUCER_RULES` or `APP_WEBHOOK_URL` has no token and is not in `BINDING_APPS`. If it is misspelt, the real app lacks its rules or its events. Compare it with `sealpost token list`, and correct it or add the [token](tokens.md#tokens).
     AppWithoutToken = "app_without_token" {
         title: "A rule names an app that has no token",
         health: Health::Fails, post: Post::Never, unit: Unit::None,
@@ -247,13 +247,13 @@ troubles! {
         health: Health::Fails, post: Post::Never, unit: Unit::None,
         advice: "Compare the names in OPERATOR_RULES with those of the tokens.", action: SEE_TOKENS,
     }
-    /// Copy the webhook's signing secret into `WEBHOOK_SECRETS` again. Then have the provider send the missed events again.
+    /// Copy the webhook's signing secret into `WEBHOOK_SECRETS` again, and have the provider repeat the missed events.
     ProviderEventSecretInvalid = "receipt_secret_invalid" {
         title: "Bounces and complaints are not reported",
         health: Health::Fails, post: Post::Never, unit: Unit::None,
         advice: "WEBHOOK_SECRETS is not a list of signing secrets. Copy the secret from the provider again.",
     }
-    /// The provider's events cannot arrive. For Resend, set `WEBHOOK_SECRETS` to the webhook's signing secret; for Cloudflare, set `EVENTS_QUEUE_NAME`; for SES, `SES_TOPIC_ARN`. Then have the provider send the missed events again.
+    /// Set `WEBHOOK_SECRETS` for Resend, `EVENTS_QUEUE_NAME` for Cloudflare, or `SES_TOPIC_ARN` for SES. Then have the provider repeat the missed events.
     ProviderEventEndpointClosed = "receipt_door_closed" {
         title: "Bounces and complaints are not reported",
         health: Health::Fails, post: Post::Never, unit: Unit::None,
@@ -267,7 +267,7 @@ troubles! {
         news: "{} that people are waiting for should have gone out more than ten minutes ago.",
         level: Level::Symptom, page: WAITING,
     }
-    /// Emails that were recorded have disappeared from the database. **Compare it with a backup before you replay anything,** because Sealpost cannot recognise those emails and would send them again. Then end the alarm with `sealpost audit accept-missing DAY --note …`.
+    /// **Compare it with a backup before you replay anything,** because Sealpost cannot recognise those emails and would send them again. Then end the alarm with `sealpost audit accept-missing DAY --note …`.
     RowsMissing = "rows_missing" {
         title: "Emails are missing from the database",
         health: Health::Passes, post: Post::AtOnce, unit: Unit::Count("email"),
@@ -285,7 +285,7 @@ troubles! {
     /// Emails were [lost](monitoring.md#late-and-lost-emails) to a refusal, while others may flow. Fix its cause, and [send them again](support.md#can-you-send-it-again).
     MailsFailed = "mails_failing" {
         title: "The provider has refused some emails",
-        health: Health::Passes, post: Post::AtOnce, unit: Unit::Families,
+        health: Health::Passes, post: Post::AtOnce, unit: Unit::Count("email"),
         advice: "Open an email's page, and fix what the provider's response there objects to.",
         news: "The provider has refused {} for good.",
         level: Level::Symptom, page: SET_UP_FAULTS, may_dismiss: true,
@@ -306,7 +306,7 @@ troubles! {
         news: "An app cannot hand over any email of its outbox, because the table is marked by another environment or by an app with other keys.",
         level: Level::Sweep, may_dismiss: true,
     }
-    /// An app has [stopped reporting its sweeps](outbox.md#monitoring-the-sweep). Check its cron trigger, and read its log.
+    /// Check the app's [cron trigger](outbox.md#monitoring-the-sweep), and read its log.
     SweepStopped = "sweep_stopped" {
         title: "An app's sweep has stopped",
         health: Health::Passes, post: Post::AtOnce, unit: Unit::None,
@@ -346,7 +346,7 @@ troubles! {
         news: "Sealpost has given up on {}.",
         page: "dead_letters", groups: &["pipeline", "recipient"],
     }
-    /// The provider accepted emails and then did not send them. An email's page has its reason. Fix that, and have your app send them again with a higher `revision`.
+    /// It accepted them and then did not send them. An email's page has its reason. Fix that, and have your app send them again with a higher `revision`.
     MailsDropped = "mails_dropped" {
         title: "The provider dropped emails",
         health: Health::Passes, post: Post::AtOnce, unit: Unit::Count("email"),
@@ -362,7 +362,7 @@ troubles! {
         news: "{} bounced, because receiving servers refuse the sender or the content.",
         page: SET_UP_FAULTS, may_dismiss: true,
     }
-    /// Receiving servers have put off emails for ten minutes. The provider keeps trying. [Find out why](runbook.md#accepted-email-without-a-result).
+    /// The provider has kept trying for ten minutes. [Find out why](runbook.md#accepted-email-without-a-result).
     MailsDeferred = "mails_deferred" {
         title: "Receiving servers put off your email",
         health: Health::Passes, post: Post::AtOnce, unit: Unit::Count("email"),
@@ -386,14 +386,14 @@ troubles! {
         news: "Nobody knows whether {} arrived, which the provider accepted more than ten minutes ago.",
         page: WITHOUT_RESULT, may_dismiss: true,
     }
-    /// [Many of the latest emails](monitoring.md#email-that-does-not-arrive) have not arrived. The post says which, what became of most, and what to do.
+    /// The post says [which](monitoring.md#email-that-does-not-arrive), what became of most, and what to do.
     NotArriving = "not_arriving" {
         title: "Much email does not arrive",
         health: Health::Passes, post: Post::AtOnce, unit: Unit::Count("email"),
         advice: "Open an email's page to see what became of it.",
         level: Level::Result, page: "mails", may_dismiss: true,
     }
-    /// An app's emails wait for that limit. Raise it, or follow the steps for [a leaked token](runbook.md#a-leaked-token).
+    /// Its emails wait. Raise the limit, or follow the steps for [a leaked token](runbook.md#a-leaked-token).
     AppLimit = "app_limit" {
         title: "An app has reached its daily limit",
         health: Health::Passes, post: Post::AtOnce, unit: Unit::Count("app"),
@@ -447,7 +447,7 @@ troubles! {
     /// Within the last hour, [`max_per_recipient`](sign-in.md#a-limit-for-each-recipient) has stopped twelve emails, or emails to three people. Look for a loop in your app or a bot at its forms. If the emails are wanted, raise the limit and [send each again](support.md#can-you-send-it-again); `sealpost find unreached` lists them. The app's repetition would only be a duplicate.
     RecipientLimit = "recipient_limit" {
         title: "A recipient has reached a family's limit",
-        health: Health::Passes, post: Post::AtOnce, unit: Unit::Families,
+        health: Health::Passes, post: Post::AtOnce, unit: Unit::Count("email"),
         advice: "Open the list of those emails to see who gets so many. None of them goes out by itself.",
         news: "Within the last hour, max_per_recipient has stopped many emails to one person, or emails to several people.",
         page: UNREACHED,

@@ -2,7 +2,7 @@
 
 use core::ops::RangeInclusive;
 
-use super::{Count, DayRates, Facts, Finding, LATE_MS, Rules, Subject, Trouble, Unit, Unsent};
+use super::{DayRates, Facts, Fate, Finding, LATE_MS, Rules, Subject, Trouble, Unit, Unsent};
 use crate::mail::codes::Cause;
 use crate::mail::rates::{BOUNCES, COMPLAINTS};
 use crate::mail::time::Millis;
@@ -19,14 +19,15 @@ const LIMITED_PEOPLE_MIN: i64 = 3;
 const NEAR_LIMIT_PERCENT: i64 = 80;
 
 pub(super) fn find(facts: &Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
-    let mut counts = facts.counts.clone();
-    counts.retain(|count| {
-        !(count.trouble.entry().may_dismiss && count.last_at.is_some_and(|at| facts.is_dismissed(count.trouble, at)))
-    });
-    let named = |trouble, subject, mails| Count {
-        subject,
+    let mut found = Vec::from_iter(
+        facts
+            .counts
+            .iter()
+            .filter_map(|count| judge(count.clone(), facts, rules, now)),
+    );
+    let named = |trouble, subject, figure: i64, mails| Finding {
         mails,
-        ..Count::of(trouble, 1)
+        ..Finding::new(trouble, figure, now).about(subject, "", rules)
     };
 
     // A message that consumers keep putting off grows old too, so some mail must also be waiting for one.
@@ -34,29 +35,33 @@ pub(super) fn find(facts: &Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
         let since = mail.failing_since.map_or(mail.owed_since, |_| mail.updated_at);
         mail.is_queued() && now.saturating_sub(since) >= QUEUED_MS_MAX
     };
-    if facts.mails.iter().any(is_not_taken) {
-        counts.push(Count::of(Trouble::QueueStuck, facts.overdue_messages));
-    }
-
-    for count in counts.iter_mut().filter(|count| count.trouble == Trouble::AppLimit) {
-        let waiting = facts.mails.iter().filter(|mail| Cause::AppLimit == &*mail.cause);
-        count.mails = waiting.map(|mail| i64::from(count.subject.has(mail, rules))).sum();
+    if facts.overdue_messages > 0 && facts.mails.iter().any(is_not_taken) {
+        found.push(Finding::new(Trouble::QueueStuck, facts.overdue_messages, now));
     }
     for stopped in &facts.recipient_limits {
         if stopped.mails >= LOOP_MAILS || stopped.people >= LIMITED_PEOPLE_MIN {
             let family = Subject::Family(stopped.family.clone());
-            counts.push(named(Trouble::RecipientLimit, family, stopped.mails));
+            found.push(named(Trouble::RecipientLimit, family, stopped.mails, stopped.mails));
         }
     }
+    let held = Vec::from_iter(
+        facts
+            .mails
+            .iter()
+            .filter(|mail| mail.fate == Fate::Waits && Cause::AppLimit == &*mail.cause),
+    );
     for limit in &facts.app_limits {
+        let app = Subject::App(limit.app.clone());
+        let mails = held.iter().map(|mail| i64::from(app.has(mail, rules))).sum();
+        // Another app's mails may have filled the sample.
+        if mails > 0 || (limit.used >= limit.per_day && !held.is_empty()) {
+            found.push(named(Trouble::AppLimit, app.clone(), 1, mails));
+        }
         if limit.per_day > 0 && limit.used.saturating_mul(100) >= limit.per_day.saturating_mul(NEAR_LIMIT_PERCENT) {
-            counts.push(named(Trouble::AppLimitNear, Subject::App(limit.app.clone()), 0));
+            found.push(named(Trouble::AppLimitNear, app, 1, 0));
         }
     }
-    counts
-        .into_iter()
-        .filter_map(|count| judge(count, rules, now))
-        .collect()
+    found
 }
 
 /// The rates that are too high, and those that are no news but keep their alarms standing.
@@ -80,8 +85,8 @@ pub(super) fn find_rates(facts: &Facts, now: i64) -> impl Iterator<Item = Findin
     })
 }
 
-fn judge(count: Count, rules: &Rules<'_>, now: i64) -> Option<Finding> {
-    let Count { trouble, figure, .. } = count;
+fn judge(mut count: Finding, facts: &Facts, rules: &Rules<'_>, now: i64) -> Option<Finding> {
+    let (trouble, figure) = (count.trouble, count.figure);
     let is_delay = trouble.entry().unit == Unit::Time;
     let is_trouble = if trouble == Trouble::RelayStopped {
         figure > rules.tick_ms.saturating_mul(TICKS_MISSED_MAX)
@@ -90,14 +95,10 @@ fn judge(count: Count, rules: &Rules<'_>, now: i64) -> Option<Finding> {
     } else {
         figure > if is_delay { LATE_MS } else { 0 }
     };
-    let finding = Finding {
-        mails: count.mails,
-        last_at: count.last_at.unwrap_or(now),
-        outbox_id: count.outbox_id,
-        ..Finding::new(trouble, figure, if is_delay { now.saturating_sub(figure) } else { now })
-    };
-    is_trouble.then(|| match count.subject == Subject::AllMail {
-        true => finding,
-        false => finding.about(count.subject, &count.reason, rules),
+    count.since = if is_delay { now.saturating_sub(figure) } else { now };
+    let is_dismissed = trouble.entry().may_dismiss && facts.is_dismissed(trouble, count.last_at);
+    (is_trouble && !is_dismissed).then(|| match count.subject == Subject::AllMail {
+        true => count,
+        false => count.clone().about(count.subject, &count.reason, rules),
     })
 }

@@ -34,10 +34,6 @@ pub enum Unit {
     Count(&'static str),
     /// Mails that are a share of the sent ones.
     Rate,
-    /// Families.
-    Families,
-    /// Pauses.
-    Pauses,
     /// A delay in ms.
     Time,
     /// A size.
@@ -49,7 +45,7 @@ impl Unit {
     pub(super) fn add(self, one: i64, other: i64) -> i64 {
         match self {
             Self::None | Self::Time => one.max(other),
-            Self::Count(_) | Self::Rate | Self::Families | Self::Pauses | Self::Megabytes => one.saturating_add(other),
+            Self::Count(_) | Self::Rate | Self::Megabytes => one.saturating_add(other),
         }
     }
 }
@@ -164,6 +160,11 @@ impl Trouble {
     /// Whether it is about mails that have not arrived, although most were accepted.
     pub fn is_about_arrival(self) -> bool {
         (Self::MailsDropped..=Self::NotArriving).contains(&self)
+    }
+
+    /// Whether the end of its alarm counts the recorded mails that were late or lost meanwhile.
+    pub fn counts_delayed_mails(self) -> bool {
+        self.entry().level > Level::Result && self != Self::RequestsRefused
     }
 
     /// The trouble that stands for the alarm with this code: the gravest that is posted under it.

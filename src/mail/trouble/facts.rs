@@ -1,11 +1,11 @@
 //! What the rules judge: plain rows and counts from the database, and the settings.
 
 use super::alarm::Alarm;
-use super::arrival::Arrivals;
+use super::arrival::Accepted;
 use super::results::Latest;
 use super::stall::Stall;
 use super::sweeps::Sweep;
-use super::{Stop, Subject, Trouble};
+use super::{Finding, Stop, Subject, Trouble};
 use crate::mail::blame::Blame;
 use crate::mail::codes::{Cause, FieldCode};
 use crate::mail::facts::Pause;
@@ -191,35 +191,6 @@ pub struct StoredPause {
     pub family: Option<String>,
 }
 
-/// A trouble that needs no more than one figure, which is 0 if all is well.
-#[derive(Clone, Debug)]
-#[allow(missing_docs, reason = "the fields are as in `Finding`")]
-pub struct Count {
-    pub trouble: Trouble,
-    pub figure: i64,
-    pub subject: Subject,
-    pub reason: String,
-    pub mails: i64,
-    /// `None` if it is not about single mails.
-    pub last_at: Option<i64>,
-    pub outbox_id: Option<String>,
-}
-
-impl Count {
-    /// A figure of the whole deployment, or whether something is the case.
-    pub fn of(trouble: Trouble, figure: impl Into<i64>) -> Self {
-        Self {
-            trouble,
-            figure: figure.into(),
-            subject: Subject::AllMail,
-            reason: String::new(),
-            mails: 0,
-            last_at: None,
-            outbox_id: None,
-        }
-    }
-}
-
 /// A row of `troubles/rates.sql`.
 #[allow(missing_docs, reason = "the fields are columns")]
 pub struct DayRates {
@@ -250,8 +221,8 @@ pub struct RecipientLimit {
 /// All that was read.
 #[derive(Default)]
 pub struct Facts {
-    /// The simple figures.
-    pub counts: Vec<Count>,
+    /// The troubles that need no more than a figure, which is 0 if all is well.
+    pub counts: Vec<Finding>,
     /// The number of messages in the queue if the oldest of them is overdue, and otherwise 0.
     pub overdue_messages: i64,
     /// The last week's statistics.
@@ -270,13 +241,10 @@ pub struct Facts {
     pub sweeps: Vec<Sweep>,
     /// The last mails that have gone out.
     pub acceptances: Vec<Acceptance>,
-    /// Whether those have arrived.
-    pub arrivals: Arrivals,
+    /// A sample of those that have bounced for the set-up, or are late and have no result; each the newest first.
+    pub accepted: Vec<Accepted>,
     /// The latest mails of each subject of which many are missing, by subject and the newest first.
     pub latest: Vec<Latest>,
-    /// Missing mails from before this time may have been overlooked. `None` if none were read, because no mail has just
-    /// gone missing.
-    pub latest_read_from: Option<i64>,
     /// The open stalls, and those that have ended.
     pub stalls: Vec<Stall>,
     /// When an operator has last dismissed each code, and each subject whose mail does not arrive.
@@ -360,8 +328,8 @@ impl Rules<'_> {
         self.families.iter().copied().find(|family| family.name == name)
     }
 
-    pub(super) fn is_urgent(&self, mail: &Unsent) -> bool {
-        self.family(&mail.family).is_some_and(|family| family.urgent)
+    pub(super) fn is_urgent(&self, family: &str) -> bool {
+        self.family(family).is_some_and(|family| family.urgent)
     }
 
     /// All mail of this family's provider.

@@ -154,14 +154,14 @@ pub struct Finding {
 }
 
 impl Finding {
-    pub(crate) fn new(trouble: Trouble, figure: i64, since: i64) -> Self {
+    pub(crate) fn new(trouble: Trouble, figure: impl Into<i64>, since: i64) -> Self {
         let entry = trouble.entry();
         Self {
             trouble,
             subject: Subject::AllMail,
             name: String::new(),
             reason: String::new(),
-            figure,
+            figure: figure.into(),
             out_of: 0,
             mails: 0,
             expired: 0,

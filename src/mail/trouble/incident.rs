@@ -174,7 +174,7 @@ pub fn judge(facts: &mut Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
         facts,
         rules,
     };
-    found.extend(results::find(&posts, facts, rules, now));
+    found.extend(results::find(&posts, now));
     for mut rate in counts::find_rates(facts, now) {
         rate.is_news &= !found.iter().any(|other| stands_for_rate(other, &rate));
         found.extend((rate.is_news || facts.alarm(rate.trouble).is_some()).then_some(rate));

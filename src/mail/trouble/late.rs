@@ -65,7 +65,7 @@ fn unexcused_wait(mail: &Unsent, facts: &Facts, rules: &Rules<'_>, now: i64) -> 
         (!mail.is_bulk).then_some((Trouble::QuotaBacklog, mail.due_at))
     } else if mail.waits_on_purpose() {
         let is_ordered = Cause::Paused == cause || Cause::Held == cause;
-        (is_ordered && rules.is_urgent(mail)).then_some((Trouble::UrgentMailLate, mail.due_at))
+        (is_ordered && rules.is_urgent(&mail.family)).then_some((Trouble::UrgentMailLate, mail.due_at))
     } else if mail.is_bulk && (mail.doubted_at.is_none() || Cause::RateLimited == cause) {
         // A mail in doubt is retried without waiting for its mailing, unless the rate limit holds it.
         Some((Trouble::RowsLate, mailing_stopped_at(mail, facts, rules, now)?))
@@ -99,7 +99,7 @@ fn is_urgent_and_held(mail: &Unsent, facts: &Facts, rules: &Rules<'_>) -> bool {
             .pauses_of(&mail.family, rules)
             .any(|stored| alarms_at_once(stored.reason()))
     };
-    rules.is_urgent(mail)
+    rules.is_urgent(&mail.family)
         && Wait::entry_of(&mail.cause).is_some_and(|wait| wait.cause != Cause::OutsideHours)
         && mail.next_attempt_at > Some(mail.due_at.saturating_add(URGENT_HELD_MS_MAX))
         && (!is_for_a_pause(&mail.cause) || needs_a_person())

@@ -51,7 +51,7 @@ impl<'a> Loss<'a> {
             Fate::Failed => Trouble::MailsFailed,
             // Until it is late, an event may still prove that it went out.
             Fate::Unknown
-                if rules.is_urgent(mail)
+                if rules.is_urgent(&mail.family)
                     && now.saturating_sub(mail.due_at) >= LATE_MS
                     && mail.not_after.is_some_and(|end| end <= now.saturating_add(BRIEF_MS)) =>
             {
@@ -154,7 +154,7 @@ pub(super) fn find(mails: &[&Unsent], facts: &Facts, rules: &Rules<'_>, now: i64
         || losses.iter().map(|loss| loss.mail.times).sum::<i64>() >= MAILS_MIN;
     let mut found = Vec::new();
     for loss in losses.iter().filter(|loss| !loss.mail.is_made_good(rules)) {
-        if are_many || is_change(loss) || rules.is_urgent(loss.mail) {
+        if are_many || is_change(loss) || rules.is_urgent(&loss.mail.family) {
             loss.finding(rules).add_to(&mut found);
         }
     }

@@ -6,8 +6,8 @@
 use az::SaturatingAs as _;
 use serde::{Deserialize, Serialize};
 
-use super::told::Posts;
-use super::{Facts, Finding, LATE_MS, Rules, SAMPLE_MAILS, Stop, Subject, Trouble};
+use super::told::{Posts, Watch};
+use super::{Finding, LATE_MS, Rules, SAMPLE_MAILS, Subject, Trouble};
 use crate::mail::blame::Blame;
 use crate::mail::string_enum::string_enum;
 use crate::mail::time::DAY_MS;
@@ -136,10 +136,9 @@ impl Tally {
 
 /// The rows of one subject that count, the newest first. A person's urgent mails count once. At a domain all their
 /// mails do, unless it is the sender's own, where one address may take the team's mail.
-fn counted<'a>(rows: &'a [Latest], posts: &Posts<'_>, rules: &Rules<'_>) -> Vec<&'a Latest> {
+fn counted<'a>(rows: &'a [Latest], posts: &Posts<'_>) -> Vec<&'a Latest> {
     let counts_once = |mail: &Latest| {
-        matches!(&mail.subject, Subject::Domain(name) if !name.contains('.'))
-            || rules.family(&mail.family).is_some_and(|own| own.urgent)
+        matches!(&mail.subject, Subject::Domain(name) if !name.contains('.')) || posts.rules.is_urgent(&mail.family)
     };
     let mut mails = Vec::<&Latest>::new();
     for mail in rows.iter().filter(|mail| !(mail.is_missing() && posts.cover(mail))) {
@@ -151,8 +150,8 @@ fn counted<'a>(rows: &'a [Latest], posts: &Posts<'_>, rules: &Rules<'_>) -> Vec<
 }
 
 /// Judges one subject's mails. `watch` is its trouble so far.
-fn judge(mails: &[&Latest], watch: Option<&Stop>, posts: &Posts<'_>, rules: &Rules<'_>, now: i64) -> Option<Finding> {
-    let last = watch.and_then(|watch| watch.tally.as_ref());
+fn judge(mails: &[&Latest], watch: Option<Watch<'_>>, posts: &Posts<'_>, now: i64) -> Option<Finding> {
+    let last = watch.map(|(_, tally)| tally);
     let latest = |count: usize| mails.get(..count).unwrap_or(mails);
     let missing = |count: usize| latest(count).iter().filter(|mail| mail.is_missing()).count();
     let busy_since = now.saturating_sub(LATE_MS + BUSY_MS);
@@ -172,7 +171,7 @@ fn judge(mails: &[&Latest], watch: Option<&Stop>, posts: &Posts<'_>, rules: &Rul
     let example = missing
         .iter()
         .max_by_key(|mail| (is_named(mail), alike(mail).len(), mail.at))?;
-    let since = watch.map_or(missing.last()?.at, |watch| watch.since);
+    let since = watch.map_or(missing.last()?.at, |(stop, _)| stop.since);
     let missed = |from: i64| mails.iter().filter(|mail| mail.is_missing() && mail.at >= from).count();
     let so_far = last.map_or(0, |last| last.in_all + missed(last.last_at + 1).saturating_as::<i64>());
     let last_at = missing.first()?.at.max(last.map_or(0, |last| last.last_at));
@@ -195,31 +194,25 @@ fn judge(mails: &[&Latest], watch: Option<&Stop>, posts: &Posts<'_>, rules: &Rul
         is_quarter,
         is_known: stays_known || posts.have_told_most(&alike(example), since),
     };
-    Some(tally.finding(&example.subject, since, rules))
+    Some(tally.finding(&example.subject, since, posts.rules))
 }
 
-pub(super) fn find(posts: &Posts<'_>, facts: &Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
-    let (mut found, mut recovered) = (Vec::new(), Vec::new());
-    for rows in facts.latest.chunk_by(|one, next| one.subject == next.subject) {
+pub(super) fn find(posts: &Posts<'_>, now: i64) -> Vec<Finding> {
+    let (mut found, mut judged) = (Vec::new(), Vec::new());
+    for rows in posts.facts.latest.chunk_by(|one, next| one.subject == next.subject) {
         let Some(Latest { subject, .. }) = rows.first() else {
             continue;
         };
-        let mails = counted(rows, posts, rules);
-        let watch = posts
-            .watches()
-            .map(|(stop, _)| stop)
-            .find(|stop| stop.subject == *subject);
-        found.extend(judge(&mails, watch, posts, rules, now));
-        let arrivals = mails.iter().filter(|mail| !mail.is_missing()).count();
-        recovered.extend((arrivals >= LATEST_MAILS - LATEST_MAILS / OVER_AT_ONE_IN).then_some(subject));
+        let mails = counted(rows, posts);
+        let watch = posts.watches().find(|(stop, _)| stop.subject == *subject);
+        let own = judge(&mails, watch, posts, now);
+        judged.extend((own.is_some() || mails.len() >= MISSING_MIN).then_some(subject));
+        found.extend(own);
     }
-    // A watch goes on while its mails were not read, unless enough have arrived since.
+    // Only arrivals end a watch, since its mails may not have been read.
     for (stop, tally) in posts.watches() {
-        let goes_on = facts.latest_read_from.is_none_or(|from| stop.since < from)
-            && !recovered.contains(&&stop.subject)
-            && now.saturating_sub(tally.last_at) < COUNTS_FOR_MS
-            && found.iter().all(|own| own.subject != stop.subject);
-        found.extend(goes_on.then(|| tally.clone().finding(&stop.subject, stop.since, rules)));
+        let goes_on = !judged.contains(&&stop.subject) && now.saturating_sub(tally.last_at) < COUNTS_FOR_MS;
+        found.extend(goes_on.then(|| tally.clone().finding(&stop.subject, stop.since, posts.rules)));
     }
     found
 }

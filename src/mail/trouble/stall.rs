@@ -2,6 +2,18 @@
 //!
 //! A *stall* begins when mails of one subject have failed for 100 seconds, and none was accepted meanwhile. It is
 //! stored, and no passing of time ends it: only an accepted mail, a health check, a deployment or an operator does.
+//!
+//! | What the mails met | People | Mails like them | Code |
+//! |---|---|---|---|
+//! | An error or no response, and they still wait | 1 | the provider's | `provider_fails` |
+//! | An error that has ended them, or a rate limit | 2 | the provider's | `provider_fails` |
+//! | A sandbox's refusal | 1 | the provider's | `mails_failing` |
+//! | A refusal that blames the address | 6 | the provider's | `mails_failing` |
+//! | Any other refusal for now | 3 | the provider's | `mails_failing` |
+//! | Any other refusal for good | 3 | the family's | `mails_failing` |
+//! | The refusal of their own `from` | 1 | that sender's | `sender_refused` |
+//! | Sealpost's refusal for the set-up, such as a missing family | 2, or one twice | the app's in that family | `requests_refused` |
+//! | Sealpost's refusal of anything else but a mistyped `to` | 6 | the app's in that family | `requests_refused` |
 
 use super::lost::trouble_of_refusal;
 use super::{Facts, Fate, Finding, Health, Level, Rules, SAMPLE_MAILS, STALL_MS, Subject, Trouble, Unsent};

@@ -5,6 +5,9 @@ use super::results::{Latest, Outcome, Tally};
 use super::{Facts, Finding, Level, Rules, Stop, Subject, Trouble};
 use crate::mail::blame::Blame;
 
+/// A subject that is in trouble so far, with its last figures.
+pub(super) type Watch<'a> = (&'a Stop, &'a Tally);
+
 /// The stops of all alarms, also of those that have ended, and the other rules' findings.
 pub(super) struct Posts<'a> {
     pub(super) stops: &'a [Stop],
@@ -23,12 +26,11 @@ impl Posts<'_> {
     /// The other rule that may speak of this mail. None is about an address or a block.
     fn rule_for(&self, mail: &Latest) -> Option<Trouble> {
         let blames_set_up = mail.fault.is_some_and(Blame::is_set_up);
-        let is_urgent = self.rules.family(&mail.family).is_some_and(|family| family.urgent);
         match mail.result {
             _ if mail.fault.is_some_and(Blame::is_address) => None,
             Outcome::Arrived | Outcome::AddressRefused | Outcome::Blocked | Outcome::OnProvidersList => None,
             Outcome::Bounced => blames_set_up.then_some(Trouble::MailsBounced),
-            Outcome::PutOff => (blames_set_up || is_urgent).then_some(Trouble::MailsDeferred),
+            Outcome::PutOff => (blames_set_up || self.rules.is_urgent(&mail.family)).then_some(Trouble::MailsDeferred),
             Outcome::NoResult => Some(Trouble::EventsMissing),
             Outcome::Dropped => Some(Trouble::MailsDropped),
             Outcome::Failed => Some(Trouble::MailsFailed),
@@ -43,8 +45,8 @@ impl Posts<'_> {
         })
     }
 
-    /// The subjects that are in trouble so far, and were not dismissed.
-    pub(super) fn watches(&self) -> impl Iterator<Item = (&Stop, &Tally)> {
+    /// Those that were not dismissed.
+    pub(super) fn watches(&self) -> impl Iterator<Item = Watch<'_>> {
         let watches = self.stops.iter().filter_map(|stop| Some((stop, stop.tally.as_ref()?)));
         watches.filter(|(stop, tally)| !self.facts.is_subject_dismissed(&stop.subject, tally.last_at))
     }

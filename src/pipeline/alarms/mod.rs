@@ -13,7 +13,7 @@ pub use texts::{action, event, listed_text, main_finding, outcome, size};
 use serde_json::{Value, json};
 
 use crate::config::Config;
-use crate::db::monitoring::alarms::{Posted, record_post};
+use crate::db::monitoring::alarms::record_post;
 use crate::db::monitoring::ended_alarms::EndedAlarm;
 use crate::mail::codes::LogCode;
 use crate::mail::rates::is_bounce_or_complaint_reason;
@@ -63,15 +63,13 @@ pub(crate) async fn post(
         return;
     }
     let body = body(url, config, &alarms, findings, ended, &known, missed_ticks);
-    let posted = if world.alarm_sink().post(url, &body.to_string()).await {
-        Posted::Taken
-    } else {
+    let is_taken = world.alarm_sink().post(url, &body.to_string()).await;
+    if !is_taken {
         // `saidAgain: 1` shows in the log that the post will be retried.
         let fields = [("saidAgain", Field::Number(1))];
         world.log().write(Level::Warn, LogCode::AlarmsNotCarried, &fields);
-        Posted::Failed
-    };
-    let recorded = record_post(world.database(), &alarms, ended, posted, world.now()).await;
+    }
+    let recorded = record_post(world.database(), &alarms, ended, is_taken, world.now()).await;
     world.ok_or_warn(LogCode::DatabaseFailed, recorded);
 }
 

@@ -258,8 +258,6 @@ pub fn size(trouble: Trouble, findings: &[&Finding]) -> Option<String> {
         _ if entry.may_dismiss && trouble != Trouble::MailsDropped => sampled(mails_of(findings)),
         Unit::Count(thing) => counted(figure, thing),
         Unit::Rate => counted(figure, "email"),
-        Unit::Families => format!("{figure} {}", if figure == 1 { "family" } else { "families" }),
-        Unit::Pauses => counted(figure, "pause"),
         Unit::Time => duration(figure),
         Unit::Megabytes => format!("{} MB", grouped(figure)),
     })
@@ -305,40 +303,27 @@ pub fn outcome(alarm: &EndedAlarm) -> String {
         (Ending::Cleared, Trouble::OutcomesUnknown) => "No unknown email needs a decision any more.",
         (Ending::Cleared, _) => "Its condition no longer holds.",
     };
-    let [late, waiting, expired, failed, unknown, missing] = [
-        alarm.late,
-        alarm.waiting,
-        alarm.expired,
-        alarm.failed,
-        alarm.unknown,
-        alarm.missing,
-    ]
-    .map(|count| {
+    let said = |count| {
         format!(
             "{}{}",
             if count < COUNTED_MAILS_MAX { "" } else { "at least " },
             grouped(count)
         )
-    });
-    let (is_refusal, is_arrival) = (alarm.code == Trouble::RequestsRefused, alarm.code.is_about_arrival());
-    match alarm.missing {
-        0 if is_refusal || is_arrival => return how.to_owned(),
-        _ if is_refusal => {
-            return format!(
-                "{how} Emails that are still refused: {missing}. Rows of an app's outbox stay there until you correct them, and other emails go out only if the app sends them again."
-            );
-        }
-        _ if is_arrival => {
-            return format!(
-                "{how} Emails from that time that have still not arrived, or have no result: {missing}. Sealpost sends none again by itself, and blocked recipients stay blocked."
-            );
-        }
-        _ if alarm.code.entry().level <= Level::Result => return how.to_owned(),
-        _ => {}
+    };
+    let [late, waiting, expired] = [alarm.late, alarm.waiting, alarm.expired].map(said);
+    let [failed, unknown, missing] = [alarm.failed, alarm.unknown, alarm.missing].map(said);
+    match alarm.code {
+        Trouble::RequestsRefused if alarm.missing > 0 => format!(
+            "{how} Emails that are still refused: {missing}. Rows of an app's outbox stay there until you correct them, and other emails go out only if the app sends them again."
+        ),
+        _ if alarm.missing > 0 => format!(
+            "{how} Emails from that time that have still not arrived, or have no result: {missing}. Sealpost sends none again by itself, and blocked recipients stay blocked."
+        ),
+        code if code.counts_delayed_mails() => format!(
+            "{how} Emails meanwhile: {late} sent late, {waiting} still on their way, {expired} expired, {failed} failed, {unknown} unknown."
+        ),
+        _ => how.to_owned(),
     }
-    format!(
-        "{how} Emails meanwhile: {late} sent late, {waiting} still on their way, {expired} expired, {failed} failed, {unknown} unknown."
-    )
 }
 
 /// All that a post says about an alarm's end after its code.

@@ -1,9 +1,9 @@
 -- Counts, for the alarm :code that has just ended, the mails since :since that are still wanted and have not arrived.
 -- One without a result counts from :late_since on. Under `results_missing`, every provider should have reported one.
-WITH bounds (scan_max) AS (VALUES (:entries_max)),
+WITH reading (is_due) AS (VALUES (true)),
 reporting AS MATERIALIZED (
   {reporting_providers}
-  UNION SELECT value FROM json_each(:providers) WHERE :code = 'results_missing' AND value <> 'smtp'
+  UNION SELECT value, NULL FROM json_each(:providers) WHERE :code = 'results_missing' AND value <> 'smtp'
 )
 UPDATE outbox_ended_alarms
 SET missing = (

@@ -3,19 +3,24 @@
 --
 -- The sample is read only if a share may have grown: since the last judgement, a missing mail has been reported or has
 -- become older than :until, or :missing_min have been among those after :busy_since, where older arrivals drop out. For
--- a subject that an alarm watches, it is also read once in :review_ms while anything happens. Then there is also a row
--- without a mail, whose `at` is the time before which missing mails may have been overlooked.
+-- a subject that an alarm watches, it is also read once in :review_ms while anything happens.
 WITH watched AS MATERIALIZED (
-  SELECT stop.value ->> 0 AS scope, stop.value ->> 1 AS app
+  SELECT stop.value ->> 0 AS scope, stop.value ->> 1 AS app, stop.value ->> 3 AS since
   FROM alarms CROSS JOIN json_each(alarms.stops) stop
   WHERE stop.value ->> 2 = 'result' AND stop.value ->> 4 IS NULL
 ),
 reporting AS MATERIALIZED ({reporting_providers}),
-bounds AS MATERIALIZED (
-  SELECT fresh_after, CASE
+-- This has a row only if the sample is read.
+reading AS MATERIALIZED (
+  SELECT fresh_after
+  FROM (
+    SELECT {news_after} AS news_after, {news_after} - (:now - :busy_since) AS fresh_after,
+      coalesce((SELECT judged_at FROM relay_health WHERE id = 1), 0) AS judged_at
+  )
+  WHERE CASE
     WHEN EXISTS (SELECT 1 FROM watched)
         AND judged_at / :review_ms <> :now / :review_ms
-        AND (SELECT at FROM events WHERE seq = (SELECT max(seq) FROM events)) > fresh_after - :review_ms
+        AND (SELECT at FROM events WHERE seq > 0 ORDER BY seq DESC LIMIT 1) > fresh_after - :review_ms
       OR EXISTS (SELECT 1 FROM owed_mails WHERE owed_since > fresh_after AND owed_since <= :until)
       OR (
         SELECT max(is_reported OR iif(status = 'sent', settled_at, {due_at}) > :until - (:now - judged_at))
@@ -46,27 +51,26 @@ bounds AS MATERIALIZED (
         CROSS JOIN outbox o USING (seq)
         WHERE bulk = 0 AND NOT {counts_as_arrived} AND iif(status = 'sent', settled_at, {due_at}) <= :until
       )
-    THEN :scan_max ELSE 0 END AS scan_max
-  FROM (
-    SELECT *, news_after - (:now - :busy_since) AS fresh_after,
-      coalesce((SELECT judged_at FROM relay_health WHERE id = 1), 0) AS judged_at
-    FROM (SELECT {news_after} AS news_after)
-  )
+    THEN true
+  END
 ),
 missing AS MATERIALIZED ({missing_mails}),
 subjects AS MATERIALIZED (
-  SELECT scope, app, min(at) AS first_at, (scope, app) IN (SELECT * FROM watched) AS is_watched
+  SELECT scope, app, min(at) AS first_at, max(is_watched) AS is_watched
   FROM (
     SELECT
       CASE kind.value WHEN 'family' THEN family WHEN 'domain' THEN domain ELSE '*' END AS scope,
-      iif(kind.value = 'app', app, '') AS app, at, known_at,
+      iif(kind.value = 'app', app, '') AS app, at, known_at, false AS is_watched,
       -- At a domain, people count, unless it is the sender's own.
       iif(kind.value = 'domain' AND instr(domain, '.') = 0, person, seq) AS counted
     FROM missing CROSS JOIN json_each('["all", "app", "family", "domain"]') kind
     WHERE kind.value <> 'app' OR app <> ''
+    UNION ALL
+    SELECT scope, app, since, 0, true, NULL FROM watched
   )
+  CROSS JOIN reading
   GROUP BY scope, app
-  HAVING is_watched OR count(DISTINCT counted) >= :missing_min AND max(known_at) > (SELECT fresh_after FROM bounds)
+  HAVING max(is_watched) OR count(DISTINCT counted) >= :missing_min AND max(known_at) > fresh_after
   ORDER BY is_watched DESC, count(*) DESC
   LIMIT :subjects_max
 ),
@@ -162,21 +166,4 @@ CROSS JOIN outbox_missed_by o ON o.seq IN (
 WHERE (is_watched OR json_array_length(s.missed) >= :missing_min)
   -- A copy counts in place of its original.
   AND CASE WHEN {counts_as_arrived} THEN true ELSE {is_owed} END
-UNION ALL
-SELECT NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL,
-CASE WHEN EXISTS (SELECT 1 FROM watched) THEN max(
-  (SELECT iif(count(*) = :missing_max, min(at), 0) FROM missing),
-  coalesce((
-    SELECT settled_at FROM unreached_mails WHERE settled_at > :since AND settled_at <= :until
-    ORDER BY settled_at DESC LIMIT 1 OFFSET :scan_max
-  ), 0),
-  coalesce((
-    SELECT settled_at FROM outbox INDEXED BY outbox_undelivered
-    WHERE status = 'sent' AND pruned_at IS NULL AND (delivery IS NULL OR delivery IN ('scheduled', 'sent', 'delayed'))
-      AND settled_at > iif(EXISTS (SELECT 1 FROM reporting), :since, :until) AND settled_at <= :until
-    ORDER BY settled_at DESC LIMIT 1 OFFSET :scan_max
-  ), 0)
-) ELSE 0 END, NULL
-FROM bounds
-WHERE scan_max > 0
-ORDER BY 1, 2, 12 DESC, 3 DESC
+ORDER BY s.scope, s.app, at DESC, o.seq DESC

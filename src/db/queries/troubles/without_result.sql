@@ -3,25 +3,24 @@
 -- was delivered. Mails that are put off are read for a day if the set-up is blamed, or while their alarm stands. Bulk
 -- mails are read only for the set-up.
 WITH sample AS MATERIALIZED (
-  SELECT {accepted_columns}, o.seq, delivered.value AS delivered_until
-  FROM json_each((SELECT last_delivered FROM relay_health WHERE id = 1)) delivered
+  SELECT {accepted_columns}, o.seq, delivered_until, o.settled_at <= delivered_until AS is_overtaken
+  FROM ({reporting_providers}) reporting
   CROSS JOIN outbox o ON o.seq IN (
     SELECT seq
     FROM (
       SELECT seq, bulk, fault, delivery, settled_at FROM outbox INDEXED BY outbox_undelivered
       WHERE status = 'sent' AND pruned_at IS NULL AND (delivery IS NULL OR delivery IN ('scheduled', 'sent', 'delayed'))
-        AND settled_at > min(delivered.value, :day_ago) AND settled_at <= :until
+        AND settled_at > min(delivered_until, :day_ago) AND settled_at <= :until
       ORDER BY settled_at DESC LIMIT :scan_max
     )
     WHERE fault GLOB 'set_up*' OR bulk = 0 AND (
-      settled_at > min(delivered.value, :since)
+      settled_at > min(delivered_until, :since)
       OR delivery = 'delayed' AND EXISTS (SELECT 1 FROM alarms WHERE code = 'mails_deferred')
     )
     LIMIT :rows_max
   )
   -- No event need ever come for a mail that an operator has declared sent.
-  WHERE delivered.key IN (SELECT value FROM json_each(:providers))
-    AND +o.provider = delivered.key AND o.cause <> 'verdict_sent'
+  WHERE +o.provider = reporting.provider AND o.cause <> 'verdict_sent'
 ),
 -- Counts at most :counted_max deliveries between each silent mail after :since and the one before it. A mailing's say
 -- nothing about other mail.

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::mail::delivery::EventKind;
-use crate::mail::trouble::arrival::{Accepted, LastDelivery};
+use crate::mail::trouble::arrival::Accepted;
 
 /// Codes to so many people, at this domain or each at their own.
 fn codes(people: i64, domain: Option<&str>, delivery: Option<EventKind>, fault: Option<Blame>) -> Vec<Accepted> {
@@ -17,6 +17,7 @@ fn codes(people: i64, domain: Option<&str>, delivery: Option<EventKind>, fault: 
         reported_at: at(-19),
         fault,
         is_owed: None,
+        is_overtaken: Some(true),
         delivered_before: None,
     };
     (0..people).map(code).collect()
@@ -26,14 +27,7 @@ fn codes(people: i64, domain: Option<&str>, delivery: Option<EventKind>, fault: 
 fn people_needed(sent: i64, mails: impl Fn(i64) -> Vec<Accepted>) -> Option<i64> {
     (1..=SAMPLE_MAILS).find(|people| {
         let mut team = Team::default();
-        let (mails, arrivals) = (mails(*people), &mut team.facts.arrivals);
-        (arrivals.bounced, arrivals.without_result) = mails
-            .into_iter()
-            .partition(|mail| mail.delivery == Some(EventKind::Bounced));
-        arrivals.deliveries.push(LastDelivery {
-            provider: "resend".to_owned(),
-            accepted_at: NOW,
-        });
+        team.facts.accepted = mails(*people);
         team.facts.rates.push(DayRates {
             day: NOW / DAY_MS,
             family: "code".to_owned(),

@@ -167,10 +167,7 @@ fn it_takes_one_lost_urgent_mail_or_three_people_or_ten_mails() {
 fn a_dismissal_takes_dropped_mails_but_no_unknown_one_that_needs_a_decision() {
     for (trouble, is_left) in [(Trouble::MailsDropped, false), (Trouble::OutcomesUnknown, true)] {
         let mut team = Team::default();
-        team.facts.counts.push(Count {
-            last_at: Some(at(-2)),
-            ..Count::of(trouble, 1)
-        });
+        team.facts.counts.push(Finding::new(trouble, 1, at(-2)));
         team.facts.dismissals.push((trouble, None, at(-1)));
         assert_eq!(are_posted(team), is_left, "{trouble}");
     }
@@ -327,6 +324,17 @@ fn a_loss_does_not_hide_a_few_more_hours_later() {
         .mails
         .extend((1..6).map(|person| mail(Fate::Expired, "code", person, "", 400)));
     assert_eq!(team.accepts("code", 403).tick(403), "mails_expired");
+}
+
+#[test]
+fn unknown_mails_that_need_a_decision_are_posted_as_they_grow_beside_an_urgent_one() {
+    let mut team = Team::with([mail(Fate::Unknown, "code", 0, "timed_out", -10)]);
+    team.accepts("code", 0);
+    let posts = [(1, 1), (20, 28), (21, 29)].map(|(minute, mails)| {
+        team.facts.counts = vec![Finding::new(Trouble::OutcomesUnknown, mails, at(minute))];
+        team.tick(minute)
+    });
+    assert_eq!(posts, ["outcomes_unknown", "", "outcomes_unknown"]);
 }
 
 #[test]
