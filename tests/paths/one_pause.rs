@@ -76,6 +76,11 @@ async fn the_pause_is_no_longer_listed_when_its_alarm_has_ended_without_a_lift()
     let (world, ids) = refused_by_one_of_two("invalid_key").await;
     world.run_with_redelivery_for(HOUR, MINUTE).await;
     assert_eq!(pauses(&world).await.len(), 1);
+    let alarms = list_items(&world, "/v1/alarms").await;
+    assert!(
+        alarms.len() == 1 && alarms[0]["text"].to_string().contains("2 emails cannot"),
+        "{alarms:?}"
+    );
     world.mailer.clear_faults();
     world.run_with_redelivery_for(20 * MINUTE, MINUTE).await;
     assert_eq!(world.statuses(&ids).await, ["sent", "sent"]);

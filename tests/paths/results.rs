@@ -318,6 +318,28 @@ async fn an_outcome_that_was_posted_for_all_mail_is_no_news_of_the_app_when_anot
 }
 
 #[tokio::test]
+async fn a_family_that_misses_only_a_posted_domains_mails_is_no_news() {
+    let world = world_with(|_| {}).await;
+    for _ in 0..6 {
+        among_deliveries(&world, "gmail.com", 1, "suppressed").await;
+        for _ in 0..8 {
+            other_family_arrives(&world).await;
+        }
+    }
+    assert_says(&posts_within(&world, IN_TIME).await, &["to Gmail"]);
+    for _ in 0..7 {
+        send_to_people(&world, 1, Some("gmail.com"), "suppressed").await;
+        other_family_arrives(&world).await;
+    }
+    assert_says(&posts_within(&world, 30 * MINUTE).await, &[]);
+    let page = Browser::sign_in(&world).await.page;
+    assert!(
+        page.contains("to Gmail have not") && page.contains("of the family notice") && page.contains("which=unreached"),
+        "{page}"
+    );
+}
+
+#[tokio::test]
 async fn a_mail_of_two_subjects_counts_once_for_their_alarm() {
     let world = world_with(|_| {}).await;
     among_deliveries(&world, "gmail.com", 6, "suppressed").await;

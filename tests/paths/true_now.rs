@@ -159,6 +159,10 @@ async fn a_cured_outage_is_called_over_although_its_alarm_is_still_watched() {
             "{text}"
         );
     }
+    world.mailer.fault_always("service_unavailable");
+    attempt(&world, notice_to("anew", "ada@example.com")).await;
+    let listed = operator_get(&world, "/v1/causes").await.body["troubles"].take();
+    assert_eq!(listed.as_array().unwrap().last().unwrap()["isOver"], false);
 }
 
 #[tokio::test]

@@ -4,7 +4,7 @@
 //! are reported together, ten minutes after its last report at the earliest, unless more mail has stopped. A reminder
 //! follows after a day if new mails still come to it.
 
-use super::stall::Ending;
+use super::stall::{Ending, RETURN_MS};
 use super::{Facts, Finding, LATE_MS, Level, Post, SAMPLE_MAILS, Stop, Trouble, Unit};
 use crate::mail::rates::per_million;
 use crate::mail::sorting::distinct;
@@ -183,7 +183,7 @@ pub fn plan(facts: &Facts, findings: &[Finding], now: i64) -> Plan {
             causes: Vec::new(),
             stops: Vec::new(),
         });
-        if update(&mut alarm, &own, now) {
+        if update(&mut alarm, &own, facts, now) {
             plan.reported.push(code);
         }
         plan.standing.push(alarm);
@@ -239,10 +239,20 @@ fn note_stops(alarm: &mut Alarm, findings: &[&Finding], now: i64) -> bool {
 }
 
 /// Whether all of it is reported anew: a stop has returned and made its mails late, or new mails come after a day.
-fn is_stale(alarm: &Alarm, findings: &[&Finding], now: i64) -> bool {
+/// Once one return is reported, the team knows that the stop comes and goes.
+fn is_stale(alarm: &Alarm, findings: &[&Finding], facts: &Facts, now: i64) -> bool {
     let ago = |time: i64| now.saturating_sub(time);
     let has_returned = |stop: &Stop| {
-        stop.level >= Level::Queue
+        let follows_an_end = |at: i64| {
+            let mut ends = alarm
+                .stops
+                .iter()
+                .chain(&facts.past_stops)
+                .filter(|own| own.subject == stop.subject);
+            ends.any(|own| own.until.is_some_and(|until| (at - RETURN_MS..=at).contains(&until)))
+        };
+        !(alarm.reported_at.is_some_and(follows_an_end) && follows_an_end(stop.since))
+            && stop.level >= Level::Queue
             && stop.until.is_none()
             && Some(stop.since) > alarm.reported_at
             && ago(stop.since) >= LATE_MS
@@ -255,7 +265,7 @@ fn is_stale(alarm: &Alarm, findings: &[&Finding], now: i64) -> bool {
 }
 
 /// Returns whether the alarm is reported now.
-fn update(alarm: &mut Alarm, findings: &[&Finding], now: i64) -> bool {
+fn update(alarm: &mut Alarm, findings: &[&Finding], facts: &Facts, now: i64) -> bool {
     let (entry, has_first_stop) = (alarm.code.entry(), note_stops(alarm, findings, now));
     let size = alarm_size(entry.unit, findings);
     alarm.figure = figure_of(entry.unit, findings);
@@ -267,7 +277,7 @@ fn update(alarm: &mut Alarm, findings: &[&Finding], now: i64) -> bool {
     }
 
     let any = |holds: &dyn Fn(&Finding) -> bool| findings.iter().any(|finding| finding.is_news && holds(finding));
-    let is_stale = any(&|_| true) && is_stale(alarm, findings, now);
+    let is_stale = any(&|_| true) && is_stale(alarm, findings, facts, now);
     let is_news = match alarm.reported_at.map(|at| now.saturating_sub(at)) {
         None => any(&|own| !own.is_known && (own.trouble.entry().post == Post::AtOnce || now - alarm.since >= LATE_MS)),
         Some(..LATE_MS) => any(&|own| own.level >= Level::Queue && alarm.lacks(own)) || has_first_stop,

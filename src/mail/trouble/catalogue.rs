@@ -391,7 +391,7 @@ troubles! {
         title: "Much email does not arrive",
         health: Health::Passes, post: Post::AtOnce, unit: Unit::Count("email"),
         advice: "Open an email's page to see what became of it.",
-        level: Level::Result, page: "mails", may_dismiss: true,
+        level: Level::Result, page: UNREACHED, may_dismiss: true,
     }
     /// Its emails wait. Raise the limit, or follow the steps for [a leaked token](runbook.md#a-leaked-token).
     AppLimit = "app_limit" {

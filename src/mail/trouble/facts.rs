@@ -301,6 +301,11 @@ impl Facts {
         })
     }
 
+    /// Whether an operator has paused this family.
+    pub(super) fn is_paused_by_operator(&self, family: &str, rules: &Rules<'_>, now: i64) -> bool {
+        (self.pauses_of(family, rules)).any(|stored| stored.is_by_operator && now < stored.pause.until)
+    }
+
     /// The standing alarm with this trouble's code.
     pub fn alarm(&self, trouble: Trouble) -> Option<&Alarm> {
         self.alarms.iter().find(|alarm| alarm.code == trouble.as_str())

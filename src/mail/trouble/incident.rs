@@ -11,6 +11,7 @@ use super::{
     Facts, Fate, Finding, Health, LATE_MS, Level, Rules, Subject, Trouble, Unsent, arrival, counts, late, lost, pauses,
     results, stall, sweeps,
 };
+use crate::mail::codes::Cause;
 use crate::mail::sorting::StableSort;
 
 /// Mail that an alarm has reported as stopped, and for which time (Unix ms).
@@ -124,9 +125,15 @@ impl Cover {
 
 /// Brings `facts.stalls` up to date, and lists the troubles, the gravest first.
 pub fn judge(facts: &mut Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
-    for mail in &mut facts.mails {
+    let mut mails = core::mem::take(&mut facts.mails);
+    for mail in &mut mails {
+        // An operator's pause makes its wait intended, whatever it has met before.
+        if Cause::Paused == &*mail.cause && facts.is_paused_by_operator(&mail.family, rules, now) {
+            mail.failing_since = None;
+        }
         note_deadline(mail, now);
     }
+    facts.mails = mails;
     let mut stops = facts.past_stops.clone();
     stops.extend(facts.alarms.iter().flat_map(|alarm| alarm.stops.clone()));
     let watches = Vec::from_iter(stops.extract_if(.., |stop| stop.level == Level::Result));

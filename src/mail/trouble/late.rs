@@ -86,8 +86,7 @@ fn mailing_stopped_at(mail: &Unsent, facts: &Facts, rules: &Rules<'_>, now: i64)
     let is_live = rules
         .family(&mail.family)
         .is_some_and(|family| family.mode == Mode::Live);
-    let mut pauses = facts.pauses_of(&mail.family, rules);
-    let is_paused = pauses.any(|stored| stored.is_by_operator && now < stored.pause.until);
+    let is_paused = facts.is_paused_by_operator(&mail.family, rules, now);
     let moved_at = facts.accepted_at(&Subject::Family(mail.family.clone()), rules);
     (is_live && !is_paused).then_some(turn_at.max(moved_at))
 }

@@ -67,12 +67,12 @@ impl StoredPause {
             outbox_id: self.outbox_id.clone(),
             ..Finding::new(trouble, 1, self.pause.created_at)
         };
-        let subject = match scope.strip_prefix(PAUSE_PREFIX) {
+        let subject = match self.pause.scope.strip_prefix(PAUSE_PREFIX) {
             Some(provider) => Subject::InDoubtAt(provider.to_owned()),
             // The refusals behind a partial pause are counted for the whole provider, like those of a stall.
             None if ProviderCode::is_partial_pause(self.reason()) => {
                 finding.level = Level::Stall;
-                rules.provider_of(scope)
+                rules.provider_of(&self.pause.scope)
             }
             None => Subject::of(scope, ""),
         };

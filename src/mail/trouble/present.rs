@@ -6,9 +6,13 @@ impl Facts {
     /// Whether this is a stall that has ended, and only keeps its alarm standing. A refused row still needs a person.
     pub fn is_over(&self, finding: &Finding, rules: &Rules<'_>) -> bool {
         let is_left = |mail: &Unsent| mail.is_a_row() && !mail.is_made_good(rules) && finding.subject.has(mail, rules);
+        let stalls = self.stalls.iter().filter(|stall| stall.subject == finding.subject);
+        let ended_at = stalls.filter_map(|stall| stall.ended_at).max();
+        let fails_anew = |mail: &Unsent| mail.failing_since > ended_at && finding.subject.has(mail, rules);
         finding.level == Level::Remainder
             && finding.trouble != Trouble::RefusedBeforePause
             && !self.mails.iter().any(is_left)
+            && !self.failures(rules).into_iter().any(|(mail, _)| fails_anew(mail))
     }
 
     /// The mails that have failed since their provider last accepted one, each with its code. Their addresses are not

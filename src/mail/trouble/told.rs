@@ -1,7 +1,7 @@
 //! Says which missing mails the team has heard of. The rule about results is a lesser trouble than all others, so a
 //! subject whose mails they have posted is listed, and gets no post of its own.
 
-use super::results::{Latest, Outcome, Tally};
+use super::results::{Latest, MISSING_MIN, Outcome, Tally};
 use super::{Facts, Finding, Level, Rules, Stop, Subject, Trouble};
 use crate::mail::blame::Blame;
 
@@ -71,21 +71,21 @@ impl Posts<'_> {
         self.facts.alarm(trouble)?.reported_at
     }
 
-    /// Whether posts have spoken of at least half of these missing mails, whose trouble began at `since`.
+    /// Whether posts have spoken of half of these missing mails, and the rest are no trouble. Theirs began at `since`.
     ///
-    /// Another rule's alarm stands for a day, so it speaks only of trouble that has gone on since its post. All mail and
-    /// an app only add up the other subjects, whose alarm goes on counting.
+    /// Another rule's alarm stands for a day, so it speaks only of trouble that has gone on since its post. A subject's
+    /// later mails are no news of a wider one, since their alarm goes on counting them.
     pub(super) fn have_told_most(&self, missing: &[&Latest], since: i64) -> bool {
         let is_told = |mail: &&&Latest| {
             let watches = || {
                 self.watches()
                     .filter(|(stop, own)| own.is_known && own.commonest == mail.result && self.has(&stop.subject, mail))
             };
-            let is_sum = matches!(mail.subject, Subject::AllMail | Subject::App(_));
-            (watches().next().is_some()
-                && self
-                    .reported_at(Trouble::NotArriving)
-                    .is_some_and(|at| is_sum || mail.at <= at))
+            let counts_it = |(stop, _): Watch<'_>, at| {
+                let is_sum = matches!(mail.subject, Subject::AllMail | Subject::App(_));
+                mail.at <= at || is_sum || matches!(stop.subject, Subject::Domain(_))
+            };
+            (self.reported_at(Trouble::NotArriving)).is_some_and(|at| watches().any(|own| counts_it(own, at)))
                 || self.findings_about(mail).any(|other| {
                     // A post names only what most servers object to.
                     other.fault.is_none_or(|named| mail.fault == Some(named))
@@ -93,6 +93,7 @@ impl Posts<'_> {
                             || self.reported_at(other.trouble).is_none_or(|at| since <= at))
                 })
         };
-        2 * missing.iter().filter(is_told).count() >= missing.len()
+        let untold = missing.len() - missing.iter().filter(is_told).count();
+        2 * untold <= missing.len() && untold < MISSING_MIN
     }
 }

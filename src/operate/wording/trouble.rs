@@ -8,6 +8,8 @@ use crate::mail::trouble::Trouble;
 
 /// A post offers no action that sends mail, so its advice about bounces ends with this.
 const SENDING_AGAIN: &str = " For sending the emails again, see Bounces in docs/runbook.md.";
+/// Advice with these words is about mails that have no result yet, and so are only in the list of sent mails.
+const STILL_AT_PROVIDER: &str = "in the provider's dashboard";
 /// An alarm counts only its newest mails, so sending again begins this long before them.
 const BEFORE_ALARM: Duration = Duration::from_secs(86_400);
 
@@ -37,7 +39,12 @@ pub fn advice(trouble: Trouble, text: &str, since: Millis) -> (&str, Vec<Step>) 
     let mut steps = Vec::from_iter(entry.action.map(|(page, label)| Step::new(label, page, &[])));
     // Any mails that wait for a failing provider have their own card, which takes the place of this advice.
     if !entry.page.is_empty() && trouble != Trouble::ProviderFails {
-        steps.push(Step::new(&label, entry.page, &[]));
+        let page = if text.contains(STILL_AT_PROVIDER) {
+            "mails?which=sent"
+        } else {
+            entry.page
+        };
+        steps.push(Step::new(&label, page, &[]));
     }
     if let Some(cure) = text.strip_suffix(SENDING_AGAIN) {
         text = cure;

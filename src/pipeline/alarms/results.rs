@@ -9,19 +9,21 @@ const SUBJECTS_MAX: usize = 3;
 /// So many arrivals in a row may show a cure.
 const CURED_MAILS_MIN: i64 = 6;
 
-/// The sentences about all mail and the newest other subjects, the worst first. Equal figures are said once.
+/// The sentences about all mail, the new subjects and the worst others, the worst first. Equal figures are said once.
 pub(super) fn news(findings: &[&Finding]) -> String {
     let mut shown = findings.to_vec();
-    shown.order_by_key(|finding| {
+    let share = |finding: &Finding| -1_000 * finding.figure / finding.out_of.max(1);
+    shown.order_by_key(|own| {
         (
-            finding.subject != Subject::AllMail,
-            -finding.since,
-            finding.outbox_id.clone(),
+            own.subject != Subject::AllMail,
+            own.is_known,
+            share(own),
+            own.outbox_id.clone(),
         )
     });
     shown.dedup_by_key(|finding| (finding.figure, finding.out_of, finding.outbox_id.clone()));
     shown.truncate(SUBJECTS_MAX);
-    shown.order_by_key(|finding| -1_000 * finding.figure / finding.out_of.max(1));
+    shown.order_by_key(|finding| share(finding));
     Vec::from_iter(shown.into_iter().filter_map(sentences)).join(" ")
 }
 

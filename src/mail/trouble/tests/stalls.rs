@@ -61,6 +61,15 @@ fn after_a_dismissal_only_new_failures_and_held_mails_count() {
 }
 
 #[test]
+fn a_mail_that_has_failed_before_an_operators_pause_is_neither_stalled_nor_late() {
+    let mut team = Team::with([mail(Fate::Waits, "receipt", 0, "paused", 0)]);
+    let mut order = pause("receipt", "manual");
+    (order.is_by_operator, order.pause.until) = (true, at(30));
+    team.facts.pauses.push(order);
+    assert_eq!([team.tick(2), team.tick(20)], ["", ""]);
+}
+
+#[test]
 fn invented_families_leave_room_for_an_outage() {
     let mut team = Team::with((0..120).map(|n| mail(Fate::Request, &format!("f{}", n / 2), n, "family_unknown", 0)));
     team.tick(2);
@@ -103,9 +112,15 @@ fn a_stall_is_not_called_over_while_its_mails_wait() {
 
 #[test]
 fn a_stall_that_keeps_returning_is_posted_twice() {
+    for period in [6, 15] {
+        assert_posted_twice(period);
+    }
+}
+
+fn assert_posted_twice(period: i64) {
     let (mut team, mut posts) = (Team::default(), Vec::new());
     for minute in 0..180 {
-        match minute % 6 {
+        match minute % period {
             _ if minute > 90 => {}
             0 => drop(team.accepts("receipt", minute)),
             _ => team
@@ -118,7 +133,12 @@ fn a_stall_that_keeps_returning_is_posted_twice() {
     let (begins, ends) = ("mails_failing".to_owned(), "-mails_failing".to_owned());
     assert_eq!(
         posts,
-        [(3, begins.clone()), (6, ends.clone()), (9, begins), (150, ends)]
+        [
+            (3, begins.clone()),
+            (period, ends.clone()),
+            (period + 3, begins),
+            (150, ends)
+        ]
     );
 }
 
