@@ -205,9 +205,10 @@ test('an object that is full to the last page, with nothing to compress, is back
   const { stack } = await startObjectStack({ TEST_PAGES });
   context.after(() => stack.stop());
   const ids = [];
+  // With the space reserved for the waiting mails, all must stay well below the 80% at which bulk mails are refused.
   for (const name of ['one', 'two']) {
     ids.push(
-      ...(await record(stack, notices(name, 100, { content: { subject: 'News', text: 'Good news. '.repeat(150) } }))),
+      ...(await record(stack, notices(name, 70, { content: { subject: 'News', text: 'Good news. '.repeat(150) } }))),
     );
     await settled(stack, ids);
   }
