@@ -103,12 +103,18 @@ async fn send_emails(sim: &Rc<Sim>) {
     }
 }
 
-/// Erases a person's data, and checks that the content of sent mails does not contain the address afterwards.
+/// Erases a person's data. Afterwards, no finished mail may contain the address, and other people keep theirs.
 async fn forget(sim: &Rc<Sim>, to: &str) {
     // The table `letters` holds each mail's content.
     const CONTENT: &str = "SELECT lower(body) FROM letters WHERE outbox_id = ?1";
-    let rows = sim.oracle.rows();
-    sim.oracle.record_erasure(to);
+    const IS_ERASED: &str = "SELECT count(*) FROM outbox WHERE id = ?1 AND pruned_at IS NULL
+        AND NOT EXISTS (SELECT 1 FROM letters WHERE outbox_id = ?1)";
+    let (rows, is_erased) = (sim.oracle.rows(), |id: &str| sim.store.one_number(IS_ERASED, id) == 1);
+    let of_others = Vec::from_iter(
+        rows.values()
+            .filter(|row| sim.oracle.is_only_copied(row, to) && !is_erased(&row.id)),
+    );
+    sim.oracle.record_erasure(to, i64::MAX);
     let (path, operation) = ("/v1/recipients/forget".to_owned(), json!({ "address": to }));
     if post_operation(sim, "operator: forgets", path, &operation, &[])
         .await
@@ -116,11 +122,19 @@ async fn forget(sim: &Rc<Sim>, to: &str) {
     {
         return;
     }
-    // Check the mails that were sent before the erasure, except those that an operator only declared sent.
-    for row in rows
-        .values()
-        .filter(|row| row.status == "sent" && row.cause != "verdict_sent")
-    {
+    let after = sim.oracle.rows();
+    sim.oracle
+        .record_erasure(to, after.values().map(|row| row.seq).fold(0, i64::max));
+    for row in of_others.into_iter().filter(|row| is_erased(&row.id)) {
+        let what = format!("{} has lost its content for somebody in its cc or bcc", row.id);
+        sim.oracle.report_violation(Invariant::NothingLost, what);
+    }
+    // Check the mails that were finished throughout, except by an operator's verdict.
+    for row in rows.values().filter(|row| {
+        let has_ended =
+            ["failed", "expired", "suppressed"].contains(&&*row.status) && after[&row.id].updated_at == row.updated_at;
+        (row.status == "sent" || has_ended) && !row.cause.starts_with("verdict")
+    }) {
         sim.oracle.report().checked(Invariant::NoPersonalDataLeak);
         let content = sim.store.one_text(CONTENT, &row.id).unwrap_or_default();
         if content.contains(&to.to_lowercase()) {

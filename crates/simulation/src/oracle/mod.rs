@@ -222,8 +222,8 @@ struct State {
     obligation_of_copy: BTreeMap<RowId, Obligation>,
     /// What is expected of each copy or retried mail, which may go to fewer people than its fact.
     expected_of_row: BTreeMap<RowId, ExpectedMail>,
-    /// The addresses that an operator has asked to erase, in lower case.
-    asked_to_erase: BTreeSet<String>,
+    /// The addresses that an operator has asked to erase, in lower case, each with the last row that this may reach.
+    erased_until_seq: BTreeMap<String, i64>,
 
     // The database.
     transactions: u64,

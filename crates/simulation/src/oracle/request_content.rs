@@ -46,14 +46,30 @@ impl Oracle {
         state.rows.values().filter(has_it).cloned().collect()
     }
 
-    /// Records that an operator asks to erase this person.
-    pub fn record_erasure(&self, address: &str) {
-        self.inner.borrow_mut().asked_to_erase.insert(address.to_lowercase());
+    /// Records that an operator's erasure of this person may reach the rows up to this one.
+    pub fn record_erasure(&self, address: &str, seq: i64) {
+        self.inner
+            .borrow_mut()
+            .erased_until_seq
+            .insert(address.to_lowercase(), seq);
+    }
+
+    /// Whether this row's mail has the person in `cc` or `bcc`, and not in `to`.
+    pub fn is_only_copied(&self, row: &OutboxRow, address: &str) -> bool {
+        let state = self.inner.borrow();
+        let recipients = state
+            .expected_mail_of(row)
+            .into_iter()
+            .flat_map(|mail| &mail.recipients);
+        let mut own = recipients
+            .filter(|one| one.address.eq_ignore_ascii_case(address))
+            .peekable();
+        own.peek().is_some() && own.all(|one| one.field != "to")
     }
 
     /// Whether an operator has asked to erase anybody.
     pub fn has_erasures(&self) -> bool {
-        !self.inner.borrow().asked_to_erase.is_empty()
+        !self.inner.borrow().erased_until_seq.is_empty()
     }
 
     /// Checks that a request by a version with `ALLOWED_RECIPIENTS` contains only allowed addresses.
@@ -76,12 +92,14 @@ impl State {
         self.expected_of_row.get(&row.id).or_else(of_fact)
     }
 
-    /// Says whom a copy, or a finished mail that is retried, must reach: the one person whom it is for, in `to`, or else
-    /// everybody whom no erasure has taken out of its content.
-    pub(super) fn narrow_recipients(&mut self, row: &OutboxRow, store: &Store) {
-        let Some(mut mail) = self.expected_mail_of(row).cloned() else {
+    /// Says whom a copy or a retry of the row `source` must reach: the one person whom it is for, in `to`, or else
+    /// everybody, except those whom an erasure has taken out of `source` while that was finished.
+    pub(super) fn narrow_recipients(&mut self, row: &OutboxRow, source: &OutboxRow, store: &Store) {
+        let is_for_all = row.copy_for.is_none() && self.fact_of.get(&row.id) == self.fact_of.get(&source.id);
+        let Some(mut mail) = self.expected_mail_of(if is_for_all { source } else { row }).cloned() else {
             return;
         };
+        let is_finished = source.relay_at.is_none() && source.status != "dead_letter";
         let content = store
             .one_text("SELECT body FROM letters WHERE outbox_id = ?1", &row.id)
             .unwrap_or_default();
@@ -92,7 +110,7 @@ impl State {
             }
         }
         mail.recipients.retain(|one| {
-            let was_erased = self.asked_to_erase.contains(&one.address.to_lowercase());
+            let was_erased = is_finished && self.erased_until_seq.get(&one.address.to_lowercase()) >= Some(&source.seq);
             one.field == "to" || !was_erased || content.contains(&one.address)
         });
         self.expected_of_row.insert(row.id.clone(), mail);

@@ -58,8 +58,11 @@ impl State {
             if row.is_held_by_a_pause() {
                 self.admission.once_held.insert(id.clone());
             }
-            if row.relay_at.is_some() && before.get(id).is_some_and(|old| old.relay_at.is_none()) {
-                self.narrow_recipients(row, store);
+            if let Some(old) = before
+                .get(id)
+                .filter(|old| old.relay_at.is_none() && row.relay_at.is_some())
+            {
+                self.narrow_recipients(row, old, store);
             }
             self.changed_at.insert(id.clone(), now);
         }
@@ -98,8 +101,13 @@ impl State {
             );
         }
         self.fact_of.insert(row.id.clone(), fact);
-        if row.copy_of.is_some() || row.resend_of.is_some() {
-            self.narrow_recipients(row, store);
+        if let Some(source) = row
+            .copy_of
+            .as_ref()
+            .or(row.resend_of.as_ref())
+            .and_then(|id| before.get(id))
+        {
+            self.narrow_recipients(row, source, store);
         }
         self.row_by_key.insert(row.key.clone(), row.id.clone());
     }

@@ -3,9 +3,9 @@
 //! and (old, new) replacements in the Worker's SQL.
 
 use super::{Planted, in_sql};
-use crate::invariant::Invariant::{EachPersonOnce, EventsAuthentic};
+use crate::invariant::Invariant::{EachPersonOnce, EventsAuthentic, NothingLost};
 
-pub static ALL: [Planted; 7] = [
+pub static ALL: [Planted; 10] = [
     // In `delivery.sql`, an event that only repeats the mail's `to` is taken at its word.
     in_sql(
         "people: an unclear bounce counts for the one in to",
@@ -53,5 +53,24 @@ pub static ALL: [Planted; 7] = [
             "WHERE +mail.pruned_at IS NULL AND",
             "WHERE o.position = 0 AND +mail.pruned_at IS NULL AND",
         )],
+    ),
+    in_sql(
+        "people: the undo takes every domain",
+        EachPersonOnce,
+        &[("(:domain IS NULL OR :domain = iif(", "(true OR :domain = iif(")],
+    ),
+    in_sql(
+        "people: the undo goes on after its span",
+        EachPersonOnce,
+        &[(
+            "BETWEEN :bounced_from AND :bounced_until",
+            ">= min(:bounced_from, :bounced_until)",
+        )],
+    ),
+    // In `mails_about_person.sql`.
+    in_sql(
+        "people: erasing a cc destroys the mail",
+        NothingLost,
+        &[("WHERE is_to UNION", "UNION")],
     ),
 ];

@@ -201,6 +201,19 @@ impl Scene {
         self.operate("operator: lifts bounces", path.to_owned(), span);
         self.check_listed();
         let path = "/v1/queues/main/retry-dead";
+        let (earlier, rows) = (
+            |ms| Millis::new(sim.plan.start_ms - ms).to_string(),
+            sim.oracle.rows().len(),
+        );
+        for other_incident in [
+            json!({ "scope": "bounced", "bouncedFrom": since, "domain": "elsewhere.example" }),
+            json!({ "scope": "bounced", "bouncedFrom": earlier(120_000), "bouncedUntil": earlier(60_000) }),
+        ] {
+            self.operate("operator: undoes another incident", path.to_owned(), other_incident);
+        }
+        if sim.oracle.rows().len() > rows {
+            report(&sim, "the undo of another span or domain has made a copy".to_owned());
+        }
         let selection = json!({ "scope": "bounced", "endedFrom": since });
         for after_ms in [0, sim.choices.one(STREAM, &SECOND_RETRY_AFTER_MS)] {
             let dies = sim.choices.chance(STREAM, 500);
