@@ -244,7 +244,8 @@ async fn retry_ended(
         urgent_families: config.policy.urgent_names(),
     };
 
-    let mut candidates = next_ended(world.database(), &filter, arguments.after.unwrap_or(0), limit).await?;
+    let after_seq = arguments.after.unwrap_or(0);
+    let mut candidates = next_ended(world.database(), &filter, after_seq, limit, world.now()).await?;
     let page_size = fitting(&candidates);
     let may_have_more = candidates.len() == limit || candidates.len() > page_size;
     candidates.truncate(page_size);

@@ -156,7 +156,7 @@ async fn the_preview_counts_apart_what_others_lose() {
     let world = TestWorld::new().await;
     send(&world, notice_to("hers", ERIKA)).await;
     let shared = send(&world, notice_to("shared", json!([OLAF, ERIKA]))).await;
-    // This copy is Olaf's alone.
+    // This copy goes to Olaf alone, but has the same content.
     let copy = send_copy_and_deliver(&world, &shared, json!({ "to": OLAF })).await;
     let mut mention = olafs_mail("mention");
     mention["headers"] = json!({ "X-Contact": ERIKA });
@@ -172,25 +172,25 @@ async fn the_preview_counts_apart_what_others_lose() {
         .await;
 
     let all = json!({ "dryRun": true, "eraseElsewhere": true });
-    assert_eq!(forget(&world, all).await, json!([3, 0, 3, 0]));
+    assert_eq!(forget(&world, all).await, json!([4, 0, 4, 0]));
     let mut browser = Browser::sign_in(&world).await;
     browser.open("/dashboard/forget").await;
     let preview = browser.submit("Preview", &[("address", ERIKA)]).await;
     for sentence in [
         "will be taken out of cc and bcc in 1 email to other people",
-        "Other people will lose 2 emails",
+        "Other people will lose 3 emails",
     ] {
         assert!(preview.contains(sentence), "{preview}");
     }
 
-    assert_eq!(forget(&world, json!({})).await, json!([2, 1, 2, 0]));
+    assert_eq!(forget(&world, json!({})).await, json!([3, 1, 3, 0]));
     assert!(has_content(&world, &mention).await);
     assert_eq!(ok(forget_address(&world, ERIKA).await)["elsewhere"], 1);
     assert_eq!(
         forget(&world, json!({ "eraseElsewhere": true })).await,
         json!([1, 0, 1, 0])
     );
-    assert!(has_content(&world, &copy).await);
+    assert!(!has_content(&world, &copy).await);
     assert_erika_is_gone(&world).await;
 }
 

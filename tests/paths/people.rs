@@ -1,8 +1,8 @@
 //! Tests that each recipient of a mail has a result of their own, and is owed the mail until a copy stands for them.
 
 use sealpost_testkit::{
-    APP, DAY, MINUTE, SECOND, TestWorld, config_with, list_items, message_ids, notice_to, ok, operator_get,
-    operator_post, post_provider_event, status_and_code,
+    APP, DAY, MINUTE, SECOND, TestWorld, click_unsubscribe_link, config_with, lift_suppression, list_items,
+    message_ids, notice_to, ok, operator_get, operator_post, policy_with, post_provider_event, status_and_code,
 };
 use serde_json::{Value as Json, json};
 
@@ -111,13 +111,104 @@ async fn whoever_is_left_out_on_purpose_is_not_owed() {
             world.suppress(ALAN).await;
         }
         let id = record(&world, json!([ADA]), json!([ALAN])).await;
-        record(&world, json!([ALAN]), json!([ADA])).await;
+        let to_nobody = record(&world, json!([ALAN]), json!([ADA])).await;
         send(&world, ALAN).await;
         report(&world, ADA, "delivered").await;
         assert_eq!(states(&world, &id).await, ["delivered", "suppressed"]);
         assert_eq!(world.mail_details(&id).await["delivery"], "delivered");
+        // His block is no order about Ada, who misses the mail that went to nobody.
+        if !is_staging {
+            assert_eq!(listed(&world).await, [to_nobody]);
+            retry_bounced(&world, false).await;
+            assert_eq!(sent_after(&world, 1), json!([[[ADA], []]]));
+        }
         assert_eq!(listed(&world).await, [""; 0]);
     }
+}
+
+#[tokio::test]
+async fn what_is_owed_depends_on_the_block_that_has_stopped_the_mail() {
+    let mut world = world_with(|_| {}).await;
+    world.config.policy = policy_with(|family| family.unsubscribe = true);
+    let (first, _) = send(&world, ADA).await;
+    world.suppress(ADA).await;
+    send(&world, ADA).await;
+    ok(lift_suppression(&world, ADA).await);
+    let bounced = send_and_report(&world, ADA, DEAD).await;
+    let (stopped, _) = send(&world, ADA).await;
+    assert_eq!(listed(&world).await, [&*stopped, &*bounced]);
+    lift(&world, json!({})).await;
+    click_unsubscribe_link(&world, &first).await;
+    assert_eq!(send(&world, ADA).await.1, None);
+    assert_eq!(listed(&world).await, [bounced]);
+}
+
+#[tokio::test]
+async fn the_retry_finds_a_person_whose_block_has_ended_in_any_way() {
+    for event in [FULL, "complained"] {
+        let world = world_with(|_| {}).await;
+        send_and_report(&world, ALAN, event).await;
+        record(&world, json!([ADA]), json!([ALAN])).await;
+        world.consume_all_once().await;
+        assert_eq!(retry_bounced(&world, false).await, [""; 0]);
+        match event {
+            FULL => world.clock.advance(7 * DAY),
+            _ => drop(ok(lift_suppression(&world, ALAN).await)),
+        }
+        retry_bounced(&world, false).await;
+        assert_eq!(sent_after(&world, 2), json!([[[ALAN], []]]), "{event}");
+    }
+}
+
+#[tokio::test]
+async fn a_person_in_cc_gets_only_the_correction_of_a_mail_that_they_have_missed() {
+    let world = world_with(|_| {}).await;
+    send_and_report(&world, ALAN, DEAD).await;
+    for revision in [0, 1] {
+        let mut intent = notice_to("invoice", ADA);
+        (intent["cc"], intent["revision"]) = (json!([ALAN]), json!(revision));
+        world.clock.advance(SECOND);
+        world.record_one(intent).await;
+        world.consume_all_once().await;
+    }
+    lift(&world, json!({})).await;
+    assert_eq!(
+        retry_bounced(&world, false).await[..2],
+        ["sent_again", "maybe_replaced"]
+    );
+}
+
+#[tokio::test]
+async fn a_persons_earlier_results_count_wherever_they_stood() {
+    let world = world_with(|_| {}).await;
+    for event in [DMARC, "suppressed"] {
+        send(&world, json!([ADA, ALAN])).await;
+        report(&world, ALAN, event).await;
+    }
+    assert_eq!(retry_bounced(&world, false).await, ["sent_again"; 2]);
+
+    send_and_report(&world, GRACE, FULL).await;
+    ok(lift_suppression(&world, GRACE).await);
+    send(&world, json!([ADA, GRACE])).await;
+    report(&world, GRACE, "delivered").await;
+    send_and_report(&world, GRACE, FULL).await;
+    world.clock.advance(8 * DAY);
+    assert!(
+        send(&world, GRACE).await.1.is_some(),
+        "a full mailbox blocks for a week"
+    );
+}
+
+#[tokio::test]
+async fn erasing_the_person_in_to_takes_the_copy_for_her_cc_along() {
+    let world = world_with(|_| {}).await;
+    let id = record(&world, json!([ADA]), json!([ALAN])).await;
+    world.consume_all_once().await;
+    send_copy_and_deliver(&world, &id, json!({ "to": ALAN })).await;
+    let erasure = json!({ "address": ADA, "note": "asked" });
+    let erased = ok(operator_post(&world, "/v1/recipients/forget", &erasure).await);
+    assert_eq!(erased["othersLose"], 2, "{erased}");
+    assert_eq!(world.sql("SELECT 1 FROM letters", vec![]).await.len(), 0);
 }
 
 #[tokio::test]

@@ -2,20 +2,17 @@
 -- recipient could get an outdated mail after the current one.
 --
 -- `o` has failed, bounced or been purged (canceled in bulk by an operator), and `settled_at` is when it ended.
--- Only the next 100 mails to the same person are examined. `seq` numbers the mails in order of creation.
+-- Only the next 100 mails to its first recipient, and to its original's, are examined, whomever `o` stands for. `seq`
+-- numbers the mails in order of creation.
 --
 -- A unary plus keeps SQLite from using an index on that column.
 EXISTS (
   SELECT 1
-  FROM outbox later
-  WHERE
-    later.seq IN (
-      SELECT seq
-      FROM outbox
-      WHERE recipient_hash = o.recipient_hash AND seq > o.seq
-      ORDER BY seq
-      LIMIT 100
-    )
+  FROM outbox own
+  CROSS JOIN outbox later ON later.seq IN (
+    SELECT seq FROM outbox WHERE recipient_hash = own.recipient_hash AND seq > o.seq ORDER BY seq LIMIT 100
+  )
+  WHERE own.id IN (o.id, o.copy_of)
     AND (
       -- Both mails have the same label, such as "digest", with which an app marks mails as interchangeable. `send_id`
       -- is the label's hash.

@@ -166,6 +166,7 @@ pub async fn next_ended(
     filter: &Ended<'_>,
     after_seq: i64,
     rows_max: usize,
+    now: Millis,
 ) -> Result<Vec<EndedMail>, DatabaseError> {
     let (family, app) = (filter.family, filter.app.map(|names| json(&names)));
     let [recorded_from, ended_from] =
@@ -176,7 +177,7 @@ pub async fn next_ended(
     let next = if filter.status == Status::Sent {
         let (bounced_from, bounced_until) = filter.bounces.map(|span| (span.from.get(), span.until.get())).unzip();
         let domain = filter.bounces.and_then(|span| span.domain.as_deref());
-        query!("operate/next_bounced", bounced_from, bounced_until, domain, urgent_families = filter.urgent_families, family, app, recorded_from, recorded_until, ended_from, ended_until, after_seq, rows_max)
+        query!("operate/next_bounced", now, bounced_from, bounced_until, domain, urgent_families = filter.urgent_families, family, app, recorded_from, recorded_until, ended_from, ended_until, after_seq, rows_max)
     } else {
         let status = filter.status.as_str();
         query!("operate/next_ended", status, family, app, recorded_from, recorded_until, ended_from, ended_until, after_seq, rows_max)

@@ -41,12 +41,24 @@ WITH in_scope AS NOT MATERIALIZED (
           )
           WHERE delivery = 'bounced' AND fault GLOB 'set_up*'
         )
+        OR EXISTS (
+          SELECT 1 FROM outbox_recipients
+          WHERE recipient_hash = o.recipient_hash AND delivery = 'bounced' AND fault GLOB 'set_up*'
+            AND delivery_at <= coalesce(o.delivery_at, o.settled_at)
+        )
         OR EXISTS (SELECT 1 FROM ({lifted_bounces}) WHERE bounced_at <= o.settled_at)
-      -- It has caused a block that is lifted now, or was stopped by one.
+      -- It has caused a block that is lifted now.
       WHEN o.delivery_detail = 'permanent' OR o.cause = 'recipient_unknown'
         THEN EXISTS (SELECT 1 FROM ({lifted_bounces}) WHERE lifted_at >= o.settled_at)
-      WHEN o.cause IN ('recipient_suppressed', 'recipient_left_out')
-        THEN EXISTS (SELECT 1 FROM ({lifted_bounces}) WHERE o.settled_at BETWEEN bounced_at AND lifted_at)
+      -- A block has stopped it that is gone, or of which only a spam report is left.
+      WHEN o.cause IN ('recipient_suppressed', 'recipient_left_out') THEN NOT {is_not_meant} AND (
+        NOT EXISTS (
+          SELECT 1 FROM suppressions
+          WHERE recipient_hash = {blocked_person} AND family = '*' AND reason IN ('bounced', 'complained')
+            AND {suppression_in_force}
+        )
+        OR EXISTS (SELECT 1 FROM ({lifted_bounces}) WHERE o.settled_at BETWEEN bounced_at AND lifted_at)
+      )
     END
 ),
 judged AS NOT MATERIALIZED (

@@ -23,6 +23,9 @@ WITH reports AS (
             ORDER BY seq DESC LIMIT 20
           ) later
           WHERE later.delivery = 'delivered' AND later.settled_at > earlier.created_at
+          UNION ALL
+          SELECT 1 FROM outbox_recipients
+          WHERE recipient_hash = earlier.recipient_hash AND delivery = 'delivered' AND delivery_at > earlier.created_at
         )
     )
   ) AS is_dead
