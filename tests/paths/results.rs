@@ -530,6 +530,42 @@ async fn a_quarter_of_all_mail_is_trouble_until_at_most_two_of_32_are_missing() 
 }
 
 #[tokio::test]
+async fn a_quarter_gets_no_daily_reminder() {
+    let world = world_with(|_| {}).await;
+    for (people, parts) in [(8, &["not_arriving"][..]), (2, &[])] {
+        for _ in 0..people {
+            send_to_people(&world, 1, None, "suppressed").await;
+            send_to_people(&world, 3, None, "delivered").await;
+        }
+        assert_says(&posts_within(&world, IN_TIME).await, parts);
+        world.clock.advance(DAY);
+    }
+}
+
+#[tokio::test]
+async fn a_dismissal_of_missing_results_leaves_no_subject_listed() {
+    let world = world_with(|_| {}).await;
+    send_to_people(&world, 1, Some("one.example"), "delivered").await;
+    send_to_people(&world, 12, Some("one.example"), "").await;
+    assert_says(&posts_within(&world, IN_TIME).await, &["results_missing"]);
+    ok(operator_post(&world, "/v1/alarms/results_missing/dismiss", &json!({})).await);
+    send_to_people(&world, 12, None, "delivered").await;
+    assert_says(&posts_within(&world, 30 * MINUTE).await, &["dismissed"]);
+    assert_eq!(operator_get(&world, "/v1/causes").await.body["troubles"], json!([]));
+}
+
+#[tokio::test]
+async fn a_full_sample_of_bounces_stands_for_their_rate() {
+    let world = world_with(|_| {}).await;
+    send_to_people(&world, 70, None, DMARC).await;
+    let posts = posts_within(&world, IN_TIME).await;
+    assert!(
+        posts.contains("mails_bounced") && !posts.contains("bounces_high"),
+        "{posts}"
+    );
+}
+
+#[tokio::test]
 async fn an_hour_of_bounces_takes_three_posts_whatever_they_blame() {
     for (event, code) in [(DMARC, "mails_bounced"), ("suppressed", "not_arriving")] {
         let world = world_with(|_| {}).await;

@@ -4,7 +4,7 @@
 //! are reported together, ten minutes after its last report at the earliest, unless more mail has stopped. A reminder
 //! follows after a day if new mails still come to it.
 
-use super::stall::{Ending, RETURN_MS};
+use super::stall::Ending;
 use super::{Facts, Finding, LATE_MS, Level, Post, SAMPLE_MAILS, Stop, Trouble, Unit};
 use crate::mail::rates::per_million;
 use crate::mail::sorting::distinct;
@@ -19,8 +19,10 @@ const GROWTH: i64 = 3;
 const FEW_MAILS: i64 = 6;
 /// The same for a rate, which cannot grow much before the provider acts.
 const RATE_GROWTH: i64 = 2;
-/// For so long after a report, a few more mails are the same incident, and only `MANY_MAILS` are news.
+/// For so long after a report, more mails are the same incident, and only reaching `MANY_MAILS` is news.
 const INCIDENT_MS: i64 = 2 * HOUR_MS;
+/// A stop that returns is reported once it lasts twice as long as before, or this long.
+const RETURN_MS_MAX: i64 = 3 * LATE_MS;
 /// A reminder needs a mail from this long ago at most, so that a fault which is over gets none.
 const NEWS_FOR_MS: i64 = 12 * HOUR_MS;
 /// Without `ALARM_URL`, a report fails `/health` for this long, so that any uptime monitor notices it.
@@ -83,11 +85,12 @@ impl Alarm {
     /// Whether these findings are much larger than it has said so long ago.
     fn has_grown(&self, findings: &[&Finding], age_ms: i64) -> bool {
         let (said, unit) = (self.reported_size, self.code.entry().unit);
-        let needed = match unit == Unit::Rate {
-            true => said.saturating_mul(RATE_GROWTH),
-            false => said
-                .saturating_mul(GROWTH)
-                .max(if age_ms < INCIDENT_MS { MANY_MAILS } else { FEW_MAILS }),
+        let grown = said.saturating_mul(GROWTH);
+        let needed = match (unit == Unit::Rate, age_ms < INCIDENT_MS, said < MANY_MAILS) {
+            (true, ..) => said.saturating_mul(RATE_GROWTH),
+            (_, true, true) => grown.max(MANY_MAILS),
+            (_, true, false) => i64::MAX,
+            (_, false, _) => grown.max(FEW_MAILS),
         };
         // Any number of mails may stand behind a full sample.
         alarm_size(unit, findings) >= needed || (said < MANY_MAILS && mails_of(findings) >= SAMPLE_MAILS)
@@ -183,7 +186,7 @@ pub fn plan(facts: &Facts, findings: &[Finding], now: i64) -> Plan {
             causes: Vec::new(),
             stops: Vec::new(),
         });
-        if update(&mut alarm, &own, facts, now) {
+        if update(&mut alarm, &own, now) {
             plan.reported.push(code);
         }
         plan.standing.push(alarm);
@@ -238,38 +241,36 @@ fn note_stops(alarm: &mut Alarm, findings: &[&Finding], now: i64) -> bool {
     is_first
 }
 
-/// Whether all of it is reported anew: a stop has returned and made its mails late, or new mails come after a day.
-/// Once one return is reported, the team knows that the stop comes and goes.
-fn is_stale(alarm: &Alarm, findings: &[&Finding], facts: &Facts, now: i64) -> bool {
+/// Whether all of it is reported anew: a stop has returned and lasts much longer than before, or new mails come after a day.
+fn is_stale(alarm: &Alarm, findings: &[&Finding], now: i64) -> bool {
     let ago = |time: i64| now.saturating_sub(time);
+    let ended = alarm
+        .stops
+        .iter()
+        .filter_map(|stop| Some(stop.until?.saturating_sub(stop.since)));
+    let news_from_ms = ended.fold(0, i64::max).saturating_mul(2).clamp(LATE_MS, RETURN_MS_MAX);
     let has_returned = |stop: &Stop| {
-        let follows_an_end = |at: i64| {
-            let mut ends = alarm
-                .stops
-                .iter()
-                .chain(&facts.past_stops)
-                .filter(|own| own.subject == stop.subject);
-            ends.any(|own| own.until.is_some_and(|until| (at - RETURN_MS..=at).contains(&until)))
-        };
-        !(alarm.reported_at.is_some_and(follows_an_end) && follows_an_end(stop.since))
-            && stop.level >= Level::Queue
-            && stop.until.is_none()
-            && Some(stop.since) > alarm.reported_at
-            && ago(stop.since) >= LATE_MS
+        let is_unreported = stop.level >= Level::Queue && Some(stop.since) > alarm.reported_at;
+        is_unreported && stop.until.is_none() && ago(stop.since) >= news_from_ms
     };
     // The sample of waiting mails has the oldest, so a full one does not show whether new ones come.
-    let has_new_mails =
-        |own: &&Finding| ago(own.last_at) < NEWS_FOR_MS || (own.level >= Level::Symptom && own.mails >= SAMPLE_MAILS);
+    let has_new_mails = |own: &&Finding| {
+        (ago(own.last_at) < NEWS_FOR_MS || (own.level >= Level::Symptom && own.mails >= SAMPLE_MAILS))
+            && own.tally.as_ref().is_none_or(|tally| tally.is_half)
+    };
     alarm.stops.iter().any(has_returned)
         || (ago(alarm.reported_at.unwrap_or(alarm.since)) >= DAY_MS && findings.iter().any(has_new_mails))
 }
 
 /// Returns whether the alarm is reported now.
-fn update(alarm: &mut Alarm, findings: &[&Finding], facts: &Facts, now: i64) -> bool {
+fn update(alarm: &mut Alarm, findings: &[&Finding], now: i64) -> bool {
     let (entry, has_first_stop) = (alarm.code.entry(), note_stops(alarm, findings, now));
     let size = alarm_size(entry.unit, findings);
     alarm.figure = figure_of(entry.unit, findings);
-    alarm.reported_size = alarm.reported_size.min(size.saturating_mul(2));
+    // A stall is counted anew whenever it returns, which is no shrinking.
+    if findings.iter().all(|own| own.level != Level::Stall) {
+        alarm.reported_size = alarm.reported_size.min(size.saturating_mul(2));
+    }
     if entry.level == Level::Result {
         // A subject that has recovered is news when it fails again.
         let is_current = |cause: &String| findings.iter().any(|own| cause.starts_with(&format!("{} (", own.name)));
@@ -277,7 +278,7 @@ fn update(alarm: &mut Alarm, findings: &[&Finding], facts: &Facts, now: i64) -> 
     }
 
     let any = |holds: &dyn Fn(&Finding) -> bool| findings.iter().any(|finding| finding.is_news && holds(finding));
-    let is_stale = any(&|_| true) && is_stale(alarm, findings, facts, now);
+    let is_stale = any(&|_| true) && is_stale(alarm, findings, now);
     let is_news = match alarm.reported_at.map(|at| now.saturating_sub(at)) {
         None => any(&|own| !own.is_known && (own.trouble.entry().post == Post::AtOnce || now - alarm.since >= LATE_MS)),
         Some(..LATE_MS) => any(&|own| own.level >= Level::Queue && alarm.lacks(own)) || has_first_stop,
@@ -287,7 +288,7 @@ fn update(alarm: &mut Alarm, findings: &[&Finding], facts: &Facts, now: i64) -> 
         return false;
     }
     // Only a sample of the mails is read, so causes come and go. They are forgotten only when all are reported anew.
-    if is_stale {
+    if is_stale && entry.level != Level::Result {
         alarm.causes.clear();
     }
     let mut causes = causes_of(findings);

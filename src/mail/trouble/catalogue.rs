@@ -2,7 +2,7 @@
 //!
 //! Those from `ProviderDown` on are warnings: in spite of them, email arrives.
 //!
-//! Troubles that share a code share an alarm. A `///` comment is that trouble's row in `docs/monitoring.md`.
+//! Troubles that share a code share an alarm, whose end has the first one's title. A `///` comment is that trouble's row in `docs/monitoring.md`.
 
 use super::entry::{Entry, Health, Level, Post, Unit, troubles};
 use super::pages::{RUN_RELAY, SEE_REFUSED, SEE_TOKENS, SET_UP_FAULTS, UNREACHED, WAITING, WITHOUT_RESULT};
@@ -298,20 +298,20 @@ troubles! {
         news: "{} waited in an app's outbox for more than ten minutes. Likely cause, unless Sealpost was down or the rows were corrected by hand: the request did not hand them over, and the sweep came too late.",
         may_dismiss: true,
     }
-    /// An app's outbox has [the mark](outbox.md#productions-table) of a production or an app with other keys, so this app's rows stay there. Give it its own table, or take that one over.
-    SweepShutOut = "sweep_stopped" {
-        title: "An app is shut out of its outbox",
-        health: Health::Passes, post: Post::AtOnce, unit: Unit::None,
-        advice: "Read the error table_taken in the app's log, and delete no row. If this is production, check its ENVIRONMENT and ALLOWED_RECIPIENTS, and the app's binding. Otherwise give the app a table of its own.",
-        news: "An app cannot hand over any email of its outbox, because the table is marked by another environment or by an app with other keys.",
-        level: Level::Sweep, may_dismiss: true,
-    }
     /// Check the app's [cron trigger](outbox.md#monitoring-the-sweep), and read its log.
     SweepStopped = "sweep_stopped" {
         title: "An app's sweep has stopped",
         health: Health::Passes, post: Post::AtOnce, unit: Unit::None,
         advice: "Read the log of the app's scheduled job, and fix the error or warning there, such as a wrong token or binding. If the job does not run, restore its cron trigger, and its handler that calls outbox.sweep(). Dismiss this alarm only if each app that it names is retired or renamed, sweeps less often on purpose, or now has watchSweep: false.",
         news: "An app has stopped reporting the sweeps of its outbox. Any email that its requests fail to hand over stays there.",
+        level: Level::Sweep, may_dismiss: true,
+    }
+    /// An app's outbox has [the mark](outbox.md#productions-table) of a production or an app with other keys, so this app's rows stay there. Give it its own table, or take that one over.
+    SweepShutOut = "sweep_stopped" {
+        title: "An app is shut out of its outbox",
+        health: Health::Passes, post: Post::AtOnce, unit: Unit::None,
+        advice: "Read the error table_taken in the app's log, and delete no row. If this is production, check its ENVIRONMENT and ALLOWED_RECIPIENTS, and the app's binding. Otherwise give the app a table of its own.",
+        news: "An app cannot hand over any email of its outbox, because the table is marked by another environment or by an app with other keys.",
         level: Level::Sweep, may_dismiss: true,
     }
     /// An app has handed emails over for 30 minutes, and has [never reported a sweep](outbox.md#monitoring-the-sweep). Give it a scheduled job that sweeps.
@@ -370,20 +370,20 @@ troubles! {
         news: "Receiving servers have put off {} for more than ten minutes.",
         page: WITHOUT_RESULT, may_dismiss: true,
     }
-    /// The provider's events arrive, but it has [not delivered these emails](runbook.md#accepted-email-without-a-result) within ten minutes. Look at its status page.
-    DeliveriesLate = "results_missing" {
-        title: "The provider delivers late",
-        health: Health::Passes, post: Post::AtOnce, unit: Unit::Count("email"),
-        advice: "Look at the provider's status page. Do not send these emails again, since it may still deliver them.",
-        news: "The provider accepted {} more than ten minutes ago, and has reported neither a delivery nor a bounce.",
-        page: WITHOUT_RESULT, may_dismiss: true,
-    }
     /// No event has arrived for these emails within ten minutes. [Check the provider's webhook](runbook.md#accepted-email-without-a-result).
     EventsMissing = "results_missing" {
         title: "The provider has not reported on some emails",
         health: Health::Passes, post: Post::AtOnce, unit: Unit::Count("email"),
         advice: "Look up one of the emails in the provider's dashboard. If it was delivered, repair the webhook.",
         news: "Nobody knows whether {} arrived, which the provider accepted more than ten minutes ago.",
+        page: WITHOUT_RESULT, may_dismiss: true,
+    }
+    /// The provider's events arrive, but it has [not delivered these emails](runbook.md#accepted-email-without-a-result) within ten minutes. Look at its status page.
+    DeliveriesLate = "results_missing" {
+        title: "The provider delivers late",
+        health: Health::Passes, post: Post::AtOnce, unit: Unit::Count("email"),
+        advice: "Look at the provider's status page. Do not send these emails again, since it may still deliver them.",
+        news: "The provider accepted {} more than ten minutes ago, and has reported neither a delivery nor a bounce.",
         page: WITHOUT_RESULT, may_dismiss: true,
     }
     /// The post says [which](monitoring.md#email-that-does-not-arrive), what became of most, and what to do.

@@ -8,8 +8,8 @@ use super::alarm::PostState;
 use super::results::{Outcome, Tally};
 use super::told::Posts;
 use super::{
-    Facts, Fate, Finding, Health, LATE_MS, Level, Rules, Subject, Trouble, Unsent, arrival, counts, late, lost, pauses,
-    results, stall, sweeps,
+    Facts, Fate, Finding, Health, LATE_MS, Level, Rules, SAMPLE_MAILS, Subject, Trouble, Unsent, arrival, counts, late,
+    lost, pauses, results, stall, sweeps,
 };
 use crate::mail::codes::Cause;
 use crate::mail::sorting::StableSort;
@@ -196,10 +196,10 @@ pub fn judge(facts: &mut Facts, rules: &Rules<'_>, now: i64) -> Vec<Finding> {
     found
 }
 
-/// Whether this finding is about at least half of the bounces that make the rate too high.
+/// Whether this finding is about half of the bounces that make the rate too high, or may be.
 fn stands_for_rate(finding: &Finding, rate: &Finding) -> bool {
     let are_bounces = finding.trouble == Trouble::MailsBounced || finding.reason == Outcome::Bounced.as_str();
-    rate.trouble == Trouble::BouncesHigh && are_bounces && 2 * finding.mails >= rate.figure
+    rate.trouble == Trouble::BouncesHigh && are_bounces && finding.mails >= SAMPLE_MAILS.min((rate.figure + 1) / 2)
 }
 
 /// The stall that has ended, and whose alarm stands because this mail still waits.

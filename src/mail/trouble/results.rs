@@ -206,7 +206,7 @@ pub(super) fn find(posts: &Posts<'_>, now: i64) -> Vec<Finding> {
         let mails = counted(rows, posts);
         let watch = posts.watches().find(|(stop, _)| stop.subject == *subject);
         let own = judge(&mails, watch, posts, now);
-        judged.extend((own.is_some() || mails.len() >= MISSING_MIN).then_some(subject));
+        judged.extend((own.is_some() || rows.len() >= MISSING_MIN).then_some(subject));
         found.extend(own);
     }
     // Only arrivals end a watch, since its mails may not have been read.

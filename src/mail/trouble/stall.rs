@@ -35,7 +35,7 @@ const STALLS_MAX: usize = 50;
 const CHECKING_TICKS: i64 = 2;
 /// A stall that begins this soon after the last has *returned*. Its alarm then stands for as long after each end, so
 /// that a fault which lets some mails through is not called over again and again.
-pub(super) const RETURN_MS: i64 = HOUR_MS;
+const RETURN_MS: i64 = HOUR_MS;
 
 /// The codes with which a provider refuses a mail's sender.
 pub const SENDER_CODES: [&str; 2] = [Code::DomainNotVerified.as_str(), Code::InvalidFromAddress.as_str()];
@@ -281,7 +281,10 @@ fn candidates(
             reason: worst.reason.to_owned(),
             outbox_id: worst.mail.id.clone(),
             since,
-            mails: own().map(|failure| failure.mail.times).sum(),
+            // A row is refused each time that it is offered.
+            mails: own()
+                .map(|own| if own.mail.is_a_row() { 1 } else { own.mail.times })
+                .sum(),
             is_seen_by_checks: None,
             recent_until: (worst.code.entry().health == Health::FailsForADay).then(|| last_hour.saturating_add(DAY_MS)),
             has_returned: ended_at.is_some_and(|at| since.saturating_sub(at) < RETURN_MS),

@@ -299,7 +299,7 @@ pub fn outcome(alarm: &EndedAlarm) -> String {
         }
         (Ending::Cleared, code) if code.is_about_arrival() => "The latest emails no longer raise this alarm.",
         (Ending::Cleared, Trouble::HandOverLate) => "No row has come late from an outbox within the last day.",
-        (Ending::Cleared, Trouble::SweepShutOut) => "No app's sweep is overdue any more.",
+        (Ending::Cleared, Trouble::SweepStopped) => "No app's sweep is overdue any more.",
         (Ending::Cleared, Trouble::OutcomesUnknown) => "No unknown email needs a decision any more.",
         (Ending::Cleared, _) => "Its condition no longer holds.",
     };

@@ -338,6 +338,16 @@ fn unknown_mails_that_need_a_decision_are_posted_as_they_grow_beside_an_urgent_o
 }
 
 #[test]
+fn growth_is_posted_once_in_an_incident() {
+    let mut team = Team::default();
+    let posts = [(0, 3), (20, 30), (60, 200), (140, 200)].map(|(minute, mails)| {
+        team.facts.counts = vec![Finding::new(Trouble::DeadLetters, mails, at(minute))];
+        !team.tick(minute).is_empty()
+    });
+    assert_eq!(posts, [true, true, false, true]);
+}
+
+#[test]
 fn a_subject_is_read_as_it_was_stored() {
     for (scope, app) in [
         ("*", ""),

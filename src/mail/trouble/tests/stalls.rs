@@ -61,6 +61,22 @@ fn after_a_dismissal_only_new_failures_and_held_mails_count() {
 }
 
 #[test]
+fn a_busy_apps_stall_that_returns_is_posted_only_if_it_lasts_longer() {
+    let (mut team, mut posted_in) = (Team::default(), Vec::new());
+    for minute in 0..150 {
+        let mails = (0..3).map(|n| mail(Fate::Waits, "receipt", 3 * minute + n, "server_error", minute));
+        if minute < 100 && minute % 20 >= 12 {
+            // The first mail stays stuck.
+            team.accepts("receipt", minute).facts.mails.truncate(1);
+        } else {
+            team.facts.mails.extend(mails);
+        }
+        posted_in.extend((!team.tick(minute).is_empty()).then_some(minute));
+    }
+    assert_eq!(posted_in, [2, 29, 124]);
+}
+
+#[test]
 fn a_mail_that_has_failed_before_an_operators_pause_is_neither_stalled_nor_late() {
     let mut team = Team::with([mail(Fate::Waits, "receipt", 0, "paused", 0)]);
     let mut order = pause("receipt", "manual");
