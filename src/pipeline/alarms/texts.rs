@@ -312,14 +312,14 @@ pub fn outcome(alarm: &EndedAlarm) -> String {
     };
     let [late, waiting, expired] = [alarm.late, alarm.waiting, alarm.expired].map(said);
     let [failed, unknown, missing] = [alarm.failed, alarm.unknown, alarm.missing].map(said);
-    match alarm.code {
-        Trouble::RequestsRefused if alarm.missing > 0 => format!(
+    match alarm.missing {
+        1.. if alarm.code == Trouble::RequestsRefused => format!(
             "{how} Emails that are still refused: {missing}. Rows of an app's outbox stay there until you correct them, and other emails go out only if the app sends them again."
         ),
-        _ if alarm.missing > 0 => format!(
+        1.. => format!(
             "{how} Emails from that time that have still not arrived, or have no result: {missing}. Sealpost sends none again by itself, and blocked recipients stay blocked."
         ),
-        code if code.counts_delayed_mails() => format!(
+        _ if alarm.code.counts_delayed_mails() => format!(
             "{how} Emails meanwhile: {late} sent late, {waiting} still on their way, {expired} expired, {failed} failed, {unknown} unknown."
         ),
         _ => how.to_owned(),

@@ -100,7 +100,8 @@ fn troubles(provider: Provider) -> Vec<Day> {
                 Mishap::PutOff(Servers::LargeProvider, Pretext::Reputation),
             ))
         },
-        receipts_put_off(provider, "receipts-put-off", 12),
+        // Eight would be a quarter of all mail.
+        receipts_put_off(provider, "receipts-put-off", 7),
         demo_requests(provider, "team-complains", Complains),
         dmarc,
         day("dmarc-transient", all(Dmarc, Transient)),

@@ -213,8 +213,8 @@ pub static ALL: [DayBug; 36] = [
         day: "arrival-resend-disabled-quiet-app",
         breaks: "R23",
         sql: &[(
-            "AND +o.provider = delivered.key",
-            "AND +o.provider = delivered.key AND o.delivery IS 'delayed'",
+            "WHERE +o.provider = reporting.provider",
+            "WHERE +o.provider = reporting.provider AND o.delivery IS 'delayed'",
         )],
     },
     DayBug {
@@ -222,8 +222,8 @@ pub static ALL: [DayBug; 36] = [
         day: "arrival-ses-three-receipts-put-off",
         breaks: "R23",
         sql: &[(
-            "AND +o.provider = delivered.key",
-            "AND +o.provider = delivered.key AND o.delivery IS NOT 'delayed'",
+            "WHERE +o.provider = reporting.provider",
+            "WHERE +o.provider = reporting.provider AND o.delivery IS NOT 'delayed'",
         )],
     },
     DayBug {
@@ -231,8 +231,8 @@ pub static ALL: [DayBug; 36] = [
         day: "arrival-resend-only-bounces-reported",
         breaks: "R10",
         sql: &[(
-            "json_each((SELECT last_delivered FROM relay_health WHERE id = 1)) delivered",
-            "json_each(json_object('resend', 0)) delivered",
+            "CROSS JOIN json_each(last_delivered)",
+            "CROSS JOIN json_each(json_object('resend', 0))",
         )],
     },
     DayBug {

@@ -162,11 +162,12 @@ fn hunt(bug: &'static Planted, seeds_max: u64) -> SearchResult {
         }
         other_invariants.extend(violations.into_iter().map(|violation| violation.invariant));
     }
-    if let Some(missing) = store.missing_piece() {
-        result.caught = false;
-        result.what = format!("no statement has the text {missing:?}");
-    } else if !result.caught {
-        result.what = format!("broken instead: {other_invariants:?}");
+    // The seed that catches a bug need not run every statement that the bug changes. `check_pieces` finds them all.
+    if !result.caught {
+        result.what = match store.missing_piece() {
+            Some(missing) => format!("no statement has the text {missing:?}"),
+            None => format!("broken instead: {other_invariants:?}"),
+        };
     }
     result
 }
