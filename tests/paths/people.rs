@@ -12,7 +12,7 @@ use crate::lift_bounces::lift;
 use crate::migrations::run_part_again;
 use crate::retry_bounced::retry_bounced;
 use crate::send_again::{request_copy, send_copy_and_deliver};
-use crate::silence::{posts_within, world_with};
+use crate::silence::{assert_says, posts_within, world_with};
 
 pub(crate) const ADA: &str = "ada@example.com";
 pub(crate) const ALAN: &str = "alan@example.net";
@@ -179,6 +179,50 @@ async fn a_person_in_cc_gets_only_the_correction_of_a_mail_that_they_have_missed
 }
 
 #[tokio::test]
+async fn a_correction_also_stops_the_retry_of_a_copys_copy() {
+    let world = world_with(|_| {}).await;
+    let mut intent = notice_to("invoice", json!([ADA, ALAN]));
+    world.record_one(intent.clone()).await;
+    world.consume_all_once().await;
+    for _ in 0..2 {
+        report(&world, ALAN, DMARC).await;
+        retry_bounced(&world, false).await;
+    }
+    report(&world, ALAN, DMARC).await;
+    intent["revision"] = json!(1);
+    world.record_one(intent).await;
+    world.consume_all_once().await;
+    assert_eq!(retry_bounced(&world, false).await[0], "maybe_replaced");
+    assert_eq!(message_ids(&world).len(), 4);
+}
+
+#[tokio::test]
+async fn an_operators_block_of_a_cc_holds_for_a_mail_that_went_to_nobody() {
+    let world = world_with(|_| {}).await;
+    world.suppress(ADA).await;
+    world.suppress(ALAN).await;
+    record(&world, json!([ADA]), json!([ALAN])).await;
+    world.consume_all_once().await;
+    ok(lift_suppression(&world, ALAN).await);
+    assert_eq!(listed(&world).await, [""; 0]);
+    assert_eq!(retry_bounced(&world, false).await, [""; 0]);
+}
+
+#[tokio::test]
+async fn a_cc_who_misses_the_mails_of_a_blocked_person_is_posted_although_she_gets_no_newsletter() {
+    let world = world_with(|_| {}).await;
+    world.suppress(ADA).await;
+    let list = json!({ "addresses": [ALAN], "reason": "unsubscribed" });
+    ok(operator_post(&world, "/v1/suppressions/import", &list).await);
+    for _ in 0..6 {
+        record(&world, json!([ADA]), json!([ALAN])).await;
+        world.consume_all_once().await;
+    }
+    assert_eq!(listed(&world).await.len(), 6);
+    assert_says(&posts_within(&world, 15 * MINUTE).await, &["6 of the last 6 emails"]);
+}
+
+#[tokio::test]
 async fn a_persons_earlier_results_count_wherever_they_stood() {
     let world = world_with(|_| {}).await;
     for event in [DMARC, "suppressed"] {
@@ -204,10 +248,14 @@ async fn erasing_the_person_in_to_takes_the_copy_for_her_cc_along() {
     let world = world_with(|_| {}).await;
     let id = record(&world, json!([ADA]), json!([ALAN])).await;
     world.consume_all_once().await;
-    send_copy_and_deliver(&world, &id, json!({ "to": ALAN })).await;
+    assert!(request_copy(&world, &id, json!({ "to": ALAN })).await.status < 300);
     let erasure = json!({ "address": ADA, "note": "asked" });
-    let erased = ok(operator_post(&world, "/v1/recipients/forget", &erasure).await);
-    assert_eq!(erased["othersLose"], 2, "{erased}");
+    // The copy still waits at first.
+    for open in [1, 0] {
+        let erased = ok(operator_post(&world, "/v1/recipients/forget", &erasure).await);
+        assert_eq!([&erased["othersLose"], &erased["open"]], [1, open], "{erased}");
+        world.consume_all_once().await;
+    }
     assert_eq!(world.sql("SELECT 1 FROM letters", vec![]).await.len(), 0);
 }
 

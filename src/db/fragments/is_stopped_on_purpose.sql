@@ -11,10 +11,12 @@
       AND reason NOT IN ('bounced', 'complained')
   )
   -- While it was on its way, there were only such orders.
-  OR o.cause = 'recipient_suppressed' AND (
+  OR o.cause IN ('recipient_suppressed', 'recipient_left_out') AND (
     SELECT min(reason NOT IN ('bounced', 'complained'))
     FROM suppression_history block
-    WHERE recipient_hash = o.recipient_hash AND family IN ('*', 'with-unsubscribe', o.family) AND change = 'suppressed'
+    WHERE recipient_hash = o.recipient_hash AND change = 'suppressed'
+      -- A family with an unsubscribe link has no `cc`.
+      AND family IN ('*', o.family, iif(o.cause = 'recipient_left_out', NULL, 'with-unsubscribe'))
       AND at <= o.settled_at AND coalesce(until > o.created_at, true)
       AND NOT EXISTS (
         SELECT 1 FROM suppression_history later

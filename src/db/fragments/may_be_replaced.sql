@@ -2,7 +2,7 @@
 -- recipient could get an outdated mail after the current one.
 --
 -- `o` has failed, bounced or been purged (canceled in bulk by an operator), and `settled_at` is when it ended.
--- Only the next 100 mails to its first recipient, and to its original's, are examined, whomever `o` stands for. `seq`
+-- Only the next 100 mails to its first recipient, and to its originals', are examined, whomever `o` stands for. `seq`
 -- numbers the mails in order of creation.
 --
 -- A unary plus keeps SQLite from using an index on that column.
@@ -12,7 +12,10 @@ EXISTS (
   CROSS JOIN outbox later ON later.seq IN (
     SELECT seq FROM outbox WHERE recipient_hash = own.recipient_hash AND seq > o.seq ORDER BY seq LIMIT 100
   )
-  WHERE own.id IN (o.id, o.copy_of)
+  WHERE own.id IN (
+      WITH RECURSIVE line (id) AS (SELECT o.id UNION SELECT copy_of FROM line CROSS JOIN outbox USING (id))
+      SELECT id FROM line
+    )
     AND (
       -- Both mails have the same label, such as "digest", with which an app marks mails as interchangeable. `send_id`
       -- is the label's hash.

@@ -43,6 +43,11 @@ CROSS JOIN outbox_missed_by o ON o.seq IN (
   WHERE {blames_address}
 )
 WHERE bulk = 0 AND at > :since AND iif(status = 'sent', settled_at, at) <= :until
-  AND NOT {counts_as_arrived} AND NOT {is_stopped_on_purpose}
+  AND NOT {counts_as_arrived}
+  -- An order about its first recipient may leave the others owed.
+  AND (
+    NOT {is_stopped_on_purpose}
+    OR o.cause = 'recipient_suppressed' AND EXISTS (SELECT 1 FROM outbox_recipients WHERE outbox_id = o.id)
+  )
 ORDER BY at DESC, seq DESC
 LIMIT :missing_max

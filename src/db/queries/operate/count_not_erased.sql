@@ -19,7 +19,8 @@ FROM (
       -- {places_of_person} lists the mails that have the person as a recipient, also under a mistyped address.
       SELECT id, NOT is_erased AS is_to_person, is_erased FROM {places_of_person}
       UNION ALL
-      SELECT value, 0, 0 FROM json_each(:mentioning_ids)
+      -- These lose their content. Among them are the copies of the person's mails for other people.
+      SELECT id, id NOT IN (SELECT value FROM json_each(:mentioning_ids)), 0 FROM {mails_about_person}
     )
     GROUP BY id
   ) AS named
