@@ -1,6 +1,6 @@
 //! The part of the simulation's oracle (its checker of invariants) that checks the result of somebody without whom a
 //! mail has gone out. If a bounce or a complaint has blocked them, the Worker must *report* them as `suppressed`, like
-//! a provider. It may report nobody else. A *row* is a mail's database record.
+//! a provider, unless they have unsubscribed from it. It may report nobody else. A *row* is a mail's database record.
 
 use super::{Commit, Recipient, State};
 use crate::full_messages::ALLOWED;
@@ -12,6 +12,9 @@ const REPORTS: &str = "SELECT count(*) FROM receipts WHERE event_id = ?1 AND new
 /// Counts a recipient's blocks for a bounce or a complaint, lifted or not.
 const BLOCKS: &str =
     "SELECT count(*) FROM suppressions WHERE recipient_hash = ?1 AND reason IN ('bounced', 'complained')";
+/// Counts the unsubscriptions in force. The parameter is a recipient's hash, a space and a family.
+const UNSUBSCRIPTIONS: &str = "SELECT count(*) FROM suppressions
+    WHERE recipient_hash || ' ' || family = ?1 AND reason = 'unsubscribed' AND lifted_at IS NULL AND until IS NULL";
 
 impl State {
     pub(super) fn has_reported_left_out(&self, row_id: &str) -> bool {
@@ -47,7 +50,9 @@ impl State {
         // The row's last call has the request that stands.
         let last_call = self.calls.iter().rfind(|call| call.rows.contains(&row.id));
         let body = last_call.and_then(|call| self.bodies.get(&format!("{} {}", call.provider, call.key)));
+        let subscription = format!("{} {}", recipient.hash, row.family);
         let is_missing = body.is_some_and(|body| !body.contains(&recipient.address))
+            && commit.store.one_number(UNSUBSCRIPTIONS, &subscription) == 0
             && commit.store.one_number(BLOCKS, &recipient.hash) > 0;
         // Then the block need not be the reason, and may have come later.
         let has_other_reason = (self.settings.is_restricted && !recipient.address.ends_with(ALLOWED))
