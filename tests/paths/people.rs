@@ -223,6 +223,19 @@ async fn a_cc_who_misses_the_mails_of_a_blocked_person_is_posted_although_she_ge
 }
 
 #[tokio::test]
+async fn a_cc_whose_block_is_lifted_while_the_mail_waits_is_owed_it() {
+    let world = world_with(|_| {}).await;
+    world.suppress(ADA).await;
+    world.suppress(ALAN).await;
+    record(&world, json!([ADA]), json!([ALAN])).await;
+    ok(lift_suppression(&world, ALAN).await);
+    world.clock.advance(SECOND);
+    world.consume_all_once().await;
+    retry_bounced(&world, false).await;
+    assert_eq!(sent_after(&world, 0), json!([[[ALAN], []]]));
+}
+
+#[tokio::test]
 async fn a_persons_earlier_results_count_wherever_they_stood() {
     let world = world_with(|_| {}).await;
     for event in [DMARC, "suppressed"] {

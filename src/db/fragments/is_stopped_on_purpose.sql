@@ -10,18 +10,19 @@
     WHERE recipient_hash = o.recipient_hash AND family IN ('*', o.family) AND lifted_at IS NULL AND until IS NULL
       AND reason NOT IN ('bounced', 'complained')
   )
-  -- While it was on its way, there were only such orders.
+  -- While it was on its way, there were only such orders. For a `cc` whom another's block has stopped, only its end
+  -- counts.
   OR o.cause IN ('recipient_suppressed', 'recipient_left_out') AND (
     SELECT min(reason NOT IN ('bounced', 'complained'))
     FROM suppression_history block
     WHERE recipient_hash = o.recipient_hash AND change = 'suppressed'
       -- A family with an unsubscribe link has no `cc`.
       AND family IN ('*', o.family, iif(o.cause = 'recipient_left_out', NULL, 'with-unsubscribe'))
-      AND at <= o.settled_at AND coalesce(until > o.created_at, true)
+      AND at <= o.settled_at AND coalesce(until > iif(o.cause = 'recipient_left_out', o.settled_at, o.created_at), true)
       AND NOT EXISTS (
         SELECT 1 FROM suppression_history later
         WHERE later.recipient_hash = block.recipient_hash AND later.seq > block.seq AND later.family = block.family
-          AND later.at < o.created_at
+          AND later.at < iif(o.cause = 'recipient_left_out', o.settled_at, o.created_at)
       )
   ) IS true
 )
